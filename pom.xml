@@ -18,10 +18,16 @@
     <module>templates</module>
     <module>cluster-mesh</module>
     <module>alert-pipeline</module>
+    <module>promql</module>
     <module>rule-evaluator</module>
+    <module>http-client</module>
     <module>notifiers</module>
     <module>storage-adapter</module>
     <module>config</module>
+    <module>replay</module>
+    <module>http-api</module>
+    <module>web-ui</module>
+    <module>cli</module>
     <module>server</module>
     <module>simulation</module>
     <module>jepsen</module>
@@ -97,7 +103,16 @@
       <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>promql</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>web-ui</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.tocsin</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>promql</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>

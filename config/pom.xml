@@ -16,7 +16,11 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>notifiers</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>templates</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>promql</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -12,22 +12,11 @@
 
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>kernel</artifactId></dependency>
-    <dependency><groupId>io.airlift</groupId><artifactId>aircompressor-v3</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>promql</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>promql</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <executions>
-          <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

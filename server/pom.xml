@@ -19,17 +19,13 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>templates</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>config</artifactId></dependency>
-    <dependency><groupId>io.dropwizard</groupId><artifactId>dropwizard-core</artifactId></dependency>
-    <dependency><groupId>org.eclipse.jetty.http2</groupId><artifactId>jetty-http2-server</artifactId></dependency>
-    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-server</artifactId></dependency>
-    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-java-server</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>at.favre.lib</groupId><artifactId>bcrypt</artifactId></dependency>
-    <dependency><groupId>com.github.spullara.mustache.java</groupId><artifactId>compiler</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>web-ui</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>cli</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId></dependency>
-    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId></dependency>
-    <dependency><groupId>io.airlift</groupId><artifactId>aircompressor-v3</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -12,6 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>promql</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId></dependency>
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor-v3</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId></dependency>

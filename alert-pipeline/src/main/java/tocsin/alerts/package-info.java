@@ -1,5 +1,4 @@
-/// The alerts themselves: one register per source, merged when read. May depend on `alert`,
-/// `labels`, `loop`, `replica`.
+/// The alerts themselves: one register per source, merged when read.
 @NullMarked
 package tocsin.alerts;
 

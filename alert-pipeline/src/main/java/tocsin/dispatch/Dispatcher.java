@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
+import tocsin.cluster.RendezvousHash;
 import tocsin.history.Event;
 import tocsin.history.Recorder;
 import tocsin.labels.Fingerprint;
@@ -14,7 +15,6 @@ import tocsin.notify.Flush;
 import tocsin.notify.Notifications;
 import tocsin.notify.Outcome;
 import tocsin.notify.Peers;
-import tocsin.notify.SendOrder;
 import tocsin.replica.ReplicatedMap;
 import tocsin.routing.Route;
 
@@ -309,7 +309,7 @@ public final class Dispatcher implements AlertStore.Listener {
     }
 
     private int rank(Group group) {
-        return SendOrder.rank(parts.peers().telling(), parts.peers().self(), group.key());
+        return RendezvousHash.rank(parts.peers().telling(), parts.peers().self(), group.key());
     }
 
     /// On the group's grid; beats that were missed are one.

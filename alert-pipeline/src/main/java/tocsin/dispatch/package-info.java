@@ -1,5 +1,4 @@
-/// Aggregation groups: which alerts are told together, and when. May depend on `alerts`, `routing`,
-/// `notify`, `nflog`, `history`, `loop`, `replica`.
+/// Aggregation groups: which alerts are told together, and when.
 @NullMarked
 package tocsin.dispatch;
 

@@ -1,5 +1,4 @@
-/// What happened to alerts and groups and why: the memory behind "why was I (not) paged?". May
-/// depend on `labels`.
+/// What happened to alerts and groups and why: the memory behind "why was I (not) paged?".
 @NullMarked
 package tocsin.history;
 

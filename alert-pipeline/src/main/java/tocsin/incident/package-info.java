@@ -1,5 +1,5 @@
 /// Who looks after what fires, and who is told when nobody does: acknowledgements of alerts, and
-/// since when each receiver knows of them. May depend on `alert`, `history`, `outbox`, `replica`.
+/// since when each receiver knows of them.
 @NullMarked
 package tocsin.incident;
 

@@ -1,5 +1,4 @@
-/// Inhibition: alerts that mute other alerts while they fire. May depend on `alert`, `alerts`,
-/// `labels`.
+/// Inhibition: alerts that mute other alerts while they fire.
 @NullMarked
 package tocsin.inhibit;
 

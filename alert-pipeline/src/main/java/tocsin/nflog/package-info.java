@@ -1,5 +1,4 @@
-/// What was last told about each group, by each integration. May depend on `labels`, `loop`,
-/// `replica`.
+/// What was last told about each group, by each integration.
 @NullMarked
 package tocsin.nflog;
 

@@ -1,6 +1,7 @@
 package tocsin.notify;
 
 import tocsin.alert.Alert;
+import tocsin.cluster.RendezvousHash;
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogKey;
 import tocsin.replica.Stamp;
@@ -78,7 +79,7 @@ record Episodes(Surroundings with, Flush flush, LogKey key) {
     }
 
     private int rank() {
-        return SendOrder.rank(with.peers().telling(), with.peers().self(), key.group());
+        return RendezvousHash.rank(with.peers().telling(), with.peers().self(), key.group());
     }
 
     private void letGo(Set<Fingerprint> ended) {

@@ -1,47 +1,73 @@
 package tocsin.notify;
 
+import tocsin.cluster.ClusterView;
+
 import java.util.List;
 
-/// The members that are alive, as this one sees them. Declared here, implemented over the mesh.
-///
-/// Both questions may be asked from the pipeline's loop at any time and must not block.
-public interface Peers {
-    /// This member's name, the same after a restart.
+/// The cluster as delivery sees it: the live members, and which of them are ready to send.
+public interface Peers extends ClusterView {
+    @Override
     String self();
 
-    /// The names of the members thought alive, this one included, in no particular order.
+    @Override
     List<String> live();
 
-    /// Those of them that tell already and form the same groups, this one included or not. Asked on
-    /// the pipeline's loop.
+    /// The live members that are ready to send and have the same routing tree. This member need not
+    /// be among them.
     default List<String> telling() {
         return live();
     }
 
-    /// Whether one of them has only just begun to tell, or may at any moment: some may not leave it
-    /// the first word yet. Asked on the pipeline's loop.
+    /// Whether a member has just become ready to send, or is about to. Other members may not wait
+    /// for it yet.
     default boolean isAnyBeginning() {
         return false;
     }
 
-    /// Whether this member sees more than half of all there are, itself included. One that does not
-    /// may have been cut off from others that tell the same.
+    @Override
     default boolean isInMajority() {
         return true;
     }
 
-    /// Whether what the live members told and muted before they came into sight is known here. Not
-    /// so for a moment after members met: an alert may be here then, and not yet that somebody was
-    /// paged about it. Asked on the pipeline's loop; never false for long.
+    @Override
     default boolean isInformed() {
         return true;
     }
 
-    /// Adds someone to be told when `live` changes, or `isInformed` has become true, on whatever
-    /// thread.
+    @Override
     void watch(Runnable listener);
 
-    /// No one else.
+    /// The members of a cluster, all taken as ready to send.
+    static Peers of(ClusterView cluster) {
+        return new Peers() {
+            @Override
+            public String self() {
+                return cluster.self();
+            }
+
+            @Override
+            public List<String> live() {
+                return cluster.live();
+            }
+
+            @Override
+            public boolean isInMajority() {
+                return cluster.isInMajority();
+            }
+
+            @Override
+            public boolean isInformed() {
+                return cluster.isInformed();
+            }
+
+            @Override
+            public void watch(Runnable listener) {
+                cluster.watch(listener);
+            }
+        };
+    }
+
+    /// A member without peers.
     static Peers alone(String self) {
         return new Peers() {
             @Override

@@ -1,5 +1,6 @@
 package tocsin.notify;
 
+import tocsin.cluster.RendezvousHash;
 import tocsin.nflog.LogKey;
 import tocsin.outbox.Terms;
 
@@ -36,7 +37,7 @@ record Turn(Surroundings with, LogKey key, Terms terms) {
     /// In one order for all integrations of a group: while members know different ones, each means
     /// others by an index, and would take for told what another has told somebody else.
     private int rankAmong(List<String> members) {
-        return SendOrder.rank(members, with.peers().self(), key.group());
+        return RendezvousHash.rank(members, with.peers().self(), key.group());
     }
 
     /// How long the members before this one are given to tell.

@@ -1,5 +1,5 @@
 /// From a flushed group to a delivered notification: the stages, the decision, the port to
-/// integrations. May depend on `nflog`, `alert`, `labels`, `loop`, `replica`.
+/// integrations.
 @NullMarked
 package tocsin.notify;
 

@@ -1,5 +1,5 @@
 /// The pipeline as one thing: its configuration, its front door and what it shows of itself. Start
-/// at `AlertPipeline`. May depend on every package of this module.
+/// at `AlertPipeline`.
 @NullMarked
 package tocsin.pipeline;
 

@@ -1,5 +1,4 @@
-/// The routing tree: which receivers an alert reaches and how alerts are grouped on the way. May
-/// depend on `labels`.
+/// The routing tree: which receivers an alert reaches and how alerts are grouped on the way.
 @NullMarked
 package tocsin.routing;
 

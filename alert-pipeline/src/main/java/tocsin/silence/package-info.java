@@ -1,4 +1,4 @@
-/// What people muted, by matchers and for a time. May depend on `labels`, `replica`, `loop`.
+/// What people muted, by matchers and for a time.
 @NullMarked
 package tocsin.silence;
 

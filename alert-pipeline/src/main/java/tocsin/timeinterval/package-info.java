@@ -1,4 +1,4 @@
-/// When a route may speak: named stretches of the calendar. May depend on nothing else of Tocsin.
+/// When a route may speak: named stretches of the calendar.
 @NullMarked
 package tocsin.timeinterval;
 

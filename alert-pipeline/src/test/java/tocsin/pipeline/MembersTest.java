@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.cluster.RendezvousHash;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
-import tocsin.notify.SendOrder;
 import tocsin.pipeline.World.Member;
 
 import java.time.Duration;
@@ -144,7 +144,7 @@ final class MembersTest {
     private static String first(String key) {
         var names = List.of("a", "b", "c");
         return names.stream()
-                .filter(name -> SendOrder.rank(names, name, key) == 0)
+                .filter(name -> RendezvousHash.rank(names, name, key) == 0)
                 .findFirst()
                 .orElseThrow();
     }

@@ -1,6 +1,5 @@
 /// State that members share: replicated maps, kept equal by acknowledged deltas and by comparison
-/// of digests, over links that may lose, delay and reorder. May depend on `replica`, `loop`,
-/// `durable`.
+/// of digests, over links that may lose, delay and reorder.
 @NullMarked
 package tocsin.mesh;
 

@@ -1,5 +1,5 @@
 /// From files as people wrote them to valid domain objects: every problem in one report, with file,
-/// line and field. May depend on everything but `server`.
+/// line and field.
 @NullMarked
 package tocsin.config;
 

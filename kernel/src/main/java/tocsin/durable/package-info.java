@@ -1,5 +1,4 @@
-/// Records on disk that survive kill -9: appended, checksummed, fsynced in groups. May depend on
-/// nothing.
+/// Records on disk that survive kill -9: appended, checksummed, fsynced in groups.
 @NullMarked
 package tocsin.durable;
 

@@ -1,5 +1,4 @@
-/// Durations as Prometheus and Alertmanager write them: `1h30m`. May depend on nothing else of
-/// Tocsin.
+/// Durations as Prometheus and Alertmanager write them: `1h30m`.
 @NullMarked
 package tocsin.duration;
 

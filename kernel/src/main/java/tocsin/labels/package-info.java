@@ -1,5 +1,5 @@
 /// Label sets, matchers over them and the fingerprints that identify them. Everything an alert or a
-/// series is known by. May depend on nothing else of Tocsin.
+/// series is known by.
 @NullMarked
 package tocsin.labels;
 

@@ -1,5 +1,4 @@
-/// YAML that remembers its lines, and a collector that reports every problem of a file at once. May
-/// depend on `duration`.
+/// YAML that remembers its lines, and a collector that reports every problem of a file at once.
 @NullMarked
 package tocsin.yaml;
 

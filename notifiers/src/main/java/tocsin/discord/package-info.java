@@ -1,4 +1,4 @@
-/// The Discord integration. May depend on `integration`, `http`, `notify`, `yaml`.
+/// The Discord integration.
 @NullMarked
 package tocsin.discord;
 

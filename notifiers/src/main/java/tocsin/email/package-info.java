@@ -1,5 +1,5 @@
 /// The e-mail integration: a message of text and HTML parts over SMTP, with STARTTLS or TLS from
-/// the start. May depend on `integration`, `http`, `notify`, `yaml`.
+/// the start.
 @NullMarked
 package tocsin.email;
 

@@ -1,4 +1,4 @@
-/// The incident.io integration. May depend on `integration`, `http`, `notify`, `yaml`.
+/// The incident.io integration.
 @NullMarked
 package tocsin.incidentio;
 

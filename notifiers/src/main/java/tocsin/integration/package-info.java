@@ -1,5 +1,4 @@
-/// The kinds of integration there are, and what they have in common. May depend on `notify`,
-/// `yaml`, `http`.
+/// The kinds of integration there are, and what they have in common.
 @NullMarked
 package tocsin.integration;
 

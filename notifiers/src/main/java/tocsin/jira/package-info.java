@@ -1,5 +1,4 @@
-/// The Jira integration: one issue for a group, created, updated, resolved, reopened. May depend on
-/// `integration`, `http`, `notify`, `yaml`.
+/// The Jira integration: one issue for a group, created, updated, resolved, reopened.
 @NullMarked
 package tocsin.jira;
 

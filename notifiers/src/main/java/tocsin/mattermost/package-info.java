@@ -1,4 +1,4 @@
-/// The Mattermost integration. May depend on `integration`, `http`, `notify`, `yaml`.
+/// The Mattermost integration.
 @NullMarked
 package tocsin.mattermost;
 

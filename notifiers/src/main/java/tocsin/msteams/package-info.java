@@ -1,5 +1,4 @@
-/// The Microsoft Teams integrations: connectors, and the workflows that came after them. May depend
-/// on `integration`, `http`, `notify`, `yaml`.
+/// The Microsoft Teams integrations: connectors, and the workflows that came after them.
 @NullMarked
 package tocsin.msteams;
 

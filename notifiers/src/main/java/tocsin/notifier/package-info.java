@@ -1,4 +1,4 @@
-/// The list of integrations. May depend on its own, and on nothing that they do not.
+/// The list of integrations.
 @NullMarked
 package tocsin.notifier;
 

@@ -1,4 +1,4 @@
-/// The Opsgenie integration. May depend on `integration`, `http`, `notify`, `yaml`.
+/// The Opsgenie integration.
 @NullMarked
 package tocsin.opsgenie;
 

@@ -1,5 +1,4 @@
-/// The PagerDuty integration: Events API v2, and v1 where a service key is given. May depend on
-/// `integration`, `http`, `notify`, `yaml`.
+/// The PagerDuty integration: Events API v2, and v1 where a service key is given.
 @NullMarked
 package tocsin.pagerduty;
 

@@ -1,4 +1,4 @@
-/// The Pushover integration. May depend on `integration`, `http`, `notify`, `yaml`.
+/// The Pushover integration.
 @NullMarked
 package tocsin.pushover;
 

@@ -1,4 +1,4 @@
-/// The Rocket.Chat integration. May depend on `integration`, `http`, `notify`, `yaml`.
+/// The Rocket.Chat integration.
 @NullMarked
 package tocsin.rocketchat;
 

@@ -1,5 +1,5 @@
 /// The Slack integration: incoming webhooks, and bot tokens with messages that are updated in place
-/// and answered in their thread. May depend on `integration`, `http`, `notify`, `yaml`.
+/// and answered in their thread.
 @NullMarked
 package tocsin.slack;
 

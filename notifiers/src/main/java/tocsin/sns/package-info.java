@@ -1,5 +1,4 @@
-/// The Amazon SNS integration, its requests signed by Signature Version 4. May depend on
-/// `integration`, `http`, `notify`, `yaml`.
+/// The Amazon SNS integration, its requests signed by Signature Version 4.
 @NullMarked
 package tocsin.sns;
 

@@ -1,4 +1,4 @@
-/// The Telegram integration. May depend on `integration`, `http`, `notify`, `yaml`.
+/// The Telegram integration.
 @NullMarked
 package tocsin.telegram;
 

@@ -1,5 +1,4 @@
-/// The VictorOps (Splunk On-Call) integration. May depend on `integration`, `http`, `notify`,
-/// `yaml`.
+/// The VictorOps (Splunk On-Call) integration.
 @NullMarked
 package tocsin.victorops;
 

@@ -1,4 +1,4 @@
-/// The Webex integration. May depend on `integration`, `http`, `notify`, `yaml`.
+/// The Webex integration.
 @NullMarked
 package tocsin.webex;
 

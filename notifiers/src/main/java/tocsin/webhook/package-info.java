@@ -1,4 +1,4 @@
-/// The webhook integration. May depend on `integration`, `http`, `notify`.
+/// The webhook integration.
 @NullMarked
 package tocsin.webhook;
 

@@ -1,4 +1,4 @@
-/// The WeChat Work integration. May depend on `integration`, `http`, `notify`, `yaml`.
+/// The WeChat Work integration.
 @NullMarked
 package tocsin.wechat;
 

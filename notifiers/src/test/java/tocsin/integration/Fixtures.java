@@ -4,6 +4,7 @@ import tocsin.alert.Alert;
 import tocsin.http.Destinations;
 import tocsin.http.HttpSettings;
 import tocsin.http.Network;
+import tocsin.http.TestNetworks;
 import tocsin.http.Tls;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
@@ -15,21 +16,20 @@ import tocsin.yaml.YamlReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 
 /// What tests of integrations have in common: alerts, settings from YAML, and a wording that shows
 /// which template was asked for.
 public final class Fixtures {
-    public static final Instant NOW = Instant.parse("2026-08-16T10:00:30Z");
+    public static final Instant NOW = TestNetworks.NOW;
 
     /// Waits for answers as long as a busy machine may need.
-    public static final Network NETWORK = network(Destinations.DEFAULT, Map.of());
+    public static final Network NETWORK = TestNetworks.NETWORK;
 
     /// Waits no longer than a test of a server that hangs may last.
     public static final Network IMPATIENT =
-            network(Destinations.DEFAULT, Map.of(), Duration.ofSeconds(5));
+            TestNetworks.network(Destinations.DEFAULT, Map.of(), Duration.ofSeconds(5));
 
     /// Takes `{{ template "x" . }}` to `<x>`, `{{ status }}` to the status and a template that
     /// begins with `{{ fail` to a failure; HTML is marked as such.
@@ -56,23 +56,6 @@ public final class Fixtures {
                     };
 
     private Fixtures() {}
-
-    public static Network network(Destinations destinations, Map<String, String> environment) {
-        return network(destinations, environment, Duration.ofSeconds(10));
-    }
-
-    /// A network that waits for so long for an answer at first.
-    public static Network network(
-            Destinations destinations, Map<String, String> environment, Duration whole) {
-        return new Network(
-                new Network.Rules(
-                        destinations,
-                        new Network.Limits(
-                                Duration.ofSeconds(5), whole, Network.Limits.DEFAULT.answerBytes()),
-                        "Alertmanager/0.34.0",
-                        environment,
-                        InstantSource.fixed(NOW)));
-    }
 
     public static Defaults defaults(Map<String, String> texts) {
         return defaults(texts, NETWORK);

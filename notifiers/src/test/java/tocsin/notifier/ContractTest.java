@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 import tocsin.http.Network;
+import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.IntegrationKind;
-import tocsin.integration.Sink;
 import tocsin.notifier.Subjects.Subject;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;

@@ -2,10 +2,10 @@ package tocsin.notifier;
 
 import tocsin.discord.DiscordKind;
 import tocsin.http.Network;
+import tocsin.http.Sink;
 import tocsin.incidentio.IncidentIoKind;
 import tocsin.integration.Fixtures;
 import tocsin.integration.IntegrationKind;
-import tocsin.integration.Sink;
 import tocsin.jira.JiraKind;
 import tocsin.mattermost.MattermostKind;
 import tocsin.msteams.MsTeamsKind;

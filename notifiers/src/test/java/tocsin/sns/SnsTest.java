@@ -6,8 +6,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.http.Destinations;
+import tocsin.http.Sink;
+import tocsin.http.TestNetworks;
 import tocsin.integration.Fixtures;
-import tocsin.integration.Sink;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notifier;
@@ -59,7 +60,7 @@ final class SnsTest {
     /// Tells twice with what the environment gives; the keys are asked for once.
     private static Sink.Request told(Map<String, String> environment) throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
-            var network = Fixtures.network(Destinations.DEFAULT, environment);
+            var network = TestNetworks.network(Destinations.DEFAULT, environment);
             Notifier notifier =
                     Fixtures.read(
                             new SnsKind(),
@@ -141,7 +142,7 @@ final class SnsTest {
         Notifier notifier =
                 Fixtures.read(
                         new SnsKind(),
-                        Fixtures.network(
+                        TestNetworks.network(
                                 Destinations.DEFAULT,
                                 Map.of(
                                         "AWS_CONTAINER_CREDENTIALS_FULL_URI",

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
-import tocsin.integration.Sink;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Refused;

@@ -1,5 +1,4 @@
-/// Rule groups, their schedule, and the state machine of alerting rules. May depend on `promql.*`,
-/// `alert`, `labels`, `loop`, `replica`, `yaml`.
+/// Rule groups, their schedule, and the state machine of alerting rules.
 @NullMarked
 package tocsin.rules;
 

@@ -3,19 +3,26 @@ package tocsin.server;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.server.cli.CommandLineReader;
-import tocsin.server.cli.CommandLineReader.Request;
-import tocsin.server.cli.Options;
-import tocsin.server.cli.Version;
+import tocsin.server.cli.Cli;
 import tocsin.server.demo.Demo;
+import tocsin.server.flags.CommandLineReader;
+import tocsin.server.flags.CommandLineReader.Request;
+import tocsin.server.flags.Options;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.lifecycle.Signals;
+import tocsin.server.lifecycle.StartException;
+import tocsin.server.log.LogFormat;
+import tocsin.server.log.LogLevel;
 import tocsin.server.log.Logging;
-import tocsin.server.verbs.Verbs;
+import tocsin.server.wiring.Assembly;
+import tocsin.version.Version;
 
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 
 /// The program.
 public final class Main {
@@ -25,9 +32,7 @@ public final class Main {
 
     /// Runs the command that the arguments name; without one, the server.
     public static void main(String[] arguments) {
-        boolean verb = arguments.length > 0 && Verbs.has(arguments[0]);
-        int status = verb ? Verbs.run(arguments) : run(arguments);
-        System.exit(status);
+        System.exit(run(arguments));
     }
 
     private static int run(String... arguments) {
@@ -41,14 +46,21 @@ public final class Main {
             case "train" -> Training.run();
             case "demo" -> Demo.run(out, rest);
             case "server", "alertmanager" -> serve(out, rest);
-            default -> serve(out, arguments);
+            default -> Cli.has(command) ? runSubcommand(arguments) : serve(out, arguments);
         };
+    }
+
+    private static int runSubcommand(String... arguments) {
+        // Tests and replays print failed evaluations themselves; warnings would repeat them.
+        boolean printsFailures = Set.of("test", "replay").contains(arguments[0]);
+        Logging.configure(printsFailures ? LogLevel.ERROR : LogLevel.WARN, LogFormat.LOGFMT);
+        return Cli.run(arguments);
     }
 
     private static int serve(PrintStream out, String... arguments) {
         return switch (CommandLineReader.read(arguments)) {
             case Request.Help(String text) -> {
-                out.print(text + "\nVerbs, of which each has its own --help:\n" + Verbs.list());
+                out.print(text + "\nSubcommands, each with its own --help:\n" + Cli.list());
                 out.print(
                         "  demo: a member to try things out, with an alert that fires and ends\n");
                 out.flush();

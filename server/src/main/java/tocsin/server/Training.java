@@ -1,10 +1,13 @@
 package tocsin.server;
 
-import tocsin.server.cli.CommandLineReader;
-import tocsin.server.cli.CommandLineReader.Request;
+import tocsin.server.flags.CommandLineReader;
+import tocsin.server.flags.CommandLineReader.Request;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.lifecycle.StartException;
 import tocsin.server.log.LogFormat;
 import tocsin.server.log.LogLevel;
 import tocsin.server.log.Logging;
+import tocsin.server.wiring.Assembly;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,5 +1,5 @@
-/// Puts Tocsin together: `Main` reads the flags, `Assembly` opens everything in one straight line,
-/// `Lifecycle` closes it in reverse. May depend on everything.
+/// The entry point. `Main` runs a subcommand or starts a member. It is the only public API in
+/// `tocsin.server` and its subpackages.
 @NullMarked
 package tocsin.server;
 

@@ -11,7 +11,7 @@ import jakarta.ws.rs.Path;
 
 import org.junit.jupiter.api.Test;
 
-import tocsin.server.http.Role;
+import tocsin.config.web.Role;
 import tocsin.server.http.Roles;
 
 import java.lang.annotation.Annotation;

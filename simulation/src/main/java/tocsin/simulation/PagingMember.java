@@ -8,6 +8,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.mesh.Links;
 import tocsin.mesh.Mesh;
+import tocsin.mesh.MeshClusterView;
 import tocsin.mesh.MeshTiming;
 import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
@@ -28,7 +29,6 @@ import tocsin.testkit.Skewed;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +73,7 @@ final class PagingMember {
                                 loop,
                                 send -> loop.after(SEND_TAKES, send),
                                 mesh,
-                                new Seen(),
+                                Peers.of(new MeshClusterView(links, mesh, loop)),
                                 new MemoryHistory(1_000),
                                 () -> Long.toHexString(ids.nextLong()),
                                 new Random(seed)),
@@ -126,31 +126,6 @@ final class PagingMember {
                 Duration.ofHours(5),
                 RouteLabels.VERBATIM,
                 OutboxTerms.DEFAULT);
-    }
-
-    private final class Seen implements Peers {
-        @Override
-        public String self() {
-            return name;
-        }
-
-        @Override
-        public List<String> live() {
-            var live = new ArrayList<String>(List.of(name));
-            links.peers().forEach(peer -> live.add(peer.name()));
-            return live;
-        }
-
-        @Override
-        public boolean isInformed() {
-            return mesh.isInformed(loop);
-        }
-
-        @Override
-        public void watch(Runnable listener) {
-            links.watch(listener);
-            mesh.whenInformed(listener);
-        }
     }
 
     String name() {

@@ -6,6 +6,7 @@ import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.MemoryHistory;
 import tocsin.mesh.Mesh;
+import tocsin.mesh.MeshClusterView;
 import tocsin.mesh.MeshTiming;
 import tocsin.mesh.Settling;
 import tocsin.notify.Peers;
@@ -73,7 +74,7 @@ final class PipelineMember {
                                 loop,
                                 this::send,
                                 mesh,
-                                peers(),
+                                Peers.of(new MeshClusterView(links, mesh, loop)),
                                 history,
                                 () -> name + ground.chance().nextLong(),
                                 ground.chance()),
@@ -81,34 +82,6 @@ final class PipelineMember {
                         ground.config().apply(name, ground.receiver()),
                         registry);
         loop.after(LOOK_EVERY, this::settle);
-    }
-
-    private Peers peers() {
-        return new Peers() {
-            @Override
-            public String self() {
-                return links.self();
-            }
-
-            @Override
-            public List<String> live() {
-                var live = new ArrayList<String>();
-                links.peers().forEach(peer -> live.add(peer.name()));
-                live.add(links.self());
-                return live;
-            }
-
-            @Override
-            public boolean isInformed() {
-                return mesh.isInformed(loop);
-            }
-
-            @Override
-            public void watch(Runnable listener) {
-                links.watch(listener);
-                mesh.whenInformed(listener);
-            }
-        };
     }
 
     private void settle() {

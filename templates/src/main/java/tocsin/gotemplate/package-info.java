@@ -1,5 +1,5 @@
 /// An interpreter for Go's template language: sets of named templates, the functions they may call,
-/// and their bounded execution. May depend on `gotemplate.parse` and `gotemplate.value`.
+/// and their bounded execution.
 @NullMarked
 package tocsin.gotemplate;
 

@@ -1,5 +1,5 @@
 /// Templates of notifications: Alertmanager's data, functions and default templates, over
-/// `gotemplate`; and Mustache over the same data. May depend on `labels`, `alert`, `gotemplate`.
+/// `gotemplate`; and Mustache over the same data.
 @NullMarked
 package tocsin.template;
 

@@ -1,5 +1,4 @@
-/// What tests share: a loop in virtual time, and a replicated map that stays at home. May depend on
-/// the kernel only.
+/// What tests share: a loop in virtual time, and a replicated map that stays at home.
 @NullMarked
 package tocsin.testkit;
 

@@ -1,5 +1,4 @@
-/// Alerts in bulk, and what the API answers meanwhile. May depend on the JDK only, so that the same
-/// load can be put on any server that speaks the API.
+/// Alerts in bulk, and what the API answers meanwhile.
 @NullMarked
 package tocsin.benchmarks.alerts;
 

@@ -1,5 +1,4 @@
-/// Links by Atomix: SWIM membership and messages, over our own wire. May depend on `mesh` and
-/// `mesh.wire`.
+/// Links by Atomix: SWIM membership and messages, over our own wire.
 @NullMarked
 package tocsin.mesh.atomix;
 

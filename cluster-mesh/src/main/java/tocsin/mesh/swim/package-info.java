@@ -1,5 +1,5 @@
 /// Who is a member: SWIM with Lifeguard's corrections, as a state machine that knows neither
-/// threads nor sockets. May depend on `loop` and `replica`.
+/// threads nor sockets.
 @NullMarked
 package tocsin.mesh.swim;
 

@@ -1,5 +1,5 @@
 /// A whole `prometheus.yml`, read far enough to say whether a Prometheus would take it. Open
-/// [PrometheusFile] first. May depend on `http`, `labels`, `files`, `duration` and `yaml`.
+/// [PrometheusFile] first.
 @NullMarked
 package tocsin.config.prometheus;
 

@@ -1,5 +1,5 @@
 /// Packets that arrive late, on kernels that cannot delay them: a process of its own, inside the
-/// network of the member that sends. Depends on nothing else of the harness.
+/// network of the member that sends.
 @NullMarked
 package tocsin.jepsen.delay;
 

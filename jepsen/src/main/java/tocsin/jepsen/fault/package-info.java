@@ -1,5 +1,5 @@
 /// Faults of real clusters and the schedule that deals them out by seed. Each can be undone, and
-/// all are undone at the end. May depend on `process`, `history`.
+/// all are undone at the end.
 @NullMarked
 package tocsin.jepsen.fault;
 

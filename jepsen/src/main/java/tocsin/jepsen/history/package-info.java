@@ -1,5 +1,5 @@
 /// What happened, as data: invocations, answers, faults and pages in order of time. Written by
-/// workloads, judged later by checkers. Depends on nothing else of the harness.
+/// workloads, judged later by checkers.
 @NullMarked
 package tocsin.jepsen.history;
 

@@ -1,5 +1,4 @@
-/// What a run looked like, as a page: the verdicts, and a timeline with the faults drawn in. May
-/// depend on `check`, `history`.
+/// What a run looked like, as a page: the verdicts, and a timeline with the faults drawn in.
 @NullMarked
 package tocsin.jepsen.report;
 

@@ -1,5 +1,5 @@
 /// What clients do while faults happen: each workload invokes operations and notes how they went;
-/// none judges. May depend on `process`, `history`.
+/// none judges.
 @NullMarked
 package tocsin.jepsen.workload;
 

@@ -25,8 +25,8 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 import tocsin.config.TocsinFile;
-import tocsin.server.cli.CommandLineReader;
-import tocsin.server.cli.CommandLineReader.Request;
+import tocsin.server.flags.CommandLineReader;
+import tocsin.server.flags.CommandLineReader.Request;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;

@@ -1,5 +1,5 @@
 /// Series in memory: where unit tests of rules and replays keep what they load and what rules
-/// write. May depend on `rules` and `promql`.
+/// write.
 @NullMarked
 package tocsin.rules.memory;
 

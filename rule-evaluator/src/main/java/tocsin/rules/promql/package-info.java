@@ -1,4 +1,4 @@
-/// Gives rules their expressions: PromQL, compiled once. May depend on `rules` and `promql`.
+/// Gives rules their expressions: PromQL, compiled once.
 @NullMarked
 package tocsin.rules.promql;
 

@@ -24,9 +24,25 @@ class PromqlExpressionsTest {
     private static final Labels OLD = Labels.of("__name__", "x", "i", "old");
     private static final Labels OTHER = Labels.of("__name__", "y");
 
+    private final MemorySeries series = new MemorySeries();
+    private final Engine engine =
+            new Engine(
+                    series,
+                    EngineOptions.SERVER,
+                    Engine.Limits.SERVER,
+                    new EngineMetrics(new PrometheusRegistry()));
+
+    @Test
+    void rulesAreGivenSamples() throws EvaluationException {
+        series.append(List.of(new Sample(ON, 590_000, 1200), new Sample(OVER, 590_000, 600)));
+        var expression = new PromqlExpressions(engine).compile("sum(x)");
+        assertThat(expression.canonical()).isEqualTo("sum(x)");
+        assertThat(expression.evaluate(600_000))
+                .containsExactly(new Sample(Labels.EMPTY, 600_000, 1800));
+    }
+
     @Test
     void theLastSampleOfEachSeriesTellsAlsoThatItIsOver() throws EvaluationException {
-        var series = new MemorySeries();
         series.append(
                 List.of(
                         new Sample(OLD, 1_000, 1),
@@ -35,12 +51,6 @@ class PromqlExpressionsTest {
                         new Sample(OVER, 2_000, 4),
                         new Sample(OVER, 3_000, StaleMarker.VALUE),
                         new Sample(OTHER, 3_000, 5)));
-        var engine =
-                new Engine(
-                        series,
-                        EngineOptions.SERVER,
-                        Engine.Limits.SERVER,
-                        new EngineMetrics(new PrometheusRegistry()));
         List<Sample> last =
                 new PromqlExpressions(engine)
                         .lastOf(List.of(Matcher.equal("__name__", "x")), 1_000, 3_000);

@@ -1,16 +1,16 @@
 package tocsin.server.demo;
 
 import tocsin.ports.FreePort;
-import tocsin.server.Assembly;
-import tocsin.server.Lifecycle;
-import tocsin.server.Signals;
-import tocsin.server.StartException;
-import tocsin.server.cli.CommandLineReader;
-import tocsin.server.cli.CommandLineReader.Request;
-import tocsin.server.cli.Options;
+import tocsin.server.flags.CommandLineReader;
+import tocsin.server.flags.CommandLineReader.Request;
+import tocsin.server.flags.Options;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.lifecycle.Signals;
+import tocsin.server.lifecycle.StartException;
 import tocsin.server.log.LogFormat;
 import tocsin.server.log.LogLevel;
 import tocsin.server.log.Logging;
+import tocsin.server.wiring.Assembly;
 
 import java.io.IOException;
 import java.io.PrintStream;

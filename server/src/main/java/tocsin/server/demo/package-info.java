@@ -1,5 +1,4 @@
-/// What a new user meets first: `tocsin demo`, and the built-in receiver. May depend on `loop`, and
-/// starts the server as its `Main` does.
+/// `tocsin demo`: a temporary member with an alert that fires and resolves.
 @NullMarked
 package tocsin.server.demo;
 

@@ -1,5 +1,4 @@
-/// Log lines on standard error, as logfmt or JSON, in upstream's layout. May depend on `labels`
-/// (quoting).
+/// Log lines on standard error, as logfmt or JSON, in upstream's layout.
 @NullMarked
 package tocsin.server.log;
 

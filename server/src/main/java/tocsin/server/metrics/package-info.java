@@ -1,4 +1,4 @@
-/// The exposition page, and the process's own metrics. May depend on nothing of Tocsin.
+/// Metrics of the process, its event loops and the cluster, and the self-scrape.
 @NullMarked
 package tocsin.server.metrics;
 

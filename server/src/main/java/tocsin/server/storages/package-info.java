@@ -1,5 +1,4 @@
-/// Storages elsewhere, as the configuration names them, joined to rules and to the API. May depend
-/// on `config`, `http`, `promql.*`, `rules`, `storage.*`, `server.parts` never.
+/// Storages elsewhere, as the configuration names them, joined to rules and to the API.
 @NullMarked
 package tocsin.server.storages;
 

@@ -1,5 +1,4 @@
-/// Immutable blocks of samples on disk, in Prometheus's format: written, read, merged. May depend
-/// on `labels`, `promql.source`, `promql.value`, `storage.chunk`, `storage.codec`, `storage.match`.
+/// Immutable blocks of samples on disk, in Prometheus's format: written, read, merged.
 @NullMarked
 package tocsin.storage.block;
 

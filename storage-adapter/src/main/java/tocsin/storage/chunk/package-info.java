@@ -1,5 +1,4 @@
-/// Runs of samples, compressed bit for bit as Prometheus does. May depend on `storage.codec`,
-/// `promql.value`.
+/// Runs of samples, compressed bit for bit as Prometheus does.
 @NullMarked
 package tocsin.storage.chunk;
 

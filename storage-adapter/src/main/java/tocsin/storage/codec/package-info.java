@@ -1,4 +1,4 @@
-/// Bytes in and out: growable output, bounded input, bit streams. May depend on nothing of ours.
+/// Bytes in and out: growable output, bounded input, bit streams.
 @NullMarked
 package tocsin.storage.codec;
 

@@ -1,5 +1,4 @@
-/// The newest samples, in memory: series, their chunks, and the index of labels. May depend on
-/// `labels`, `promql.source`, `promql.value`, `storage.chunk`, `storage.codec`.
+/// The newest samples, in memory: series, their chunks, and the index of labels.
 @NullMarked
 package tocsin.storage.head;
 

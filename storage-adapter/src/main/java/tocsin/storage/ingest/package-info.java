@@ -1,5 +1,4 @@
-/// Samples from outside: remote write, and what it is made of. May depend on `labels`,
-/// `promql.value`, `storage.head`, `storage.local`.
+/// Samples from outside: remote write, and what it is made of.
 @NullMarked
 package tocsin.storage.ingest;
 

@@ -1,5 +1,4 @@
-/// The embedded store: one folder, opened once. May depend on `labels`, `promql.source`, `rules`,
-/// `storage.head`, `storage.wal`, `storage.block`.
+/// The embedded store: one folder, opened once.
 @NullMarked
 package tocsin.storage.local;
 

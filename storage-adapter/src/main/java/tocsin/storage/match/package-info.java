@@ -1,5 +1,4 @@
-/// What a matcher asks of an index: the values it names, or a test on each value. May depend on
-/// `labels`.
+/// What a matcher asks of an index: the values it names, or a test on each value.
 @NullMarked
 package tocsin.storage.match;
 

@@ -1,5 +1,4 @@
-/// OpenMetrics text, made into blocks. May depend on `labels`, `promql.value`, `storage.block`,
-/// `storage.chunk`.
+/// OpenMetrics text, made into blocks.
 @NullMarked
 package tocsin.storage.openmetrics;
 

@@ -1,5 +1,4 @@
-/// Metrics of OpenTelemetry, as its exporters send them by OTLP over HTTP. May depend on `labels`,
-/// `promql.value`, `storage.codec`, `storage.head`, `storage.ingest`, `storage.local`.
+/// Metrics of OpenTelemetry, as its exporters send them by OTLP over HTTP.
 @NullMarked
 package tocsin.storage.otlp;
 

@@ -1,6 +1,5 @@
 /// Remote read, both ends: other servers read this store, and a store elsewhere is a source of
-/// series here. May depend on `labels`, `promql.source`, `promql.value`, `storage.chunk`,
-/// `storage.codec`, `storage.ingest`, `storage.local`, `storage.remote`.
+/// series here.
 @NullMarked
 package tocsin.storage.read;
 

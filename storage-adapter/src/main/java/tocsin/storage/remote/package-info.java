@@ -1,6 +1,5 @@
 /// Storages elsewhere: queries pushed down to any server with Prometheus's HTTP API, results
-/// written back by remote write from a queue on disk. May depend on `labels`, `promql.ast`,
-/// `promql.parse`, `rules`, `storage.codec`.
+/// written back by remote write from a queue on disk.
 @NullMarked
 package tocsin.storage.remote;
 

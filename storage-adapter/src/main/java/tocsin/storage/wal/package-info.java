@@ -1,5 +1,4 @@
-/// The log of the head, in Prometheus's format: segments of pages of checked record fragments. May
-/// depend on `labels`, `storage.chunk`, `storage.codec`.
+/// The log of the head, in Prometheus's format: segments of pages of checked record fragments.
 @NullMarked
 package tocsin.storage.wal;
 

@@ -1,5 +1,5 @@
 /// Go's template language as text: lexer, parser, and the tree, which stays as parsed. Error
-/// messages are Go's. May depend on `gotemplate.value`.
+/// messages are Go's.
 @NullMarked
 package tocsin.gotemplate.parse;
 

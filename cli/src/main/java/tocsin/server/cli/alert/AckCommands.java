@@ -1,0 +1,152 @@
+package tocsin.server.cli.alert;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import tocsin.labels.Matcher;
+import tocsin.labels.MatcherText;
+import tocsin.server.cli.command.Arguments;
+import tocsin.server.cli.command.CommandException;
+import tocsin.server.cli.command.CommandGroup;
+import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.HttpCalls;
+import tocsin.server.cli.output.Json;
+import tocsin.server.cli.output.Table;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+
+/// `ack`: who looks after which alerts.
+public final class AckCommands {
+    private static final String PATH = "/acks";
+    private static final String FINGERPRINT = "[0-9a-f]{16}";
+
+    private AckCommands() {}
+
+    public static CommandLine all(Globals globals) {
+        return new CommandLine(new CommandGroup())
+                .addSubcommand(new Add(globals))
+                .addSubcommand(new Query(globals))
+                .addSubcommand(new Remove(globals));
+    }
+
+    /// `ack add`.
+    @Command(name = "add", description = "Say that you look after alerts.")
+    static final class Add implements Callable<Integer> {
+        private final Globals globals;
+
+        @Option(
+                names = {"-a", "--author"},
+                description = "Who looks after them.")
+        String author = System.getProperty("user.name", "");
+
+        @Option(
+                names = {"-c", "--comment"},
+                description = "What others should know.")
+        String comment = "";
+
+        @Option(
+                names = {"-d", "--duration"},
+                defaultValue = "1d",
+                description = "When to ask again, if they still fire then.")
+        String duration = "1d";
+
+        @Parameters(arity = "0..*", description = "A fingerprint, or matchers; all must match.")
+        List<String> alerts = List.of();
+
+        Add(Globals globals) {
+            this.globals = globals;
+        }
+
+        @Override
+        public Integer call() {
+            if (alerts.isEmpty()) {
+                throw new CommandException("expected a fingerprint, or matchers");
+            }
+            ObjectNode asked = Json.MAPPER.createObjectNode();
+            if (alerts.size() == 1 && alerts.getFirst().matches(FINGERPRINT)) {
+                asked.put("fingerprint", alerts.getFirst());
+            } else {
+                var matchers = asked.putArray("matchers");
+                for (Matcher each : Arguments.matchers(alerts, globals.matchers())) {
+                    matchers.add(MatcherText.of(each));
+                }
+            }
+            asked.put("createdBy", author).put("comment", comment).put("duration", duration);
+            print(globals, globals.own().post(PATH, asked));
+            return 0;
+        }
+    }
+
+    /// `ack query`.
+    @Command(name = "query", description = "Show who looks after what.")
+    static final class Query implements Callable<Integer> {
+        private final Globals globals;
+
+        Query(Globals globals) {
+            this.globals = globals;
+        }
+
+        @Override
+        public Integer call() {
+            print(globals, globals.own().get(PATH));
+            return 0;
+        }
+    }
+
+    /// `ack remove`.
+    @Command(name = "remove", description = "Say that you look after alerts no more.")
+    static final class Remove implements Callable<Integer> {
+        private final Globals globals;
+
+        @Option(
+                names = {"-a", "--author"},
+                description = "Who says so.")
+        String author = System.getProperty("user.name", "");
+
+        @Parameters(arity = "1..*", description = "Fingerprints.")
+        List<String> alerts = List.of();
+
+        Remove(Globals globals) {
+            this.globals = globals;
+        }
+
+        @Override
+        public Integer call() {
+            String by = HttpCalls.query(List.of(Map.entry("by", author)));
+            alerts.forEach(each -> globals.own().delete(PATH + "/" + HttpCalls.encode(each) + by));
+            return 0;
+        }
+    }
+
+    private static void print(Globals globals, JsonNode acks) {
+        if (globals.wantsJson()) {
+            globals.streams().out().print(acks + "\n");
+            return;
+        }
+        var table = new Table("Fingerprint", "By", "Since", "Until", "Comment", "Labels");
+        for (JsonNode ack : acks) {
+            table.line(
+                    ack.path("fingerprint").asText(),
+                    ack.path("createdBy").asText(),
+                    ack.path("createdAt").asText(),
+                    ack.path("endsAt").asText(),
+                    ack.path("comment").asText(),
+                    labels(ack.path("labels")));
+        }
+        table.print(globals.streams().out());
+    }
+
+    private static String labels(JsonNode labels) {
+        var sorted = new TreeMap<String, String>();
+        labels.properties().forEach(each -> sorted.put(each.getKey(), each.getValue().asText()));
+        return sorted.toString();
+    }
+}

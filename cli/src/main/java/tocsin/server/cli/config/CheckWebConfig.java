@@ -1,0 +1,41 @@
+package tocsin.server.cli.config;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+import tocsin.config.web.LoadedWebConfig;
+import tocsin.server.cli.command.CommandFiles;
+import tocsin.server.cli.command.Globals;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/// `check web-config`: whether a member would start with a file for `--web.config.file`.
+@Command(name = "web-config", description = "Check files for --web.config.file.")
+public final class CheckWebConfig implements Callable<Integer> {
+    private final Globals globals;
+
+    @Parameters(arity = "1..*", description = "Files.")
+    List<Path> files = List.of();
+
+    public CheckWebConfig(Globals globals) {
+        this.globals = globals;
+    }
+
+    @Override
+    public Integer call() {
+        CommandFiles.requireFiles(files);
+        int status = 0;
+        for (Path file : files) {
+            try {
+                LoadedWebConfig.load(file);
+                globals.streams().err().print(file + " SUCCESS\n");
+            } catch (IllegalArgumentException e) {
+                globals.streams().err().print(file + " FAILED: " + e.getMessage() + "\n");
+                status = 1;
+            }
+        }
+        return status;
+    }
+}

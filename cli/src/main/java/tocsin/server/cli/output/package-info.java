@@ -1,0 +1,5 @@
+/// Output formats: tables, JSON and times.
+@NullMarked
+package tocsin.server.cli.output;
+
+import org.jspecify.annotations.NullMarked;

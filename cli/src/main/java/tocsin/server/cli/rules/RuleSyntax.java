@@ -1,0 +1,15 @@
+package tocsin.server.cli.rules;
+
+import tocsin.config.rules.RuleTemplates;
+import tocsin.promql.parse.Parser;
+import tocsin.promql.parse.ParserOptions;
+import tocsin.rules.ExpressionSyntax;
+
+/// Whether expressions of rules are well formed, without anything to evaluate them over.
+public final class RuleSyntax {
+    private RuleSyntax() {}
+
+    public static ExpressionSyntax of(ParserOptions options) {
+        return RuleTemplates.checking(text -> Parser.parse(text, options));
+    }
+}

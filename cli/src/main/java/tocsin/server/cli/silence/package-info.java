@@ -1,0 +1,5 @@
+/// The `silence` subcommands.
+@NullMarked
+package tocsin.server.cli.silence;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,29 @@
+package tocsin.server.cli;
+
+import tocsin.server.cli.command.Streams;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/// What a verb did that ran in this process; without a file of defaults where none is given.
+public record CliRun(int status, String out, String err) {
+    public static CliRun of(String... arguments) {
+        return of(ConfigDefaults.of(List.of()), "", arguments);
+    }
+
+    static CliRun of(ConfigDefaults defaults, String in, String... arguments) {
+        var out = new ByteArrayOutputStream();
+        var err = new ByteArrayOutputStream();
+        var streams =
+                new Streams(
+                        new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)),
+                        new PrintStream(out, true, StandardCharsets.UTF_8),
+                        new PrintStream(err, true, StandardCharsets.UTF_8));
+        int status = Cli.run(streams, defaults, arguments);
+        return new CliRun(
+                status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+}

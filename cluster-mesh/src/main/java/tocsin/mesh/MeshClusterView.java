@@ -1,0 +1,52 @@
+package tocsin.mesh;
+
+import tocsin.cluster.ClusterView;
+import tocsin.loop.EventLoop;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The cluster according to the mesh. The server and the simulation both use it.
+public final class MeshClusterView implements ClusterView {
+    private final Links links;
+    private final Mesh mesh;
+    private final EventLoop loop;
+
+    /// A view for `loop`. [#isInformed] covers the replicated maps that this loop owns.
+    public MeshClusterView(Links links, Mesh mesh, EventLoop loop) {
+        this.links = links;
+        this.mesh = mesh;
+        this.loop = loop;
+    }
+
+    @Override
+    public String self() {
+        return links.self();
+    }
+
+    @Override
+    public List<String> live() {
+        var live = new ArrayList<String>();
+        links.peers().forEach(peer -> live.add(peer.name()));
+        live.add(links.self());
+        return live;
+    }
+
+    @Override
+    public boolean isInMajority() {
+        int others = links.peers().size();
+        int all = 1 + Math.max(links.named(), others + links.failed());
+        return 2 * (1 + others) > all;
+    }
+
+    @Override
+    public boolean isInformed() {
+        return mesh.isInformed(loop);
+    }
+
+    @Override
+    public void watch(Runnable listener) {
+        links.watch(listener);
+        mesh.whenInformed(listener);
+    }
+}

@@ -1,0 +1,29 @@
+package tocsin.config.web;
+
+import tocsin.config.web.WebConfigFile.BadFileException;
+
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Optional;
+
+/// A web configuration with its certificate and key loaded. The server and `check web-config` both
+/// load it here, so they accept the same files.
+public record LoadedWebConfig(WebConfig config, Optional<ServerTls> tls) {
+    /// Reads the file and the files that it names.
+    ///
+    /// @throws IllegalArgumentException with every problem, one on each line
+    public static LoadedWebConfig load(Path file) {
+        try {
+            WebConfig config = WebConfigFile.readWithNamed(file);
+            return new LoadedWebConfig(
+                    config,
+                    config.tls().isPresent()
+                            ? Optional.of(ServerTls.of(config.tls().get()))
+                            : Optional.empty());
+        } catch (BadFileException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalArgumentException(file + ": tls_server_config: " + e.getMessage(), e);
+        }
+    }
+}

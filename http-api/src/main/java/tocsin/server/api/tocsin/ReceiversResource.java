@@ -1,0 +1,150 @@
+package tocsin.server.api.tocsin;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.config.web.Role;
+import tocsin.integration.WordingException;
+import tocsin.server.api.tocsin.Outgoing.Tested;
+import tocsin.server.api.tocsin.ReceiverHealth.Line;
+import tocsin.server.http.Needs;
+import tocsin.template.TemplateData.Facts;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// `/api/tocsin/v1/receivers`: how each receiver does, and tests of it; and the data that templates
+/// see of a group.
+@Path("/api/tocsin/v1")
+public final class ReceiversResource {
+    private final Outgoing outgoing;
+
+    /// The receivers of this member.
+    public ReceiversResource(Outgoing outgoing) {
+        this.outgoing = outgoing;
+    }
+
+    /// Every integration of every receiver.
+    @GET
+    @Path("receivers")
+    public Response list() throws InterruptedException {
+        List<Line> lines = ReceiverHealth.of(outgoing);
+        return OutboxPages.answer(pages -> {
+            pages.json().writeStartArray();
+            for (Line line : lines) {
+                write(pages.json(), line);
+            }
+            pages.json().writeEndArray();
+        });
+    }
+
+    private static void write(JsonGenerator json, Line line) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("receiver", line.place().receiver());
+        json.writeStringField("integration", line.place().integration());
+        json.writeNumberField("index", line.place().index());
+        json.writeBooleanField("sendResolved", line.sendResolved());
+        instant(json, "lastSuccess", line.health().lastSuccess());
+        if (line.health().lastFailure().isPresent()) {
+            var failure = line.health().lastFailure().get();
+            json.writeObjectFieldStart("lastError");
+            json.writeStringField("at", failure.at().toString());
+            json.writeStringField("reason", failure.reason());
+            json.writeStringField("error", failure.cause());
+            json.writeEndObject();
+        }
+        json.writeNumberField("attempts", line.health().attempts());
+        json.writeNumberField("failuresInARow", line.health().failures());
+        json.writeNumberField("lastLatencySeconds", line.health().latency().toNanos() / 1e9);
+        json.writeNumberField("queued", line.queued());
+        json.writeNumberField("pending", line.pending());
+        json.writeNumberField("dead", line.dead());
+        json.writeNumberField("oldestSeconds", line.oldest().toNanos() / 1e9);
+        instant(json, "pausedUntil", line.pausedUntil());
+        json.writeEndObject();
+    }
+
+    private static void instant(JsonGenerator json, String field, Optional<Instant> at)
+            throws IOException {
+        if (at.isPresent()) {
+            json.writeStringField(field, at.get().toString());
+        }
+    }
+
+    /// The same for any name: the Prometheus Operator gives names with slashes, which no path
+    /// holds.
+    @POST
+    @Path("receivers/test")
+    public Response testNamed(@QueryParam("name") @Nullable String name)
+            throws InterruptedException {
+        if (name == null) {
+            throw OutboxPages.refused(400, "name: expected the name of a receiver");
+        }
+        return test(name);
+    }
+
+    /// Tells every integration of a receiver that this is a test, and what each answered.
+    @POST
+    @Path("receivers/{name}/test")
+    public Response test(@PathParam("name") String name) throws InterruptedException {
+        List<Tested> tested =
+                outgoing.test(name)
+                        .orElseThrow(() ->
+                                OutboxPages.refused(404, "there is no receiver \"" + name + "\""));
+        return OutboxPages.answer(pages -> pages.tested(tested));
+    }
+
+    /// What a template sees of a group, as upstream's JSON: of one there is, or was.
+    @GET
+    @Path("template/data")
+    @Needs(Role.EDITOR)
+    public Response data(@QueryParam("group") @Nullable String group) throws InterruptedException {
+        if (group == null || group.isEmpty()) {
+            throw OutboxPages.refused(400, "group: expected a group's key");
+        }
+        Facts facts = outgoing.facts(group).orElseThrow(() -> unknown(group));
+        return OutboxPages.answer(pages -> pages.facts(facts));
+    }
+
+    /// What the template in the body makes of a group, beside the templates of the configuration.
+    @POST
+    @Path("template/render")
+    @Consumes(MediaType.WILDCARD)
+    public Response render(
+            @QueryParam("group") @Nullable String group,
+            @QueryParam("type") @Nullable String type,
+            String template)
+            throws InterruptedException {
+        if (group == null || group.isEmpty()) {
+            throw OutboxPages.refused(400, "group: expected a group's key");
+        }
+        if (type != null && !type.equals("text") && !type.equals("html")) {
+            throw OutboxPages.refused(400, "type: expected text or html, got \"" + type + "\"");
+        }
+        try {
+            String text =
+                    outgoing.render(group, template, "html".equals(type))
+                            .orElseThrow(() -> unknown(group));
+            return Response.ok(text, "text/plain; charset=utf-8").build();
+        } catch (WordingException e) {
+            throw OutboxPages.refused(422, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static WebApplicationException unknown(String group) {
+        return OutboxPages.refused(404, "nothing is known of a group \"" + group + "\"");
+    }
+}

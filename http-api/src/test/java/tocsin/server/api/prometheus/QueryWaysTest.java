@@ -1,0 +1,140 @@
+package tocsin.server.api.prometheus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.labels.Labels;
+import tocsin.promql.eval.Engine;
+import tocsin.promql.eval.EngineMetrics;
+import tocsin.promql.eval.EngineOptions;
+import tocsin.promql.parse.Parser;
+import tocsin.rules.SampleSink.Sample;
+import tocsin.server.http.ClientWatch;
+import tocsin.server.http.Errors;
+import tocsin.server.http.HttpServer;
+import tocsin.server.http.LoopbackServer;
+import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.StoreSettings;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.zip.GZIPInputStream;
+
+/// A posted query is answered by the short way as by the long one, which a request with anything in
+/// its URL takes.
+final class QueryWaysTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    private static final int SERIES = 400;
+
+    private static final List<String> FORMS =
+            List.of(
+                    "query=m",
+                    "query=" + encoded("sum by (i) (m{i=~\"1.\"}) > 2") + "&stats=1",
+                    "query=m&limit=3",
+                    "query=" + encoded("\"a text & ü\""),
+                    "query=" + encoded("m + on () group_left () m"),
+                    "query=" + encoded("sum(("),
+                    "query=m&time=never",
+                    "query=m&limit=-1",
+                    "query=%zz",
+                    "nothing=1",
+                    "query=m&start=%d&end=%d&step=1"
+                            .formatted(NOW.getEpochSecond() - 300, NOW.getEpochSecond()),
+                    "query=m&start=1&end=0&step=1");
+
+    private final HttpClient client = HttpClient.newHttpClient();
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private static void fill(LocalStore store) {
+        var samples = new ArrayList<Sample>();
+        for (int i = 0; i < SERIES; i++) {
+            samples.add(
+                    new Sample(
+                            Labels.of("__name__", "m", "i", "" + i),
+                            NOW.toEpochMilli() - 60_000,
+                            i / 7.0));
+        }
+        assertThat(store.append(samples)).isEmpty();
+    }
+
+    private HttpResponse<byte[]> ask(HttpServer server, String path, String form, boolean packed)
+            throws IOException, InterruptedException {
+        int port = server.addresses().getFirst().getPort();
+        var request =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/" + path))
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .POST(BodyPublishers.ofString(form));
+        if (packed) {
+            request.header("Accept-Encoding", "gzip");
+        }
+        return client.send(request.build(), BodyHandlers.ofByteArray());
+    }
+
+    /// What of an answer has to be the same; what a query took is not.
+    private static List<Object> shown(HttpResponse<byte[]> answer) throws IOException {
+        List<Object> shown = new ArrayList<>();
+        shown.add(answer.statusCode());
+        for (String name : List.of("Content-Type", "Vary", "Content-Encoding")) {
+            shown.add(String.join(", ", answer.headers().allValues(name)));
+        }
+        byte[] body = answer.body();
+        if (answer.headers().firstValue("Content-Encoding").isPresent()) {
+            body = new GZIPInputStream(new ByteArrayInputStream(body)).readAllBytes();
+        }
+        String text = new String(body, StandardCharsets.UTF_8);
+        shown.add(text.replaceAll("\"execTotalTime\":[^}]*", ""));
+        return shown;
+    }
+
+    @Test
+    void bothWaysGiveTheSameAnswer(@TempDir Path folder) throws Exception {
+        var metrics = new PrometheusRegistry();
+        try (LocalStore store = LocalStore.open(StoreSettings.of(folder), metrics, new Random(1));
+                ClientWatch clients = ClientWatch.open();
+                HttpServer server = server(store, clients, metrics)) {
+            fill(store);
+            for (String form : FORMS) {
+                for (String path : List.of("query", "query_range")) {
+                    for (boolean packed : new boolean[] {false, true}) {
+                        assertThat(shown(ask(server, path, form, packed)))
+                                .as("%s by %s, packed: %s", form, path, packed)
+                                .isEqualTo(shown(ask(server, path + "?x=1", form, packed)));
+                    }
+                }
+            }
+        }
+    }
+
+    private static HttpServer server(
+            LocalStore store, ClientWatch clients, PrometheusRegistry metrics) throws Exception {
+        var options = EngineOptions.SERVER;
+        var engine = new Engine(store, options, Engine.Limits.SERVER, new EngineMetrics(metrics));
+        var queries =
+                new QueryResource(
+                        engine, text -> Parser.parse(text, options.parser()), clients, () -> NOW);
+        var conventions = new PromConventions();
+        List<Object> resources = new ArrayList<>(queries.shortcuts(() -> true));
+        resources.addAll(List.of(new Errors(List.of(conventions)), conventions, queries));
+        return LoopbackServer.start("", resources, metrics);
+    }
+}

@@ -1,0 +1,72 @@
+package tocsin.server.api.prometheus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+import tocsin.server.http.BoundedInput;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Random;
+
+/// Bodies that were damaged are unpacked to something or refused, and never claim more memory than
+/// a request may.
+class SnappyTest {
+    private static final int MUTANTS = Integer.getInteger("tocsin.fuzz", 20_000);
+
+    private static byte[] read(byte[] body) throws IOException {
+        try (MessageRoom.Lease lease = MessageRoom.ofOne().lease()) {
+            return Snappy.read(new ByteArrayInputStream(body), lease);
+        }
+    }
+
+    @Test
+    void whatIsReceivedAtOnceHasALimit() throws IOException {
+        var room = MessageRoom.ofOne();
+        byte[] body = Snappy.packed(new byte[MessageRoom.MAX_BYTES]);
+        try (MessageRoom.Lease first = room.lease();
+                MessageRoom.Lease second = room.lease()) {
+            assertThat(Snappy.read(new ByteArrayInputStream(body), first)).hasSize(32 << 20);
+            assertThat(Snappy.read(new ByteArrayInputStream(body), second)).hasSize(32 << 20);
+            try (MessageRoom.Lease third = room.lease()) {
+                assertThatThrownBy(() -> Snappy.read(new ByteArrayInputStream(body), third))
+                        .isInstanceOf(MessageRoom.FullException.class);
+            }
+        }
+        byte[] plain = new byte[MessageRoom.MAX_BYTES];
+        new Random(1).nextBytes(plain);
+        try (MessageRoom.Lease again = room.lease()) {
+            assertThat(again.read(new ByteArrayInputStream(plain))).isEqualTo(plain);
+        }
+        try (MessageRoom.Lease again = room.lease()) {
+            byte[] more = Arrays.copyOf(plain, plain.length + 1);
+            assertThatThrownBy(() -> again.read(new ByteArrayInputStream(more)))
+                    .isInstanceOf(BoundedInput.TooLong.class);
+        }
+    }
+
+    @Test
+    void aDamagedBodyIsUnpackedOrRefused() throws IOException {
+        byte[] message = "ab abc abcd abcde ".repeat(20).getBytes(StandardCharsets.UTF_8);
+        byte[] packed = Snappy.packed(message);
+        assertThat(read(packed)).isEqualTo(message);
+        var random = new Random(3);
+        int refused = 0;
+        for (int i = 0; i < MUTANTS; i++) {
+            byte[] bad = Arrays.copyOf(packed, 1 + random.nextInt(packed.length));
+            for (int flips = random.nextInt(4); flips > 0; flips--) {
+                bad[random.nextInt(bad.length)] = (byte) random.nextInt();
+            }
+            try {
+                read(bad);
+            } catch (IllegalArgumentException _) {
+                refused++;
+            }
+        }
+        assertThat(refused).isPositive();
+    }
+}

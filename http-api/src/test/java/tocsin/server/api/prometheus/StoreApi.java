@@ -1,0 +1,85 @@
+package tocsin.server.api.prometheus;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.labels.Labels;
+import tocsin.promql.eval.Engine;
+import tocsin.promql.eval.EngineMetrics;
+import tocsin.promql.eval.EngineOptions;
+import tocsin.promql.parse.Parser;
+import tocsin.rules.SampleSink.Sample;
+import tocsin.server.http.ClientWatch;
+import tocsin.server.http.Errors;
+import tocsin.server.http.HttpServer;
+import tocsin.server.http.LoopbackServer;
+import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.StoreSettings;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/// What there is to ask of a store, over HTTP.
+final class StoreApi implements AutoCloseable {
+    private final LocalStore store;
+    private final ClientWatch clients = ClientWatch.open();
+    private final HttpServer server;
+    private final HttpClient client = HttpClient.newHttpClient();
+
+    StoreApi(Path folder, Instant now) throws Exception {
+        var metrics = new PrometheusRegistry();
+        store = LocalStore.open(StoreSettings.of(folder), metrics, new Random(1));
+        var options = EngineOptions.SERVER;
+        var engine = new Engine(store, options, Engine.Limits.SERVER, new EngineMetrics(metrics));
+        var conventions = new PromConventions();
+        server =
+                LoopbackServer.start(
+                        "",
+                        List.of(
+                                new Errors(List.of(conventions)),
+                                conventions,
+                                new QueryResource(
+                                        engine,
+                                        text -> Parser.parse(text, options.parser()),
+                                        clients,
+                                        () -> now),
+                                new SeriesResource(store, Parser::selector, Map::of),
+                                new ExemplarsResource(
+                                        (_, _, _) -> List.of(),
+                                        text -> Parser.parse(text, options.parser()))),
+                        metrics);
+    }
+
+    LocalStore store() {
+        return store;
+    }
+
+    void add(Labels labels, Instant at, double value) {
+        store.append(List.of(new Sample(labels, at.toEpochMilli(), value)));
+    }
+
+    /// Status and body of what stands behind `/api/v1/`.
+    String get(String path) throws IOException, InterruptedException {
+        int port = server.addresses().getFirst().getPort();
+        URI address = URI.create("http://127.0.0.1:" + port + "/api/v1/" + path);
+        HttpResponse<String> answer =
+                client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
+        return answer.statusCode() + " " + answer.body().strip();
+    }
+
+    @Override
+    public void close() throws IOException {
+        client.close();
+        server.close();
+        clients.close();
+        store.close();
+    }
+}

@@ -1,0 +1,158 @@
+package tocsin.server.api.tocsin;
+
+import tocsin.integration.WordingException;
+import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.nflog.LogKey;
+import tocsin.notify.Delivery;
+import tocsin.notify.Destination;
+import tocsin.notify.Integration;
+import tocsin.notify.Receiver;
+import tocsin.outbox.Health;
+import tocsin.outbox.Letter;
+import tocsin.outbox.Letters;
+import tocsin.outbox.Place;
+import tocsin.outbox.Terms;
+import tocsin.template.TemplateData.Facts;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// A member with one dead and one pending letter.
+public final class FakeOutgoing implements Outgoing {
+    public static final String GROUP = "{}:{alertname=\"Down\"}";
+
+    /// Beside that of the chat.
+    public final List<Destination> otherDestinations = new ArrayList<>();
+
+    private final List<Letters.Entry> letters = new ArrayList<>();
+    private final List<String> decided = new ArrayList<>();
+    private final Instant now;
+
+    public FakeOutgoing(Instant now) {
+        this.now = now;
+        letters.add(letter("pager", Letter.State.DEAD, 9, "400: no such channel"));
+        letters.add(letter("chat", Letter.State.PENDING, 3, "503: <busy>"));
+    }
+
+    private Letters.Entry letter(String receiver, Letter.State state, int attempts, String cause) {
+        return new Letters.Entry(
+                new LogKey(GROUP, receiver, "webhook", 0),
+                new Letter(
+                        state,
+                        now.minusSeconds(90),
+                        now,
+                        attempts,
+                        Set.of(new Fingerprint(1)),
+                        Set.of(),
+                        "serverError",
+                        cause,
+                        List.of()));
+    }
+
+    @Override
+    public Instant now() {
+        return now;
+    }
+
+    @Override
+    public List<Letters.Entry> letters() {
+        return List.copyOf(letters);
+    }
+
+    @Override
+    public int decide(List<LogKey> keys, Letter.State as) {
+        keys.forEach(key -> decided.add(as + " " + key.receiver()));
+        letters.removeIf(entry -> keys.contains(entry.key()));
+        return keys.size();
+    }
+
+    @Override
+    public List<Receiver> receivers() {
+        return List.of(receiver("pager"), receiver("chat"));
+    }
+
+    private static Receiver receiver(String name) {
+        return new Receiver(name, List.of(new Integration("webhook", 0, true, _ -> delivered())));
+    }
+
+    private static Delivery delivered() {
+        return new Delivery.Delivered(Map.of(), "status 200");
+    }
+
+    @Override
+    public List<Destination> destinations() {
+        var failure = new Health.Failure(now, "serverError", "503: <busy>");
+        var all = new ArrayList<>(otherDestinations);
+        all.add(
+                new Destination(
+                        new Place("chat", "webhook", 0),
+                        Terms.DEFAULT,
+                        new Health(
+                                Optional.of(now.minusSeconds(60)),
+                                Optional.of(failure),
+                                7,
+                                3,
+                                Duration.ofMillis(20)),
+                        2,
+                        now.plusSeconds(30)));
+        return all;
+    }
+
+    @Override
+    public Optional<List<Tested>> test(String receiver) {
+        Delivery refused = new Delivery.Refused(Delivery.Reason.AUTH_ERROR, "401: who?");
+        Delivery answer = receiver.equals("pager") ? delivered() : refused;
+        return receiver.equals("nobody")
+                ? Optional.empty()
+                : Optional.of(
+                        List.of(
+                                new Tested(
+                                        new Place(receiver, "webhook", 0),
+                                        answer,
+                                        Duration.ofMillis(12))));
+    }
+
+    @Override
+    public Optional<Facts> facts(String groupKey) {
+        return groupKey.equals(GROUP)
+                ? Optional.of(
+                        new Facts(
+                                "pager",
+                                "firing",
+                                List.of(),
+                                "unknown",
+                                Labels.of("alertname", "Down"),
+                                Labels.EMPTY,
+                                Labels.EMPTY,
+                                Labels.EMPTY,
+                                "http://am"))
+                : Optional.empty();
+    }
+
+    @Override
+    public List<String> groups(String receiver) {
+        return receiver.equals("pager") ? List.of(GROUP) : List.of();
+    }
+
+    @Override
+    public Optional<String> render(String groupKey, String template, boolean html)
+            throws WordingException {
+        if (template.contains("{{")) {
+            throw new WordingException("template: :1: as asked");
+        }
+        return groupKey.equals(GROUP)
+                ? Optional.of((html ? "html" : "text") + " <" + template + ">")
+                : Optional.empty();
+    }
+
+    /// What was decided, letter by letter.
+    public List<String> decided() {
+        return decided;
+    }
+}

@@ -1,0 +1,175 @@
+package tocsin.server.http.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
+import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint.SslSessionData;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.http.Destinations;
+import tocsin.http.HttpSender;
+import tocsin.http.HttpSettings;
+import tocsin.http.Network;
+import tocsin.http.Secret;
+import tocsin.http.TestCertificate;
+import tocsin.http.Tls;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What notifications are sent with, against a server that wants a certificate: HTTP/2 where both
+/// can, and a certificate that is replaced on the disk is shown from then on.
+class SenderOverTlsTest {
+    private final Network network =
+            new Network(
+                    new Network.Rules(
+                            Destinations.DEFAULT,
+                            Network.Limits.DEFAULT,
+                            "test",
+                            Map.of(),
+                            InstantSource.system()));
+    private final Server server = new Server();
+
+    @TempDir private Path folder;
+    private ServerConnector connector;
+    private TestCertificate replaced;
+
+    /// Answers with the protocol, who asked, and what was said.
+    private static final class Mirror extends Handler.Abstract {
+        @Override
+        public boolean handle(Request request, Response response, Callback callback)
+                throws Exception {
+            var session = (SslSessionData) request.getAttribute(SslSessionData.ATTRIBUTE);
+            X509Certificate shown = session.peerCertificates()[0];
+            String text =
+                    request.getConnectionMetaData().getHttpVersion().asString()
+                            + " "
+                            + shown.getSubjectX500Principal().getName()
+                            + " "
+                            + Content.Source.asString(request);
+            Content.Sink.write(response, true, text, callback);
+            return true;
+        }
+    }
+
+    private static KeyStore store(TestCertificate... trusted) throws Exception {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        for (TestCertificate each : trusted) {
+            store.setCertificateEntry("c" + store.size(), each.certificate());
+        }
+        return store;
+    }
+
+    @BeforeEach
+    void start() throws Exception {
+        TestCertificate host = TestCertificate.named(folder, "host");
+        host.write(folder, "host");
+        TestCertificate old = TestCertificate.named(folder, "old");
+        replaced = TestCertificate.named(folder, "replaced");
+        old.write(folder, "client");
+        KeyStore own = store();
+        own.setKeyEntry(
+                "host", host.key(), new char[0], new X509Certificate[] {host.certificate()});
+        var tls = new SslContextFactory.Server();
+        tls.setKeyStore(own);
+        tls.setKeyStorePassword("");
+        tls.setTrustStore(store(old, replaced));
+        tls.setNeedClientAuth(true);
+        var config = new HttpConfiguration();
+        config.addCustomizer(new SecureRequestCustomizer(false));
+        var alpn = new ALPNServerConnectionFactory();
+        alpn.setDefaultProtocol("http/1.1");
+        connector =
+                new ServerConnector(
+                        server,
+                        new SslConnectionFactory(tls, alpn.getProtocol()),
+                        alpn,
+                        new HTTP2ServerConnectionFactory(config),
+                        new HttpConnectionFactory(config));
+        connector.setHost("127.0.0.1");
+        server.addConnector(connector);
+        server.setHandler(new Mirror());
+        server.start();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        network.close();
+        server.stop();
+    }
+
+    private HttpSender sender(boolean http2, boolean certified) {
+        Optional<Secret> none = Optional.empty();
+        var tls =
+                new Tls(
+                        Optional.of(Secret.in(folder.resolve("host.crt"))),
+                        certified ? Optional.of(Secret.in(folder.resolve("client.crt"))) : none,
+                        certified ? Optional.of(Secret.in(folder.resolve("client.key"))) : none,
+                        Optional.empty(),
+                        false,
+                        List.of());
+        return new HttpSender(
+                new HttpSettings(
+                        new HttpSettings.Authorization.None(),
+                        tls,
+                        true,
+                        http2,
+                        HttpSettings.Proxy.NONE,
+                        Map.of()),
+                network);
+    }
+
+    private String told(HttpSender sender) throws IOException, InterruptedException {
+        URI url = URI.create("https://127.0.0.1:" + connector.getLocalPort() + "/hook");
+        return sender.send(
+                        HttpSender.Request.json(
+                                url, "{}".getBytes(StandardCharsets.UTF_8), Duration.ZERO))
+                .body();
+    }
+
+    @Test
+    void itSpeaksHttp2UnlessToldNotTo() throws Exception {
+        assertThat(told(sender(true, true))).isEqualTo("HTTP/2.0 CN=old {}");
+        assertThat(told(sender(false, true))).isEqualTo("HTTP/1.1 CN=old {}");
+    }
+
+    @Test
+    void aReplacedCertificateIsShownWithoutAReload() throws Exception {
+        HttpSender sender = sender(true, true);
+        assertThat(told(sender)).contains("CN=old");
+        replaced.write(folder, "client");
+        assertThat(told(sender)).contains("CN=replaced");
+    }
+
+    @Test
+    void withoutACertificateNothingIsTold() {
+        assertThatThrownBy(() -> told(sender(true, false))).isInstanceOf(IOException.class);
+    }
+}

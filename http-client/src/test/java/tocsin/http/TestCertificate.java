@@ -1,0 +1,97 @@
+package tocsin.http;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.List;
+
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/// Somebody with a certificate that they signed themselves, made by the JDK's own tool.
+public record TestCertificate(X509Certificate certificate, PrivateKey key) {
+    private static final String WORD = "changeit";
+
+    public static TestCertificate named(Path folder, String name) throws IOException {
+        Path store = folder.resolve(name + ".p12");
+        String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        Process made =
+                new ProcessBuilder(
+                                List.of(
+                                        keytool,
+                                        "-genkeypair",
+                                        "-alias",
+                                        "m",
+                                        "-keyalg",
+                                        "EC",
+                                        "-dname",
+                                        "CN=" + name,
+                                        "-ext",
+                                        "san=dns:" + name + ",ip:127.0.0.1,ip:2001:db8::1",
+                                        "-storetype",
+                                        "PKCS12",
+                                        "-storepass",
+                                        WORD,
+                                        "-keystore",
+                                        store.toString()))
+                        .redirectErrorStream(true)
+                        .start();
+        made.getInputStream().readAllBytes();
+        try (InputStream in = Files.newInputStream(store)) {
+            KeyStore keys = KeyStore.getInstance("PKCS12");
+            keys.load(in, WORD.toCharArray());
+            return new TestCertificate(
+                    (X509Certificate) keys.getCertificate("m"),
+                    (PrivateKey) keys.getKey("m", WORD.toCharArray()));
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /// Writes `NAME.crt` and `NAME.key`.
+    public void write(Path folder, String name) throws IOException, GeneralSecurityException {
+        Files.writeString(
+                folder.resolve(name + ".crt"), pem("CERTIFICATE", certificate.getEncoded()));
+        Files.writeString(folder.resolve(name + ".key"), pem("PRIVATE KEY", key.getEncoded()));
+    }
+
+    private static String pem(String what, byte[] bytes) {
+        String body =
+                Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                        .encodeToString(bytes);
+        return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(what, body);
+    }
+
+    /// A client that trusts this one only, and shows a certificate when it has one.
+    public SSLContext trustedBy(TestCertificate... clients)
+            throws GeneralSecurityException, IOException {
+        KeyStore trusted = empty();
+        trusted.setCertificateEntry("server", certificate);
+        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(trusted);
+        KeyStore own = empty();
+        for (TestCertificate each : clients) {
+            own.setKeyEntry(
+                    "client", each.key, new char[0], new X509Certificate[] {each.certificate});
+        }
+        var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(own, new char[0]);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
+    }
+
+    private static KeyStore empty() throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        return store;
+    }
+}

@@ -1,0 +1,26 @@
+package tocsin.cluster;
+
+import java.util.List;
+
+/// The live members, as this member sees them. A view belongs to one event loop and is read on that
+/// loop. No method blocks.
+public interface ClusterView {
+    /// This member's name, which is the same after a restart.
+    String self();
+
+    /// The names of the live members, including this one, in no particular order.
+    List<String> live();
+
+    /// Whether more than half of the expected members are live, counting this one. If not, this
+    /// member may be on the smaller side of a network partition.
+    boolean isInMajority();
+
+    /// Whether this member has received the replicated state of every live peer. This is false for
+    /// a bounded time after members meet: an alert may then have arrived before its notification
+    /// log entry.
+    boolean isInformed();
+
+    /// Adds a listener that is called, on any thread, when [#live] changes or [#isInformed] becomes
+    /// true.
+    void watch(Runnable listener);
+}

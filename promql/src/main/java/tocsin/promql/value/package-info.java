@@ -1,0 +1,5 @@
+/// What PromQL computes with: floats, native histograms, columns of samples.
+@NullMarked
+package tocsin.promql.value;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,164 @@
+package tocsin.server.flags;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.OverwrittenOptionException;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.RegexTransformer;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+import tocsin.duration.DurationText;
+import tocsin.duration.GoDuration;
+import tocsin.version.Version;
+
+import java.time.Duration;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// Reads the server's flags as kingpin does, error texts included: scripts that watch for them know
+/// those.
+public final class CommandLineReader {
+    private CommandLineReader() {}
+
+    /// What a command line asks for.
+    public sealed interface Request {
+        /// Start the server.
+        record Serve(Options options) implements Request {}
+
+        /// Print how the server is used, and end with success.
+        record Help(String text) implements Request {}
+
+        /// Print this and end with success.
+        record Print(String text) implements Request {}
+
+        /// Say this on standard error and end with status 1.
+        record Refuse(String text) implements Request {}
+    }
+
+    /// Reads flags.
+    public static Request read(String... arguments) {
+        var flags = new ServerFlags();
+        CommandLine line = commandLine(flags);
+        try {
+            var parsed = line.parseArgs(arguments);
+            if (!parsed.unmatched().isEmpty()) {
+                return new Request.Refuse(error(unknown(parsed.unmatched().getFirst())));
+            }
+            if (parsed.isUsageHelpRequested()) {
+                return new Request.Help(Usage.of(commandLine(new ServerFlags())));
+            }
+            if (flags.version) {
+                return new Request.Print(Version.text("tocsin"));
+            }
+            return new Request.Serve(flags.options(texts(line)));
+        } catch (ParameterException e) {
+            return new Request.Refuse(error(reason(e)));
+        } catch (IllegalArgumentException e) {
+            return new Request.Refuse(error(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,6})([KMGT])i?B");
+
+    /// As upstream's flags are negated, which have dots in their names.
+    private static final RegexTransformer NEGATION =
+            new RegexTransformer.Builder()
+                    .addPattern("^--no-(\\w[-.\\w]*)$", "--$1", "--[no-]$1")
+                    .addPattern("^--(\\w[-.\\w]*)$", "--no-$1", "--[no-]$1")
+                    .build();
+
+    private static CommandLine commandLine(ServerFlags flags) {
+        return new CommandLine(flags)
+                .setPosixClusteredShortOptionsAllowed(false)
+                .setAbbreviatedOptionsAllowed(false)
+                .setTrimQuotes(false)
+                .setUsageHelpWidth(110)
+                .registerConverter(Duration.class, CommandLineReader::duration)
+                .registerConverter(Long.TYPE, CommandLineReader::count)
+                .setNegatableOptionTransformer(NEGATION);
+    }
+
+    private static SequencedMap<String, String> texts(CommandLine line) {
+        var texts = new TreeMap<String, String>();
+        for (var option : line.getCommandSpec().options()) {
+            texts.put(option.longestName().replaceFirst("^-+", ""), Usage.value(option));
+        }
+        return texts;
+    }
+
+    /// A number, or a size as Prometheus writes it: `512MB`, `10GB`, in powers of 1024.
+    private static long count(String text) {
+        var size = SIZE.matcher(text);
+        if (size.matches()) {
+            int power = 1 + "KMGT".indexOf(size.group(2));
+            return Long.parseLong(size.group(1)) << (10 * power);
+        }
+        if (!text.matches("-?\\d{1,18}")) {
+            throw new CommandLine.TypeConversionException(
+                    "'" + text + "' is neither a number nor a size such as 512MB or 10GB");
+        }
+        return Long.parseLong(text);
+    }
+
+    /// Alertmanager's flags take `1.5h` and no days, Prometheus's take `15d` and no fractions.
+    private static Duration duration(String text) {
+        try {
+            return DurationText.parse(text);
+        } catch (IllegalArgumentException _) {
+            return likeAlertmanager(text);
+        }
+    }
+
+    private static Duration likeAlertmanager(String text) {
+        try {
+            return GoDuration.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new CommandLine.TypeConversionException(e.getMessage());
+        }
+    }
+
+    private static String error(String reason) {
+        return "tocsin: error: " + reason;
+    }
+
+    private static String reason(ParameterException e) {
+        return switch (e) {
+            case UnmatchedArgumentException unmatched ->
+                    unknown(unmatched.getUnmatched().getFirst());
+            case MissingParameterException missing ->
+                    "expected argument for flag '" + flag(missing.getMissing().getFirst()) + "'";
+            case OverwrittenOptionException overwritten ->
+                    "flag '"
+                            + flag(overwritten.getOverwritten()).replaceFirst("^-+", "")
+                            + "' cannot be repeated";
+            default -> cause(e);
+        };
+    }
+
+    private static String flag(@Nullable ArgSpec argument) {
+        return argument instanceof CommandLine.Model.OptionSpec option ? option.longestName() : "";
+    }
+
+    private static String cause(ParameterException e) {
+        String flag = flag(e.getArgSpec());
+        return e.getCause() instanceof CommandLine.TypeConversionException conversion
+                ? (flag.isEmpty() ? "" : "flag '" + flag + "': ") + conversion.getMessage()
+                : String.valueOf(e.getMessage());
+    }
+
+    private static String unknown(String argument) {
+        if (argument.startsWith("--")) {
+            int equals = argument.indexOf('=');
+            String name = equals < 0 ? argument : argument.substring(0, equals);
+            return "unknown long flag '" + name + "', try --help";
+        }
+        if (argument.startsWith("-") && argument.length() > 1) {
+            return "unknown short flag '" + argument.substring(0, 2) + "', try --help";
+        }
+        return "unexpected " + argument + ", try --help";
+    }
+}

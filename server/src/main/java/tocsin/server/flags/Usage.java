@@ -1,0 +1,74 @@
+package tocsin.server.flags;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Help.ColorScheme;
+import picocli.CommandLine.Help.IParamLabelRenderer;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+import tocsin.duration.DurationText;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// How the server is used, as kingpin shows it: a flag stands with its default, and with the name
+/// of what it takes only where there is none.
+final class Usage extends Help {
+    private static final IParamLabelRenderer DEFAULTS =
+            new IParamLabelRenderer() {
+                @Override
+                public Ansi.Text renderParameterLabel(
+                        ArgSpec argument, Ansi ansi, List<Ansi.IStyle> styles) {
+                    return ansi.text(
+                            argument instanceof OptionSpec flag && takesValue(flag)
+                                    ? "=" + shown(flag)
+                                    : "");
+                }
+
+                @Override
+                public String separator() {
+                    return "=";
+                }
+            };
+
+    private Usage(CommandSpec spec, ColorScheme colors) {
+        super(spec, colors);
+    }
+
+    @Override
+    public IParamLabelRenderer parameterLabelRenderer() {
+        return DEFAULTS;
+    }
+
+    /// The whole text.
+    ///
+    /// @param line whose flags have their defaults still
+    static String of(CommandLine line) {
+        return line.setHelpFactory(Usage::new).getUsageMessage(Ansi.OFF);
+    }
+
+    private static boolean takesValue(OptionSpec flag) {
+        return flag.arity().max() > 0;
+    }
+
+    private static String shown(OptionSpec flag) {
+        String value = value(flag);
+        return value.isEmpty() ? flag.paramLabel() : value;
+    }
+
+    /// The value of a flag as one would write it; empty when it has none.
+    static String value(OptionSpec flag) {
+        Object value = flag.getValue();
+        return switch (value) {
+            case null -> "";
+            case Duration duration -> DurationText.format(duration);
+            case List<?> list ->
+                    list.stream().map(String::valueOf).collect(Collectors.joining(","));
+            default -> value.toString();
+        };
+    }
+}

@@ -1,0 +1,293 @@
+package tocsin.server.reload;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.alertmanagers.AlertmanagerSet;
+import tocsin.alertmanagers.Alertmanagers;
+import tocsin.config.AlertmanagerFile;
+import tocsin.config.RuleFiles;
+import tocsin.config.TocsinFile;
+import tocsin.config.rules.RuleTemplates;
+import tocsin.http.Network;
+import tocsin.labels.MatcherParser;
+import tocsin.notify.Receiver;
+import tocsin.promql.parse.Parser;
+import tocsin.promql.parse.ParserOptions;
+import tocsin.rules.Restoration;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.flags.Options;
+import tocsin.server.lifecycle.StartException;
+import tocsin.server.metrics.ProcessMetrics;
+import tocsin.server.storages.QueryPart;
+import tocsin.yaml.Problems;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.MalformedInputException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// All configuration files: read together at the start and at each reload, every problem of all of
+/// them in one report.
+public final class ConfigPart {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigPart.class);
+
+    private final Path file;
+    private final Optional<Path> own;
+    private final List<String> ruleGlobs;
+    private final Options.Alerting alerting;
+    private final ParserOptions syntax;
+    private final AlertmanagerFile reader;
+    private final ProcessMetrics metrics;
+    private final Network network;
+    private final Quarantine ruleFiles;
+    private volatile Optional<Loaded> current = Optional.empty();
+    private volatile Optional<Instant> refused = Optional.empty();
+
+    /// The patterns of all files that the configuration names.
+    private volatile List<String> globs;
+
+    private volatile String standingRead = "";
+
+    /// What all files say.
+    ///
+    /// @param hash of `alertmanager.yml`
+    /// @param ruleEngineYaml what of it Prometheus would have in its own file
+    public record Loaded(
+            long hash,
+            AlertmanagerFile.Read routing,
+            TocsinFile.Read own,
+            List<RuleGroupSpec> rules,
+            String ruleEngineYaml) {
+        /// Copies the groups.
+        public Loaded {
+            rules = List.copyOf(rules);
+        }
+    }
+
+    /// A part that reads the files of the flags.
+    ///
+    /// @param network what integrations send by
+    public ConfigPart(
+            Options options, String externalUrl, Network network, ProcessMetrics metrics) {
+        this.file = options.configFile();
+        this.own = options.tocsinConfig();
+        this.ruleGlobs = options.rules();
+        this.globs = ruleGlobs;
+        this.alerting = options.alerting();
+        this.syntax = QueryPart.syntax(options.query());
+        this.metrics = metrics;
+        this.network = network;
+        this.ruleFiles =
+                new Quarantine(
+                        options.storage().path().resolve("rule-files"),
+                        RuleTemplates.checking(this::check),
+                        InstantSource.system());
+        this.reader =
+                new AlertmanagerFile(
+                        new MatcherParser(options.matchers(), "config"), externalUrl, network);
+    }
+
+    public void check(String expression) {
+        Parser.parse(expression, syntax);
+    }
+
+    /// Reads all files. What they say is in force once it is accepted.
+    ///
+    /// @throws StartException with every problem, a line each
+    public Loaded read() throws StartException {
+        LOG.atInfo().addKeyValue("file", file).log("Loading configuration file");
+        var problems = new Problems();
+        String written = standingOfConfiguration();
+        String text = text(file);
+        TocsinFile.Read tocsin =
+                own.isPresent()
+                        ? TocsinFile.read(own.get(), text(own.get()), problems).with(this::flagged)
+                        : TocsinFile.Read.DEFAULTS.with(this::flagged);
+        checkAlertmanagers(tocsin, problems);
+        Optional<AlertmanagerFile.Read> routing =
+                reader.read(file, text, tocsin.outgoing().mustache(), problems)
+                        .map(read -> read.with(tocsin.outgoing().terms()));
+        routing.ifPresent(read -> tocsin.outgoing().names().accept(names(read)));
+        var globs = new ArrayList<>(ruleGlobs);
+        globs.addAll(tocsin.ruleFiles());
+        var read = new ArrayList<>(globs);
+        routing.ifPresent(found -> read.addAll(found.templates()));
+        written += standing(read);
+        List<RuleGroupSpec> rules = rules(globs, tocsin, problems);
+        if (routing.isEmpty() || !problems.isEmpty()) {
+            throw new StartException(problems.report().strip());
+        }
+        routing.get()
+                .warnings()
+                .forEach(warning -> LOG.atWarn().addKeyValue("file", file).log(warning));
+        this.globs = List.copyOf(read);
+        standingRead = written;
+        metrics.quarantined(ruleFiles.quarantined().size());
+        LOG.atInfo()
+                .addKeyValue("file", file)
+                .addKeyValue("rule_groups", rules.size())
+                .log("Completed loading of configuration file");
+        return new Loaded(
+                hash(text), routing.get(), tocsin, rules, RuleEngineYaml.print(tocsin, globs));
+    }
+
+    /// All parts can use what was read: it is in force. Gives it back.
+    public Loaded accept(Loaded loaded) {
+        network.use(loaded.own().outgoing().destinations());
+        current = Optional.of(loaded);
+        metrics.loaded(Instant.now(), loaded.hash());
+        refused = Optional.empty();
+        return loaded;
+    }
+
+    private List<RuleGroupSpec> rules(
+            List<String> files, TocsinFile.Read tocsin, Problems problems) {
+        return tocsin.evaluation().quarantine()
+                ? ruleFiles.read(files, problems)
+                : RuleFiles.read(files, RuleTemplates.checking(this::check), problems);
+    }
+
+    private TocsinFile.Evaluation flagged(TocsinFile.Evaluation written) {
+        Restoration restoration = written.operation().restoration();
+        return new TocsinFile.Evaluation(
+                written.interval(),
+                written.queryOffset(),
+                alerting.resendDelay().orElse(written.resendDelay()),
+                written.operation()
+                        .with(
+                                new Restoration(
+                                        alerting.outageTolerance()
+                                                .orElse(restoration.outageTolerance()),
+                                        alerting.gracePeriod().orElse(restoration.gracePeriod()))),
+                written.quarantine());
+    }
+
+    /// What only the files named there can tell: whether TLS can be spoken.
+    private void checkAlertmanagers(TocsinFile.Read tocsin, Problems problems) {
+        for (AlertmanagerSet set : tocsin.outgoing().alerting().alertmanagers()) {
+            try {
+                Alertmanagers.Ready.over(network, set);
+            } catch (IllegalArgumentException e) {
+                String words = String.valueOf(e.getMessage());
+                problems.add(
+                        new Problems.Problem(
+                                String.valueOf(own.orElse(file)), 0, "alerting", words));
+            }
+        }
+    }
+
+    /// What `tocsin.yml` says that is in force.
+    public TocsinFile.Read own() {
+        return current.map(Loaded::own).orElse(TocsinFile.Read.DEFAULTS);
+    }
+
+    /// A word for how the files stand on the disk; another one when any was written since.
+    public String standing() {
+        return standingOfConfiguration() + standing(globs);
+    }
+
+    /// The word for how they stood before they were read the last time.
+    public String standingRead() {
+        return standingRead;
+    }
+
+    private String standingOfConfiguration() {
+        return standing(Stream.concat(Stream.of(file), own.stream()).map(Path::toString).toList());
+    }
+
+    private static String standing(List<String> files) {
+        var folders = new TreeSet<Path>();
+        for (String each : files) {
+            Path folder = Path.of(each).toAbsolutePath().getParent();
+            if (folder != null) {
+                folders.add(folder);
+            }
+        }
+        return FileStanding.of(folders) + "\n";
+    }
+
+    /// A reload was refused, by whatever part: the configuration before it runs on.
+    public void refuse() {
+        refused = Optional.of(Instant.now());
+        metrics.refused();
+    }
+
+    /// When the last reload was refused; empty when it was not.
+    public Optional<Instant> refused() {
+        return refused;
+    }
+
+    /// What was loaded last.
+    public Optional<Loaded> current() {
+        return current;
+    }
+
+    /// What the text of a routing configuration says; nothing is changed by it.
+    ///
+    /// @throws IllegalArgumentException with every problem, a line each
+    public AlertmanagerFile.Read routing(String text) {
+        var problems = new Problems();
+        return reader.read(file, text, problems)
+                .orElseThrow(() -> new IllegalArgumentException(problems.report().strip()));
+    }
+
+    /// Rule files that are not used as they are.
+    public List<RuleStand.Quarantined> quarantined() {
+        return ruleFiles.quarantined();
+    }
+
+    private static Set<String> names(AlertmanagerFile.Read read) {
+        return read.pipeline().receivers().stream().map(Receiver::name).collect(Collectors.toSet());
+    }
+
+    /// The configuration of the rule engine as it was last loaded.
+    public String ruleEngineYaml() {
+        return current.map(Loaded::ruleEngineYaml).orElse("");
+    }
+
+    private String text(Path path) throws StartException {
+        try {
+            return Files.readString(path);
+        } catch (NoSuchFileException e) {
+            throw new StartException("cannot read the configuration " + path + ": no such file", e);
+        } catch (AccessDeniedException e) {
+            throw new StartException(
+                    "cannot read the configuration " + path + ": permission denied", e);
+        } catch (MalformedInputException e) {
+            throw new StartException(
+                    "cannot read the configuration " + path + ": is not UTF-8 text", e);
+        } catch (IOException e) {
+            throw new StartException(
+                    "cannot read the configuration " + path + ": " + e.getMessage(), e);
+        }
+    }
+
+    /// 48 bits of the text's digest, as upstream has them in a gauge.
+    private static long hash(String text) {
+        try {
+            byte[] digest =
+                    MessageDigest.getInstance("SHA-256")
+                            .digest(text.getBytes(StandardCharsets.UTF_8));
+            return ByteBuffer.wrap(digest).getLong() >>> Short.SIZE;
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+}

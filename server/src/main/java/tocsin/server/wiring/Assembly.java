@@ -1,0 +1,350 @@
+package tocsin.server.wiring;
+
+import com.google.common.base.Throwables;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.config.TocsinFile;
+import tocsin.http.Destinations;
+import tocsin.http.Network;
+import tocsin.loop.LoopThread;
+import tocsin.server.api.alertmanager.AlertBounds;
+import tocsin.server.api.prometheus.ProcessView;
+import tocsin.server.flags.HostPort;
+import tocsin.server.flags.Options;
+import tocsin.server.http.ClientWatch;
+import tocsin.server.http.ControlPages;
+import tocsin.server.http.Entrance;
+import tocsin.server.http.HttpServer;
+import tocsin.server.http.HttpSettings;
+import tocsin.server.http.security.LiveWebConfig;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.lifecycle.StartException;
+import tocsin.server.metrics.GaugeReading;
+import tocsin.server.metrics.LoopMetrics;
+import tocsin.server.metrics.ProcessMetrics;
+import tocsin.server.metrics.SelfScrape;
+import tocsin.server.reload.ConfigPart;
+import tocsin.server.replay.Replays;
+import tocsin.version.Version;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// Opens everything a member consists of, in one straight line, and joins the parts that have never
+/// met.
+public final class Assembly {
+    private static final Logger LOG = LoggerFactory.getLogger(Assembly.class);
+
+    private final SelfScraping scraping;
+    private final ConfigPart config;
+    private final StoragesPart storages;
+    private final PipelinePart pipeline;
+    private final RulesPart rules;
+    private final AlertmanagersPart alertmanagers;
+    private final HttpServer http;
+
+    /// Held by whoever loads, or begins.
+    private final ReentrantLock loading = new ReentrantLock();
+
+    private boolean hasBegun;
+
+    private Assembly(
+            SelfScraping scraping,
+            ConfigPart config,
+            StoragesPart storages,
+            PipelinePart pipeline,
+            RulesPart rules,
+            AlertmanagersPart alertmanagers,
+            HttpServer http) {
+        this.scraping = scraping;
+        this.alertmanagers = alertmanagers;
+        this.storages = storages;
+        this.config = config;
+        this.pipeline = pipeline;
+        this.rules = rules;
+        this.http = http;
+    }
+
+    /// Opens a member; what was opened is on the stack of `lifecycle`, also when this fails.
+    public static Assembly open(Options options, Lifecycle lifecycle)
+            throws StartException, InterruptedException {
+        var registry = new PrometheusRegistry();
+        var process = new ProcessMetrics(registry, Version.TOCSIN, Version.ALERTMANAGER);
+        Entrance entrance = entrance(options, registry);
+        String external = externalUrl(options, entrance.tls().isPresent());
+        Network network = lifecycle.opened("network", new Network(networkRules()));
+        var config = new ConfigPart(options, external, network, process);
+        ConfigPart.Loaded first = config.accept(config.read());
+        TocsinFile.Read own = first.own();
+        Home home = lifecycle.opened("home", Home.open(options.storage().path()));
+        StorePart store = StorePart.open(options, home, lifecycle, registry);
+        var storages =
+                StoragesPart.open(options, config::own, external, store, lifecycle, registry);
+        MeshPart mesh = MeshPart.open(options, home, lifecycle, registry);
+        PipelinePart pipeline =
+                PipelinePart.create(options, first.routing(), mesh, lifecycle, registry);
+        var elsewhere = AlertmanagersPart.open(options, own, lifecycle, registry);
+        var alerts = new AlertsOfRules(pipeline, elsewhere);
+        var joined = new RulesPart.Joined(storages.rules(), mesh, alerts);
+        RulesPart rules = RulesPart.open(joined, own, external, lifecycle, registry);
+        LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
+        Replays replays = lifecycle.opened("replays", new Replays());
+        var reloading = new Reloading();
+        HttpRoutes.Settings told = told(options, config, registry, watch(lifecycle));
+        var doors =
+                new HttpRoutes(
+                        registry, config, store, storages, mesh, pipeline, rules, elsewhere,
+                        replays, told);
+        List<Object> pages = pages(doors, external, new ControlPages(reloading, mesh::trouble));
+        HttpServer http =
+                lifecycle.opened("http", listen(options.web(), entrance, pages, registry));
+        SelfScraping scraping = scraping(store, registry, http, own.selfScrape());
+        var assembly = new Assembly(scraping, config, storages, pipeline, rules, elsewhere, http);
+        reloading.of = assembly;
+        assembly.beginOnceSettled(options, mesh, lifecycle);
+        http.addresses().forEach(address -> announce(address, entrance));
+        OldGeneration.watch(storages.engine()::samplesHeld);
+        return assembly;
+    }
+
+    private void beginOnceSettled(Options options, MeshPart mesh, Lifecycle lifecycle) {
+        var stopped = new AtomicBoolean();
+        lifecycle.opened("settling", () -> stopped.set(true));
+        mesh.whenSettled(() -> begin(options), stopped::get);
+    }
+
+    private static List<Object> pages(HttpRoutes doors, String external, ControlPages control) {
+        List<Object> pages = new ArrayList<>(doors.pages(external));
+        pages.add(control);
+        return pages;
+    }
+
+    private static HttpRoutes.Settings told(
+            Options options, ConfigPart config, PrometheusRegistry registry, ClientWatch clients) {
+        var process =
+                new ProcessView(
+                        Version.PROMETHEUS,
+                        Instant.now(),
+                        options.flags(),
+                        config::ruleEngineYaml,
+                        options.storage().samples().retention(),
+                        new GaugeReading(registry)::value);
+        return new HttpRoutes.Settings(
+                options.web().adminApi(),
+                options.matchers(),
+                bounds(options.alerts().size()),
+                process,
+                options.web().otlpReceiver()
+                        ? Optional.of(
+                                () -> OtlpRules.of(config.own().otlp(), options.query().lookback()))
+                        : Optional.empty(),
+                clients);
+    }
+
+    private static AlertBounds bounds(Options.AlertSize size) {
+        return new AlertBounds(
+                size.maxLabels(), size.maxNameBytes(), size.maxValueBytes(), size.maxBytes());
+    }
+
+    private static ClientWatch watch(Lifecycle lifecycle) throws StartException {
+        try {
+            return lifecycle.opened("clients", ClientWatch.open());
+        } catch (IOException e) {
+            throw new StartException("connections cannot be watched: " + e.getMessage());
+        }
+    }
+
+    /// Until here nothing was evaluated and nothing told: what peers know comes first.
+    private void begin(Options options) {
+        loading.lock();
+        try {
+            pipeline.open(options);
+            hasBegun = true;
+            config.current().ifPresent(rules::use);
+        } finally {
+            loading.unlock();
+        }
+    }
+
+    /// Receivers that tell senders by their name know upstream's.
+    private static Network.Rules networkRules() {
+        return new Network.Rules(
+                Destinations.DEFAULT,
+                Network.Limits.DEFAULT,
+                "Alertmanager/" + Version.ALERTMANAGER,
+                System.getenv(),
+                InstantSource.system());
+    }
+
+    private static SelfScraping scraping(
+            StorePart store, PrometheusRegistry registry, HttpServer http, Duration interval) {
+        int port = http.addresses().getFirst().getPort();
+        String instance = new HostPort(hostName(), port).toString();
+        SelfScraping scraping = store.scraping(new SelfScrape(registry, "tocsin", instance));
+        scraping.every(interval);
+        return scraping;
+    }
+
+    /// The pages exist before what they reload does.
+    private static final class Reloading implements ControlPages.Reloading {
+        private volatile @Nullable Assembly of;
+
+        @Override
+        public void reload() throws ControlPages.ReloadException {
+            Assembly assembly = of;
+            if (assembly == null) {
+                throw new ControlPages.ReloadException("the member is still starting");
+            }
+            try {
+                assembly.load();
+            } catch (StartException e) {
+                refused(e);
+                throw new ControlPages.ReloadException(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    private static Entrance entrance(Options options, PrometheusRegistry registry)
+            throws StartException {
+        if (options.web().configFile().isEmpty()) {
+            return Entrance.OPEN;
+        }
+        try {
+            return LiveWebConfig.open(
+                    options.web().configFile().get(), new SecureRandom(), registry);
+        } catch (IllegalArgumentException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static String externalUrl(Options options, boolean encrypted) {
+        return options.web()
+                .externalUrl()
+                .map(url -> url.replaceAll("/+$", ""))
+                .orElseGet(() ->
+                        (encrypted ? "https://" : "http://")
+                                + new HostPort(
+                                        hostName(), options.web().listen().getFirst().port()));
+    }
+
+    private static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return "localhost";
+        }
+    }
+
+    private static HttpSettings settings(Options.Web web) {
+        return new HttpSettings(
+                web.listen().stream().map(Assembly::socketAddress).toList(),
+                HttpSettings.normalizedPrefix(
+                        web.routePrefix()
+                                .or(() -> web.externalUrl().map(url -> URI.create(url).getPath()))
+                                .orElse("")),
+                HttpSettings.getConcurrency(web.getConcurrency()),
+                web.timeout());
+    }
+
+    private static HttpServer listen(
+            Options.Web web, Entrance entrance, List<Object> pages, PrometheusRegistry metrics)
+            throws StartException {
+        HttpSettings settings = settings(web);
+        try {
+            return HttpServer.start(settings, entrance, pages, metrics);
+        } catch (Exception e) {
+            throw new StartException(
+                    "cannot listen on "
+                            + settings.listen()
+                            + ": "
+                            + Throwables.getRootCause(e).getMessage(),
+                    e);
+        }
+    }
+
+    private static InetSocketAddress socketAddress(HostPort address) {
+        return address.isEveryInterface()
+                ? new InetSocketAddress(address.port())
+                : new InetSocketAddress(address.host(), address.port());
+    }
+
+    private static void announce(InetSocketAddress address, Entrance entrance) {
+        String host =
+                address.getAddress().isAnyLocalAddress()
+                        ? "[::]"
+                        : new HostPort(address.getAddress().getHostAddress(), 0).host();
+        LOG.atInfo().addKeyValue("address", host + ":" + address.getPort()).log("Listening on");
+        boolean encrypted = entrance.tls().isPresent();
+        LOG.atInfo()
+                .addKeyValue("http2", encrypted && entrance.http2())
+                .addKeyValue("address", host + ":" + address.getPort())
+                .log(encrypted ? "TLS is enabled." : "TLS is disabled.");
+    }
+
+    /// Loads the configuration anew; a bad one is refused and the old one runs on.
+    public void reload() {
+        try {
+            load();
+        } catch (StartException e) {
+            refused(e);
+        }
+    }
+
+    private static void refused(StartException e) {
+        LOG.atError()
+                .addKeyValue("err", e.getMessage())
+                .log("Loading configuration file failed; the old one runs on");
+    }
+
+    private void load() throws StartException {
+        loading.lock();
+        try {
+            ConfigPart.Loaded loaded = config.read();
+            storages.use(loaded.own().storages());
+            alertmanagers.use(loaded.own());
+            config.accept(loaded);
+            scraping.every(loaded.own().selfScrape());
+            pipeline.use(loaded.routing());
+            if (hasBegun) {
+                rules.use(loaded);
+            }
+        } catch (StartException e) {
+            config.refuse();
+            throw e;
+        } finally {
+            loading.unlock();
+        }
+    }
+
+    /// A word for how the configuration's files stand; another one when any was written since.
+    public String files() {
+        return config.standing();
+    }
+
+    /// The word for how they stood when they were read the last time.
+    public String filesRead() {
+        return config.standingRead();
+    }
+
+    /// The addresses listened on.
+    public List<InetSocketAddress> addresses() {
+        return http.addresses();
+    }
+}

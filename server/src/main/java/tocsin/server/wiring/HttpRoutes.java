@@ -1,0 +1,225 @@
+package tocsin.server.wiring;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.labels.Matcher;
+import tocsin.labels.MatcherParser;
+import tocsin.promql.parse.Parser;
+import tocsin.rules.RuleGroupView;
+import tocsin.server.api.alertmanager.AlertBounds;
+import tocsin.server.api.alertmanager.AlertsResource;
+import tocsin.server.api.alertmanager.AlertsShortcut;
+import tocsin.server.api.alertmanager.ApiMetrics;
+import tocsin.server.api.alertmanager.Conventions;
+import tocsin.server.api.alertmanager.GroupsResource;
+import tocsin.server.api.alertmanager.SilenceResource;
+import tocsin.server.api.alertmanager.SilencesResource;
+import tocsin.server.api.alertmanager.StatusResource;
+import tocsin.server.api.prometheus.AdminResource;
+import tocsin.server.api.prometheus.ExemplarsResource;
+import tocsin.server.api.prometheus.FeaturesResource;
+import tocsin.server.api.prometheus.MessageRoom;
+import tocsin.server.api.prometheus.OtlpResource;
+import tocsin.server.api.prometheus.ParseResource;
+import tocsin.server.api.prometheus.ProcessView;
+import tocsin.server.api.prometheus.PromConventions;
+import tocsin.server.api.prometheus.PromStatusResource;
+import tocsin.server.api.prometheus.QueryResource;
+import tocsin.server.api.prometheus.ReadResource;
+import tocsin.server.api.prometheus.RulesResource;
+import tocsin.server.api.prometheus.SeriesResource;
+import tocsin.server.api.prometheus.TargetsResource;
+import tocsin.server.api.prometheus.WriteResource;
+import tocsin.server.api.tocsin.AcksResource;
+import tocsin.server.api.tocsin.ClusterResource;
+import tocsin.server.api.tocsin.ExplainResource;
+import tocsin.server.api.tocsin.HistoryResource;
+import tocsin.server.api.tocsin.Inbox;
+import tocsin.server.api.tocsin.LedgerResource;
+import tocsin.server.api.tocsin.OutboxResource;
+import tocsin.server.api.tocsin.Outgoing;
+import tocsin.server.api.tocsin.ReceiversResource;
+import tocsin.server.api.tocsin.ReplayResource;
+import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.http.ClientWatch;
+import tocsin.server.http.Errors;
+import tocsin.server.http.MetricsPage;
+import tocsin.server.reload.ConfigPart;
+import tocsin.server.replay.Replays;
+import tocsin.server.ui.UserInterface;
+import tocsin.server.ui.rules.ReplayPage;
+import tocsin.server.ui.status.Build;
+import tocsin.server.ui.status.Received;
+import tocsin.storage.otlp.OtlpTranslation;
+import tocsin.version.Version;
+
+import java.net.URI;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Everything that a member answers over HTTP, door by door: Alertmanager's API, Prometheus's,
+/// Tocsin's own, and the pages for people.
+record HttpRoutes(
+        PrometheusRegistry registry,
+        ConfigPart config,
+        StorePart store,
+        StoragesPart storages,
+        MeshPart mesh,
+        PipelinePart pipeline,
+        RulesPart rules,
+        AlertmanagersPart alertmanagers,
+        Replays replays,
+        Settings settings) {
+
+    /// What the doors are told by flags and files.
+    ///
+    /// @param adminApi whether samples may be deleted, and snapshots taken
+    /// @param matchers how matchers are read
+    /// @param otlp how metrics of OpenTelemetry become series, where they are taken
+    /// @param clients who notices that one hung up
+    record Settings(
+            boolean adminApi,
+            MatcherParser.Mode matchers,
+            AlertBounds bounds,
+            ProcessView process,
+            Optional<Supplier<OtlpTranslation>> otlp,
+            ClientWatch clients) {}
+
+    /// All resources.
+    ///
+    /// @param externalUrl where people reach this installation
+    List<Object> pages(String externalUrl) {
+        var conventions = new Conventions();
+        var promConventions = new PromConventions();
+        var inbox = new Inbox(pipeline.loop());
+        List<Object> pages = new ArrayList<>();
+        pages.add(new Errors(List.of(conventions, promConventions)));
+        pages.add(conventions);
+        pages.add(promConventions);
+        pages.addAll(alertmanagerApi());
+        Outgoing outgoing = new PipelineOutgoing(pipeline, externalUrl);
+        pages.add(new OutboxResource(outgoing));
+        pages.add(new ReceiversResource(outgoing));
+        pages.add(storages.forwarding());
+        pages.addAll(prometheusApi());
+        pages.add(inbox);
+        var making = new ReplayMaking(config, store.store(), externalUrl);
+        pages.addAll(UserInterface.pages(shown(inbox, outgoing, making, URI.create(externalUrl))));
+        pages.add(new ClusterResource(mesh::inDetail, () -> mesh.view().status(), Version.TOCSIN));
+        pages.add(new LedgerResource(stand()));
+        pages.add(new ReplayResource(replays, making, InstantSource.system()));
+        pages.add(new MetricsPage(registry));
+        return pages;
+    }
+
+    private List<Object> alertmanagerApi() {
+        var alerting = new PipelineAlerting(pipeline);
+        var explaining = new PipelineExplaining(pipeline);
+        var parser = new MatcherParser(settings.matchers(), "api");
+        Function<String, Matcher> matchers = parser::one;
+        var metrics = new ApiMetrics(registry);
+        List<Object> pages = new ArrayList<>();
+        pages.add(
+                new AlertsResource(
+                        alerting, matchers, parser::accepts, settings.bounds(), metrics));
+        pages.add(new GroupsResource(alerting, matchers));
+        pages.add(new SilencesResource(alerting, matchers, parser::accepts));
+        pages.add(new SilenceResource(alerting));
+        pages.add(new AcksResource(new PipelineResponding(pipeline), alerting, matchers));
+        pages.add(new ExplainResource(explaining));
+        pages.add(new HistoryResource(explaining, matchers));
+        pages.add(new StatusResource(alerting, mesh::view, matchers, Version.ALERTMANAGER));
+        // The short way knows no names but those of UTF-8.
+        if (settings.matchers() != MatcherParser.Mode.CLASSIC) {
+            pages.add(
+                    new AlertsShortcut(
+                            alerting, pipeline.pipeline().pool(), settings.bounds(), metrics));
+        }
+        return pages;
+    }
+
+    private List<Object> prometheusApi() {
+        var queries =
+                new QueryResource(
+                        storages.engine(),
+                        storages.queries()::parse,
+                        settings.clients(),
+                        InstantSource.system());
+        MessageRoom room = MessageRoom.ofHeap(registry);
+        List<Object> pages = new ArrayList<>(queries.shortcuts(storages::answersHere));
+        pages.add(queries);
+        pages.addAll(
+                List.of(
+                        new ParseResource(storages.queries()::parse),
+                        new SeriesResource(storages.source(), Parser::selector, store.metadata()),
+                        new ExemplarsResource(store.exemplars(), storages.queries()::parse),
+                        new RulesResource(rules::groups, Parser::selector),
+                        new WriteResource(store.remoteWrite(), room),
+                        new OtlpResource(
+                                settings.otlp().map(rules -> store.otlp(rules, registry)), room),
+                        new ReadResource(
+                                store.remoteRead(() -> config.own().externalLabels()), room),
+                        new AdminResource(
+                                settings.adminApi() ? Optional.of(store.admin()) : Optional.empty(),
+                                Parser::selector),
+                        new TargetsResource(alertmanagers::view),
+                        new FeaturesResource(
+                                storages.queries().language(),
+                                settings.adminApi(),
+                                settings.otlp().isPresent()),
+                        new PromStatusResource(settings.process(), store.store())));
+        return pages;
+    }
+
+    private RuleStand stand() {
+        return new RuleStand() {
+            @Override
+            public List<RuleGroupView> groups() throws InterruptedException {
+                return rules.groups();
+            }
+
+            @Override
+            public List<List<String>> cycles() throws InterruptedException {
+                return rules.cycles();
+            }
+
+            @Override
+            public List<Quarantined> quarantined() {
+                return config.quarantined();
+            }
+        };
+    }
+
+    private UserInterface.Ports shown(
+            Inbox inbox, Outgoing outgoing, ReplayMaking making, URI external) {
+        var versions = new LinkedHashMap<String, String>();
+        versions.put("Tocsin", Version.TOCSIN);
+        versions.put("Speaks Alertmanager", Version.ALERTMANAGER);
+        versions.put("Speaks Prometheus", Version.PROMETHEUS);
+        versions.put("Java", System.getProperty("java.version"));
+        return new UserInterface.Ports(
+                new PipelineAlerting(pipeline),
+                mesh::view,
+                stand(),
+                new ReplayPage.Replaying(replays, making),
+                storages.typed(),
+                new PipelineExplaining(pipeline),
+                new PipelineResponding(pipeline),
+                () -> pipeline.config().pipeline().route(),
+                () -> inbox.letters().stream().map(HttpRoutes::received).toList(),
+                outgoing,
+                new MatcherParser(settings.matchers(), "ui")::list,
+                new Build(settings.process().started(), versions, config::refused),
+                external.getScheme() + "://" + external.getRawAuthority());
+    }
+
+    private static Received received(Inbox.Letter letter) {
+        return new Received(
+                letter.at(), letter.receiver(), letter.status(), letter.title(), letter.body());
+    }
+}

@@ -1,0 +1,319 @@
+package tocsin.server.wiring;
+
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.cluster.ClusterView;
+import tocsin.durable.DiskThread;
+import tocsin.durable.DurableLog;
+import tocsin.durable.RecordLog;
+import tocsin.loop.EventLoop;
+import tocsin.mesh.Links;
+import tocsin.mesh.LogStores;
+import tocsin.mesh.Mesh;
+import tocsin.mesh.MeshClusterView;
+import tocsin.mesh.MeshTiming;
+import tocsin.mesh.MeshView;
+import tocsin.mesh.Settling;
+import tocsin.mesh.atomix.AtomixLinks;
+import tocsin.mesh.atomix.AtomixSettings;
+import tocsin.mesh.atomix.MeshException;
+import tocsin.mesh.swim.SwimTiming;
+import tocsin.ports.FreePort;
+import tocsin.replica.Replication;
+import tocsin.server.api.alertmanager.ClusterStatus;
+import tocsin.server.flags.HostPort;
+import tocsin.server.flags.Options;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.lifecycle.StartException;
+import tocsin.server.metrics.ClusterMetrics;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/// The mesh of a member: its name, its links, its maps and their logs.
+public final class MeshPart {
+    private static final Logger LOG = LoggerFactory.getLogger(MeshPart.class);
+    private static final Duration MISSING_AFTER = Duration.ofSeconds(5);
+    private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(5);
+    private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+    private static final Duration HEARD_WITHIN = Duration.ofSeconds(2);
+
+    private final Links links;
+    private final Mesh mesh;
+    private final Options.Cluster options;
+    private final String address;
+    private final Map<String, DurableLog> logs;
+    private volatile boolean settled;
+
+    private MeshPart(
+            Links links,
+            Mesh mesh,
+            Options.Cluster options,
+            String address,
+            Map<String, DurableLog> logs) {
+        this.logs = logs;
+        this.links = links;
+        this.mesh = mesh;
+        this.options = options;
+        this.address = address;
+    }
+
+    /// Joins, or opens a member alone when clustering is off.
+    public static MeshPart open(
+            Options options, Home home, Lifecycle lifecycle, PrometheusRegistry registry)
+            throws StartException, InterruptedException {
+        String name = options.cluster().name().orElse(home.name());
+        DiskThread disk = lifecycle.opened("disk", new DiskThread("disk"));
+        Options.Cluster cluster = options.cluster();
+        Optional<AtomixSettings> settings = settings(cluster, name, home);
+        Links links =
+                settings.isPresent()
+                        ? lifecycle.opened("links", join(refusals(registry), settings.get()))
+                        : new LoneLinks(name);
+        String address =
+                settings.map(AtomixSettings::advertise)
+                        .map(own -> new HostPort(own.getHostString(), own.getPort()).toString())
+                        .orElse("");
+        Map<String, DurableLog> logs = new ConcurrentSkipListMap<>();
+        Pulse pulse = lifecycle.opened("pulse", pulse(home));
+        Path state = home.folder().resolve("state");
+        var mesh =
+                lifecycle.opened(
+                        "mesh",
+                        new Mesh(
+                                links,
+                                stores(state, disk, logs, pulse),
+                                MeshTiming.defaults(),
+                                registry));
+        var metrics = new ClusterMetrics(registry);
+        metrics.members(links, cluster.listen().isPresent());
+        metrics.logs(logs);
+        return new MeshPart(links, mesh, cluster, address, logs);
+    }
+
+    private static Pulse pulse(Home home) throws StartException {
+        try {
+            return Pulse.begin(home.folder());
+        } catch (IOException e) {
+            throw new StartException("cannot look into " + home.folder() + ": " + e, e);
+        }
+    }
+
+    private static LogStores stores(
+            Path state, DiskThread disk, Map<String, DurableLog> logs, Pulse pulse) {
+        return new LogStores() {
+            @Override
+            public RecordLog open(String map) throws IOException {
+                var log = DurableLog.open(state.resolve(map), disk);
+                logs.put(map, log);
+                return log;
+            }
+
+            @Override
+            public long lastAlive() {
+                return pulse.before();
+            }
+        };
+    }
+
+    private static InetSocketAddress listen(HostPort wanted) throws StartException {
+        int port = wanted.port() == 0 ? freePort() : wanted.port();
+        String host = wanted.isEveryInterface() ? "0.0.0.0" : wanted.host();
+        var address = new InetSocketAddress(host, port);
+        if (address.isUnresolved()) {
+            throw new StartException("--cluster.listen-address: no address for host " + host);
+        }
+        return address;
+    }
+
+    private static int freePort() throws StartException {
+        try {
+            return FreePort.find();
+        } catch (UncheckedIOException e) {
+            throw new StartException("--cluster.listen-address: " + e.getMessage(), e);
+        }
+    }
+
+    private static InetSocketAddress advertise(Options.Cluster cluster, InetSocketAddress listen)
+            throws StartException {
+        int port =
+                cluster.advertise()
+                        .map(HostPort::port)
+                        .filter(named -> named != 0)
+                        .orElse(listen.getPort());
+        Optional<String> host =
+                cluster.advertise().map(HostPort::host).filter(named -> !named.isEmpty());
+        if (host.isPresent()) {
+            return new InetSocketAddress(host.get(), port);
+        }
+        if (!listen.getAddress().isAnyLocalAddress()) {
+            return new InetSocketAddress(listen.getAddress(), port);
+        }
+        Optional<InetAddress> found = PrivateAddress.find(cluster.security().publicAddress());
+        if (found.isEmpty() && !cluster.peers().isEmpty()) {
+            throw new StartException(
+                    "no private IP found, explicit advertise addr not provided:"
+                            + " name one with --cluster.advertise-address");
+        }
+        return new InetSocketAddress(found.orElse(InetAddress.getLoopbackAddress()), port);
+    }
+
+    /// Empty when there shall be no others.
+    private static Optional<AtomixSettings> settings(
+            Options.Cluster cluster, String name, Home home) throws StartException {
+        if (cluster.listen().isEmpty()) {
+            return Optional.empty();
+        }
+        InetSocketAddress listen = listen(cluster.listen().get());
+        InetSocketAddress advertise = advertise(cluster, listen);
+        Options.Timing timing = cluster.timing();
+        var settings =
+                new AtomixSettings(
+                        name,
+                        cluster.label(),
+                        listen,
+                        advertise,
+                        home.movedTo(advertise.getHostString() + ":" + advertise.getPort()),
+                        cluster.peers(),
+                        new SwimTiming(
+                                timing.probeInterval(),
+                                timing.probeTimeout(),
+                                timing.gossipInterval(),
+                                timing.pushPullInterval(),
+                                timing.reconnectInterval(),
+                                timing.reconnectTimeout()),
+                        LOOK_UP_EVERY,
+                        timing.resolveTimeout(),
+                        timing.tcpTimeout(),
+                        MeshTrust.of(cluster.security(), listen.getAddress()));
+        return Optional.of(settings);
+    }
+
+    private static Consumer<String> refusals(PrometheusRegistry registry) {
+        Counter refused =
+                Counter.builder()
+                        .name("tocsin_mesh_wire_refused_total")
+                        .help("What came from outside, or had to go there, and was refused.")
+                        .labelNames("reason")
+                        .register(registry);
+        return reason -> refused.labelValues(reason).inc();
+    }
+
+    private static AtomixLinks join(Consumer<String> refusals, AtomixSettings settings)
+            throws StartException, InterruptedException {
+        try {
+            return AtomixLinks.join(refusals, settings);
+        } catch (MeshException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /// Calls back once this member holds what its peers hold, those that were named and do not
+    /// answer have had their while, or at the latest after the settle timeout. Waits on a thread of
+    /// its own.
+    public void whenSettled(Runnable then, BooleanSupplier stopped) {
+        Thread.ofVirtual()
+                .name("settle")
+                .start(() -> {
+                    try {
+                        waitUntilSettled(stopped);
+                    } catch (InterruptedException e) {
+                        return;
+                    }
+                    settled = true;
+                    tellOfMissing();
+                    if (!stopped.getAsBoolean()) {
+                        then.run();
+                    }
+                });
+    }
+
+    /// Each of two members that never met pages by itself.
+    private void tellOfMissing() {
+        int met = links.peers().size();
+        if (met < links.named()) {
+            LOG.atWarn()
+                    .addKeyValue("named", links.named())
+                    .addKeyValue("met", met)
+                    .addKeyValue("peers", options.peers())
+                    .log(
+                            "Members that --cluster.peer names did not answer; they go on being"
+                                    + " called");
+        }
+    }
+
+    private void waitUntilSettled(BooleanSupplier stopped) throws InterruptedException {
+        boolean expected = options.listen().isPresent() && !options.peers().isEmpty();
+        if (!expected) {
+            return;
+        }
+        var settling = new Settling(MISSING_AFTER, options.timing().settleTimeout());
+        long begun = System.nanoTime();
+        while (!stopped.getAsBoolean()) {
+            Duration passed = Duration.ofNanos(System.nanoTime() - begun);
+            int inSight = links.peers().size();
+            boolean inStep = inSight > 0 && mesh.isInStep();
+            if (settling.isOver(passed, links.named(), inSight, inStep)) {
+                return;
+            }
+            Thread.sleep(LOOK_EVERY);
+        }
+    }
+
+    /// The maps that members share.
+    public Replication replication() {
+        return mesh;
+    }
+
+    /// Waits until all members in sight know what the maps of a loop hold, for a while at most.
+    public void awaitHeard(EventLoop loop) throws InterruptedException {
+        long begun = System.nanoTime();
+        while (System.nanoTime() - begun < HEARD_WITHIN.toNanos()
+                && !CompletableFuture.supplyAsync(() -> mesh.isHeard(loop), loop).join()) {
+            Thread.sleep(LOOK_EVERY);
+        }
+    }
+
+    /// The live members, for use on `loop`.
+    public ClusterView cluster(EventLoop loop) {
+        return new MeshClusterView(links, mesh, loop);
+    }
+
+    /// Why writes are not durable at present, if so.
+    public Optional<String> trouble() {
+        return logs.values().stream().flatMap(log -> log.trouble().stream()).findFirst();
+    }
+
+    /// All that is known of the mesh.
+    public MeshView inDetail() {
+        return mesh.view();
+    }
+
+    /// The cluster as the API shows it.
+    public ClusterStatus view() {
+        if (options.listen().isEmpty()) {
+            return ClusterStatus.DISABLED;
+        }
+        var peers = new ArrayList<ClusterStatus.Peer>();
+        peers.add(new ClusterStatus.Peer(links.self(), address));
+        links.peers()
+                .forEach(peer -> peers.add(new ClusterStatus.Peer(peer.name(), peer.address())));
+        peers.sort(java.util.Comparator.comparing(ClusterStatus.Peer::name));
+        return new ClusterStatus(links.self(), settled ? "ready" : "settling", peers);
+    }
+}

@@ -1,0 +1,57 @@
+package tocsin.server.wiring;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/// Leaves a mark each minute that this member lives, so that the next start knows how long it was
+/// away: what is written to its maps does not say, for days may pass without a silence.
+final class Pulse implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Pulse.class);
+
+    private final Path file;
+    private final long before;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().name("pulse").daemon(true).factory());
+
+    private Pulse(Path file, long before) {
+        this.file = file;
+        this.before = before;
+    }
+
+    /// Looks for the last mark in a folder, and begins to leave its own.
+    static Pulse begin(Path folder) throws IOException {
+        Path file = folder.resolve("alive");
+        long before = Files.exists(file) ? Files.getLastModifiedTime(file).toMillis() : 0;
+        var pulse = new Pulse(file, before);
+        var _ = pulse.timer.scheduleWithFixedDelay(pulse::mark, 0, 1, TimeUnit.MINUTES);
+        return pulse;
+    }
+
+    /// When the process before this one was last alive, in milliseconds since 1970; 0 when that is
+    /// not known.
+    long before() {
+        return before;
+    }
+
+    private void mark() {
+        try {
+            Files.writeString(file, Instant.now() + "\n");
+        } catch (IOException e) {
+            LOG.atDebug().addKeyValue("file", file).log("No mark could be left", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

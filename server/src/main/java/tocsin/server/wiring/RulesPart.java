@@ -1,0 +1,124 @@
+package tocsin.server.wiring;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.cluster.ClusterView;
+import tocsin.cluster.RendezvousHash;
+import tocsin.config.TocsinFile;
+import tocsin.loop.LoopThread;
+import tocsin.rules.AlertSink;
+import tocsin.rules.GroupOwnership;
+import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleManager;
+import tocsin.rules.RuleMetrics;
+import tocsin.rules.RuleSettings;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.reload.ConfigPart;
+import tocsin.server.storages.RoutedStorages;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/// The rules on their loop: they read the store, and hand on what fires.
+public final class RulesPart {
+    private static final int LOOP_LIMIT = 100_000;
+
+    private final RuleManager rules;
+    private final String externalUrl;
+
+    private RulesPart(RuleManager rules, String externalUrl) {
+        this.rules = rules;
+        this.externalUrl = externalUrl;
+    }
+
+    /// What rules are joined to.
+    public record Joined(RoutedStorages storages, MeshPart mesh, AlertSink alerts) {}
+
+    /// A part without rules; [#use(ConfigPart.Loaded)] starts them.
+    public static RulesPart open(
+            Joined with,
+            TocsinFile.Read own,
+            String externalUrl,
+            Lifecycle lifecycle,
+            PrometheusRegistry registry) {
+        ExecutorService io =
+                lifecycle.opened(
+                        "evaluations",
+                        Executors.newThreadPerTaskExecutor(
+                                Thread.ofVirtual().name("rule-", 0).factory()));
+        LoopThread loop = lifecycle.opened("rules loop", new LoopThread("rules", LOOP_LIMIT));
+        ClusterView cluster = with.mesh().cluster(loop);
+        RuleManager rules =
+                RuleManager.open(
+                                new RuleManager.Surroundings(
+                                        loop,
+                                        io,
+                                        with.mesh().replication(),
+                                        with.storages().expressions(),
+                                        with.storages().samples(),
+                                        with.alerts(),
+                                        with.storages().templates(),
+                                        new ByRank(cluster),
+                                        new RuleMetrics(registry)),
+                                settings(own, externalUrl))
+                        .join();
+        lifecycle.opened("rules", () -> rules.stop().get());
+        return new RulesPart(rules, externalUrl);
+    }
+
+    /// What the configuration says for all rules.
+    static RuleSettings settings(TocsinFile.Read own, String externalUrl) {
+        TocsinFile.Evaluation evaluation = own.evaluation();
+        return new RuleSettings(
+                evaluation.interval(),
+                evaluation.queryOffset(),
+                evaluation.resendDelay(),
+                externalUrl,
+                own.externalLabels(),
+                evaluation.operation());
+    }
+
+    /// Groups belong to members by rendezvous.
+    private record ByRank(ClusterView cluster) implements GroupOwnership {
+        @Override
+        public String self() {
+            return cluster.self();
+        }
+
+        @Override
+        public List<String> order(String group) {
+            return RendezvousHash.order(cluster.live(), cluster.self(), group);
+        }
+
+        @Override
+        public void watch(Runnable listener) {
+            cluster.watch(listener);
+        }
+    }
+
+    /// Runs these groups from now on, and as the file says.
+    public void use(ConfigPart.Loaded loaded) {
+        rules.update(loaded.rules(), settings(loaded.own(), externalUrl)).join();
+    }
+
+    /// Groups that read one another, each circle by their keys.
+    public List<List<String>> cycles() throws InterruptedException {
+        return answered(rules.cycles());
+    }
+
+    /// All groups as they are now.
+    public List<RuleGroupView> groups() throws InterruptedException {
+        return answered(rules.groups());
+    }
+
+    private static <T> T answered(CompletableFuture<T> question) throws InterruptedException {
+        try {
+            return question.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the rules do not answer", e);
+        }
+    }
+}

@@ -1,0 +1,305 @@
+package tocsin.server.wiring;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.config.Storages;
+import tocsin.config.Storages.Source;
+import tocsin.config.Storages.Storage;
+import tocsin.config.TocsinFile;
+import tocsin.config.rules.RuleTemplates;
+import tocsin.config.rules.TemplateQueries;
+import tocsin.http.Destinations;
+import tocsin.http.HttpSender;
+import tocsin.http.Network;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.promql.eval.Engine;
+import tocsin.promql.source.SeriesSource;
+import tocsin.promql.source.SourceException;
+import tocsin.rules.Expressions;
+import tocsin.rules.SampleSink;
+import tocsin.rules.promql.PromqlExpressions;
+import tocsin.server.flags.Options;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.lifecycle.StartException;
+import tocsin.server.storages.Forwarding;
+import tocsin.server.storages.QueryPart;
+import tocsin.server.storages.RoutedStorages;
+import tocsin.server.storages.RoutedStorages.Served;
+import tocsin.server.storages.SenderTransport;
+import tocsin.storage.local.DataFolder;
+import tocsin.storage.read.RemoteReadSource;
+import tocsin.storage.remote.QuerySettings;
+import tocsin.storage.remote.QuerySettings.PartialAnswers;
+import tocsin.storage.remote.RemoteExpressions;
+import tocsin.version.Version;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// The local storage and those elsewhere, as `tocsin.yml` names them: who evaluates, where results
+/// go, and what the API reads. A reload opens what is new, and leaves alone what is the same.
+public final class StoragesPart {
+    private static final Logger LOG = LoggerFactory.getLogger(StoragesPart.class);
+    private static final Network.Limits LIMITS =
+            new Network.Limits(Duration.ofSeconds(10), Duration.ofMinutes(5), 256 << 20);
+
+    private final StorePart store;
+    private final Supplier<TocsinFile.Read> own;
+    private final String externalUrl;
+    private final QueryPart queries;
+    private final Engine engine;
+    private final Network network;
+    private final OutgoingResults outgoing;
+    private final RoutedStorages rules = new RoutedStorages();
+    private final Served local;
+
+    /// Held by whoever loads.
+    private final ReentrantLock loading = new ReentrantLock();
+
+    private final Map<String, Open> open = new LinkedHashMap<>();
+    private volatile SeriesSource source;
+    private volatile Optional<Forwarding.Target> forwarding = Optional.empty();
+
+    /// One that is open.
+    private record Open(Storage as, Side side, Served served) {}
+
+    /// The side of a storage that answers.
+    ///
+    /// @param served what rules get, once it is known where their results go
+    /// @param source of series, where they are evaluated here
+    /// @param target who evaluates, where that is elsewhere
+    private record Side(
+            Function<SampleSink, Served> served,
+            Optional<SeriesSource> source,
+            Optional<Forwarding.Target> target) {}
+
+    private StoragesPart(
+            Options options,
+            Supplier<TocsinFile.Read> own,
+            String externalUrl,
+            StorePart store,
+            Lifecycle lifecycle,
+            PrometheusRegistry registry) {
+        this.store = store;
+        this.own = own;
+        this.externalUrl = externalUrl;
+        this.queries = QueryPart.of(options, own);
+        this.source = store.store();
+        this.engine = queries.engine(new ReadByApi(), registry);
+        this.network = lifecycle.opened("storages' network", new Network(networkRules()));
+        this.outgoing =
+                new OutgoingResults(
+                        options.storage().path().resolve("remote-write"),
+                        this::external,
+                        lifecycle,
+                        registry);
+        this.local = served(engine.over(store.store()), store.own());
+    }
+
+    /// The series of whichever storage the API reads now.
+    private final class ReadByApi implements SeriesSource {
+        @Override
+        public Selector prepare(List<Matcher> matchers) {
+            return source.prepare(matchers);
+        }
+
+        @Override
+        public Optional<Set<String>> names(long fromExclusive, long toInclusive)
+                throws SourceException {
+            return source.names(fromExclusive, toInclusive);
+        }
+
+        @Override
+        public Optional<Set<String>> values(String name, long fromExclusive, long toInclusive)
+                throws SourceException {
+            return source.values(name, fromExclusive, toInclusive);
+        }
+    }
+
+    /// Opens all storages.
+    ///
+    /// @param own what `tocsin.yml` says at the time
+    /// @throws StartException when one cannot be used
+    public static StoragesPart open(
+            Options options,
+            Supplier<TocsinFile.Read> own,
+            String externalUrl,
+            StorePart store,
+            Lifecycle lifecycle,
+            PrometheusRegistry registry)
+            throws StartException {
+        var part = new StoragesPart(options, own, externalUrl, store, lifecycle, registry);
+        part.use(own.get().storages());
+        return part;
+    }
+
+    private Labels external() {
+        return own.get().externalLabels();
+    }
+
+    private static Network.Rules networkRules() {
+        return new Network.Rules(
+                Destinations.DEFAULT,
+                LIMITS,
+                "Tocsin/" + Version.TOCSIN,
+                System.getenv(),
+                InstantSource.system());
+    }
+
+    /// Uses these from now on.
+    ///
+    /// @throws StartException when one cannot be used: nothing has changed
+    public void use(Storages storages) throws StartException {
+        loading.lock();
+        try {
+            Map<String, Side> fresh = new LinkedHashMap<>();
+            for (Storage each : storages.all()) {
+                Open known = open.get(each.name());
+                if (known == null || !known.as().equals(each)) {
+                    fresh.put(each.name(), side(each));
+                }
+            }
+            for (Storage each : storages.all()) {
+                Side side = fresh.get(each.name());
+                if (side != null) {
+                    open.put(each.name(), new Open(each, side, side.served().apply(sink(each))));
+                    LOG.atInfo().addKeyValue("storage", each.name()).log("Storage opened");
+                }
+            }
+            open.values().removeIf(known -> !storages.all().contains(known.as()));
+            route(storages);
+        } finally {
+            loading.unlock();
+        }
+    }
+
+    private void route(Storages storages) {
+        Map<String, Served> served = new LinkedHashMap<>();
+        served.put(Storages.LOCAL, local);
+        open.forEach((name, each) -> served.put(name, each.served()));
+        rules.use(storages, served);
+        Optional<Side> asked = Optional.ofNullable(open.get(storages.api())).map(Open::side);
+        source = asked.flatMap(Side::source).orElse(store.store());
+        forwarding = asked.flatMap(Side::target);
+    }
+
+    /// Rules have slots and memory of their own, so that no query of a user keeps one waiting.
+    private Served served(Engine apart, SampleSink sink) {
+        return new Served(
+                new PromqlExpressions(apart),
+                sink,
+                new RuleTemplates(TemplateQueries.of(apart), externalUrl, this::external));
+    }
+
+    private SampleSink sink(Storage storage) throws StartException {
+        return storage.write().isPresent()
+                ? outgoing.to(storage.name(), storage.write().get(), network)
+                : store.own();
+    }
+
+    private Side side(Storage storage) throws StartException {
+        if (storage.write().isPresent()) {
+            var _ = OutgoingResults.transport(storage.write().get().http(), network);
+        }
+        return switch (storage.source()) {
+            case Source.Query query -> pushed(query);
+            case Source.Read read ->
+                    evaluated(
+                            new RemoteReadSource(
+                                    new RemoteReadSource.Settings(
+                                            read.urls(),
+                                            read.timeout(),
+                                            read.chunks(),
+                                            read.sampleLimit()),
+                                    OutgoingResults.transport(read.http(), network),
+                                    InstantSource.system()));
+            case Source.Folder(Path folder) -> evaluated(folder(folder));
+        };
+    }
+
+    private static SeriesSource folder(Path folder) throws StartException {
+        try {
+            return DataFolder.open(folder);
+        } catch (IOException e) {
+            throw new StartException("cannot read the data folder " + folder + ": " + e, e);
+        }
+    }
+
+    private Side evaluated(SeriesSource from) {
+        return new Side(
+                sink -> served(engine.over(from), sink), Optional.of(from), Optional.empty());
+    }
+
+    private Side pushed(Source.Query query) throws StartException {
+        SenderTransport transport = OutgoingResults.transport(query.http(), network);
+        var settings =
+                new QuerySettings(
+                        query.urls(),
+                        query.timeout(),
+                        query.acceptsPartial() ? PartialAnswers.ACCEPT : PartialAnswers.FAIL);
+        Expressions expressions = new RemoteExpressions(settings, transport, queries.language());
+        var target =
+                new Forwarding.Target(
+                        query.urls(),
+                        query.timeout(),
+                        (method, at, headers, body) ->
+                                transport.ask(
+                                        new HttpSender.Request(
+                                                method, at, body, headers, query.timeout())));
+        var templates =
+                new RuleTemplates(TemplateQueries.of(expressions), externalUrl, this::external);
+        return new Side(
+                sink -> new Served(expressions, sink, templates),
+                Optional.empty(),
+                Optional.of(target));
+    }
+
+    /// What rules are joined to.
+    public RoutedStorages rules() {
+        return rules;
+    }
+
+    /// The language of all queries.
+    public QueryPart queries() {
+        return queries;
+    }
+
+    /// What evaluates for the API and for pages.
+    public Engine engine() {
+        return engine;
+    }
+
+    /// The series of the API.
+    public SeriesSource source() {
+        return engine.source();
+    }
+
+    /// Hands the API's questions on while another server answers them.
+    public Forwarding forwarding() {
+        return new Forwarding(() -> forwarding);
+    }
+
+    /// Whether the API's questions are answered here, and not handed on.
+    public boolean answersHere() {
+        return forwarding.isEmpty();
+    }
+
+    /// What people type into pages.
+    public tocsin.server.ui.graph.Queries typed() {
+        return new TypedQueries(engine);
+    }
+}

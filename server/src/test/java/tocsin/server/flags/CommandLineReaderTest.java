@@ -1,0 +1,191 @@
+package tocsin.server.flags;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import tocsin.server.flags.CommandLineReader.Request;
+
+import java.nio.file.Path;
+import java.time.Duration;
+
+class CommandLineReaderTest {
+    private static Options served(String... arguments) {
+        return switch (CommandLineReader.read(arguments)) {
+            case Request.Serve(Options options) -> options;
+            case Request.Help(String text) -> throw new AssertionError(text);
+            case Request.Print(String text) -> throw new AssertionError(text);
+            case Request.Refuse(String text) -> throw new AssertionError(text);
+        };
+    }
+
+    private static String refused(String... arguments) {
+        return switch (CommandLineReader.read(arguments)) {
+            case Request.Serve(Options options) -> throw new AssertionError(options);
+            case Request.Help(String text) -> throw new AssertionError(text);
+            case Request.Print(String text) -> throw new AssertionError(text);
+            case Request.Refuse(String text) -> text;
+        };
+    }
+
+    @Test
+    void withoutFlagsTheDefaultsAreUpstreams() {
+        Options options = served();
+
+        assertThat(options.configFile()).isEqualTo(Path.of("alertmanager.yml"));
+        assertThat(options.storage().path()).isEqualTo(Path.of("data/"));
+        assertThat(options.storage().retention()).isEqualTo(Duration.ofHours(120));
+        assertThat(options.web().listen()).containsExactly(new HostPort("", 9093));
+        assertThat(options.cluster().listen()).contains(new HostPort("0.0.0.0", 9094));
+        assertThat(options.cluster().timing().peerTimeout()).isEqualTo(Duration.ofSeconds(15));
+        assertThat(options.alerts().gcInterval()).isEqualTo(Duration.ofMinutes(30));
+    }
+
+    @Test
+    void aValueMayFollowAnEqualsSignOrASpace() {
+        assertThat(served("--storage.path=a", "--config.file", "b.yml").configFile())
+                .isEqualTo(Path.of("b.yml"));
+    }
+
+    @Test
+    void whatIsOnOrOffIsNegatedAsUpstreamHasIt() {
+        assertThat(served().alertmanagers().drains()).isTrue();
+        assertThat(
+                        served("--no-alertmanager.drain-notification-queue-on-shutdown")
+                                .alertmanagers()
+                                .drains())
+                .isFalse();
+        assertThat(served("--web.enable-admin-api").web().adminApi()).isTrue();
+        assertThat(served("--no-web.enable-admin-api").web().adminApi()).isFalse();
+        assertThat(
+                        served(
+                                        "--no-web.systemd-socket",
+                                        "--no-cluster.allow-insecure-public-advertise-address-discovery")
+                                .web()
+                                .adminApi())
+                .isFalse();
+    }
+
+    @Test
+    void sizesMayHaveUnits() {
+        assertThat(served("--storage.samples.retention-size=10GB").storage().samples().bytes())
+                .isEqualTo(10L << 30);
+        assertThat(served("--storage.samples.retention-size=77").storage().samples().bytes())
+                .isEqualTo(77);
+        assertThat(refused("--storage.samples.retention-size=much")).contains("512MB or 10GB");
+    }
+
+    @Test
+    void featuresAreKeptAndUnknownOnesRefused() {
+        String features = "--enable-feature=classic-mode,promql-experimental-functions";
+        assertThat(served(features).query().features())
+                .containsExactlyInAnyOrder("classic-mode", "promql-experimental-functions");
+        assertThat(served().query().features()).isEmpty();
+        assertThat(refused("--enable-feature=nope")).contains("Unknown option 'nope'");
+    }
+
+    @Test
+    void limitsOfAlertsAndGroupsAreFlags() {
+        assertThat(served().alerts().limit()).isEqualTo(1_000_000);
+        assertThat(served().alerts().groupLimit()).isZero();
+        assertThat(served().alerts().size())
+                .isEqualTo(new Options.AlertSize(256, 1024, 65_536, 262_144));
+        Options set =
+                served(
+                        "--alerts.limit=5",
+                        "--dispatch.group-limit=7",
+                        "--alerts.max-labels=8",
+                        "--alerts.max-name-bytes=10",
+                        "--alerts.max-value-bytes=11",
+                        "--alerts.max-size-bytes=9");
+        assertThat(set.alerts().size()).isEqualTo(new Options.AlertSize(8, 10, 11, 9));
+        assertThat(set.alerts().limit()).isEqualTo(5);
+        assertThat(set.alerts().groupLimit()).isEqualTo(7);
+    }
+
+    @Test
+    void anEmptyListenAddressTurnsClusteringOff() {
+        assertThat(served("--cluster.listen-address=").cluster().listen()).isEmpty();
+        assertThat(served("--cluster.listen-address", "").cluster().listen()).isEmpty();
+    }
+
+    @Test
+    void peersAndListenAddressesMayBeRepeated() {
+        Options options =
+                served(
+                        "--cluster.peer=a:1",
+                        "--cluster.peer=b:2",
+                        "--web.listen-address=:1",
+                        "--web.listen-address=[::1]:2");
+
+        assertThat(options.cluster().peers()).containsExactly("a:1", "b:2");
+        assertThat(options.web().listen())
+                .containsExactly(new HostPort("", 1), new HostPort("::1", 2));
+    }
+
+    @Test
+    void unknownFlagsSaySo() {
+        assertThat(refused("--no.such=1"))
+                .isEqualTo("tocsin: error: unknown long flag '--no.such', try --help");
+        assertThat(refused("-config.file=x"))
+                .isEqualTo("tocsin: error: unknown short flag '-c', try --help");
+        assertThat(refused("what")).isEqualTo("tocsin: error: unexpected what, try --help");
+    }
+
+    @Test
+    void wrongValuesSayWhatWasExpected() {
+        assertThat(refused("--data.retention=5x"))
+                .isEqualTo(
+                        "tocsin: error: flag '--data.retention': time: unknown unit \"x\" in"
+                                + " duration \"5x\"");
+        assertThat(refused("--data.retention=0s")).contains("must be positive");
+        assertThat(refused("--log.level=loud"))
+                .contains("must be one of debug,info,warn,error, got 'loud'");
+        assertThat(refused("--web.external-url=ftp://x"))
+                .contains("\"ftp://x\": invalid \"ftp\" scheme");
+        assertThat(refused("--cluster.peer=nowhere")).contains("missing port in address");
+        assertThat(refused("--config.file=a", "--config.file=b"))
+                .isEqualTo("tocsin: error: flag 'config.file' cannot be repeated");
+        assertThat(refused("--config.file"))
+                .isEqualTo("tocsin: error: expected argument for flag '--config.file'");
+    }
+
+    @Test
+    void clusterTimesMustBePositiveOnlyWhenThereIsACluster() {
+        assertThat(refused("--cluster.peer-timeout=0s"))
+                .contains("Options.PeerTimeout must be positive when clustering is enabled");
+        assertThat(served("--cluster.peer-timeout=0s", "--cluster.listen-address=").cluster())
+                .isNotNull();
+        assertThat(served("--cluster.settle-timeout=0s").cluster().timing().settleTimeout())
+                .isZero();
+    }
+
+    @Test
+    void durationsAreThoseOfAlertmanagerAndOfPrometheus() {
+        assertThat(served("--data.retention=1.5h").storage().retention())
+                .isEqualTo(Duration.ofMinutes(90));
+        assertThat(served("--data.retention=15d").storage().retention())
+                .isEqualTo(Duration.ofDays(15));
+    }
+
+    @Test
+    void anExternalUrlMayHaveBlanks() {
+        assertThat(served("--web.external-url=http://am.example/x y/").web().externalUrl())
+                .contains("http://am.example/x%20y/");
+    }
+
+    @Test
+    void helpShowsEveryFlagWithItsDefault() {
+        assertThat(CommandLineReader.read("--help"))
+                .isInstanceOfSatisfying(
+                        Request.Help.class,
+                        help ->
+                                assertThat(help.text())
+                                        .contains(
+                                                "--cluster.peer=ADDRESS",
+                                                "--web.route-prefix=PATH",
+                                                "--data.retention=5d",
+                                                "--query.max-concurrency=20",
+                                                "--[no-]log.silences "));
+    }
+}

@@ -1,0 +1,47 @@
+package tocsin.server.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.mesh.wire.SharedSecret;
+import tocsin.mesh.wire.Trust;
+import tocsin.mesh.wire.Unproven;
+import tocsin.server.flags.Options;
+import tocsin.server.lifecycle.StartException;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+final class MeshTrustTest {
+    @TempDir private Path folder;
+
+    @Test
+    void clearTextIsSpokenOnLoopbackAndElsewhereWhenItIsAskedForByName()
+            throws StartException, IOException {
+        assertThat(MeshTrust.of(security(Optional.empty(), false), InetAddress.getByName("::1")))
+                .isSameAs(Trust.CLEAR_TEXT);
+        for (String address : new String[] {"0.0.0.0", "10.0.0.1"}) {
+            InetAddress listen = InetAddress.getByName(address);
+            assertThat(MeshTrust.of(security(Optional.empty(), false), listen))
+                    .isInstanceOf(Unproven.class);
+            assertThat(MeshTrust.of(security(Optional.empty(), true), listen))
+                    .isSameAs(Trust.CLEAR_TEXT);
+        }
+    }
+
+    @Test
+    void aSecretIsUsedAlsoWhereClearTextIsAllowed() throws StartException, IOException {
+        Path secret = Files.writeString(folder.resolve("secret"), "a secret of some length\n");
+        assertThat(MeshTrust.of(security(Optional.of(secret), true), InetAddress.getByName("::1")))
+                .isInstanceOf(SharedSecret.class);
+    }
+
+    private static Options.MeshSecurity security(Optional<Path> secret, boolean clearText) {
+        return new Options.MeshSecurity(Optional.empty(), secret, clearText, false);
+    }
+}

@@ -1,0 +1,88 @@
+package tocsin.server.ui.page;
+
+import jakarta.ws.rs.WebApplicationException;
+import jakarta.ws.rs.core.HttpHeaders;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.server.http.ErrorShape;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/// Refuses forms that another site made a browser send. A browser says where a form comes from, by
+/// `Sec-Fetch-Site`, else by `Origin` or `Referer`; a request that says nothing is no form of ours.
+public final class SameOrigin {
+    private static final String SITE = "Sec-Fetch-Site";
+
+    private final String external;
+
+    /// @param external scheme, host and port under which people reach this server
+    public SameOrigin(String external) {
+        this.external = external.toLowerCase(Locale.ROOT);
+    }
+
+    /// Throws an answer of 403 unless the form is ours.
+    public void require(HttpHeaders headers) {
+        if (!isOurs(headers)) {
+            throw new WebApplicationException(
+                    ErrorShape.plain(
+                            403,
+                            "this form was not sent by a page of this server: its origin is "
+                                    + said(headers)
+                                    + "\n",
+                            List.of()));
+        }
+    }
+
+    private boolean isOurs(HttpHeaders headers) {
+        boolean says =
+                headers.getHeaderString(SITE) != null || from(headers::getHeaderString) != null;
+        return says && !isForeign(headers::getHeaderString);
+    }
+
+    /// Whether a browser says that a page of another site asks.
+    ///
+    /// @param headers gives the value of a header, null for one that is not there
+    boolean isForeign(Function<String, @Nullable String> headers) {
+        String site = headers.apply(SITE);
+        if (site != null) {
+            return !site.equals("same-origin") && !site.equals("none");
+        }
+        String from = from(headers);
+        String host = headers.apply(HttpHeaders.HOST);
+        return from != null
+                && !origin(from).equals(external)
+                && (host == null || !authority(from).equalsIgnoreCase(host));
+    }
+
+    private static @Nullable String from(Function<String, @Nullable String> headers) {
+        String origin = headers.apply("Origin");
+        return origin == null ? headers.apply("Referer") : origin;
+    }
+
+    private static String said(HttpHeaders headers) {
+        String from = from(headers::getHeaderString);
+        return from == null ? "not given" : origin(from);
+    }
+
+    private static String origin(String url) {
+        try {
+            URI uri = URI.create(url);
+            return (uri.getScheme() + "://" + uri.getRawAuthority()).toLowerCase(Locale.ROOT);
+        } catch (IllegalArgumentException e) {
+            return "unreadable";
+        }
+    }
+
+    private static String authority(String url) {
+        try {
+            String authority = URI.create(url).getRawAuthority();
+            return authority == null ? "" : authority;
+        } catch (IllegalArgumentException e) {
+            return "";
+        }
+    }
+}

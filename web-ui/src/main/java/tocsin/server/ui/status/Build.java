@@ -1,0 +1,15 @@
+package tocsin.server.ui.status;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Supplier;
+
+/// What the status page shows about this process.
+///
+/// @param versions names and versions, in display order
+/// @param refused when the last reload failed; empty if it succeeded
+public record Build(
+        Instant started,
+        SequencedMap<String, String> versions,
+        Supplier<Optional<Instant>> refused) {}

@@ -1,0 +1,136 @@
+package tocsin.server.ui.status;
+
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+
+import tocsin.duration.DurationText;
+import tocsin.labels.Labels;
+import tocsin.labels.LabelsBuilder;
+import tocsin.labels.MatchType;
+import tocsin.labels.Matcher;
+import tocsin.routing.GroupBy;
+import tocsin.routing.Route;
+import tocsin.server.ui.page.Link;
+import tocsin.server.ui.page.Rendering;
+import tocsin.server.ui.page.Rendering.Page;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// `/routes`: the routing tree, and who would be told of an alert of these labels.
+@Path("/routes")
+public final class RoutesPage {
+    private final Supplier<Route> root;
+    private final Function<String, List<Matcher>> matchers;
+    private final Rendering render;
+
+    public RoutesPage(
+            Supplier<Route> root, Function<String, List<Matcher>> matchers, Rendering render) {
+        this.root = root;
+        this.matchers = matchers;
+        this.render = render;
+    }
+
+    /// A route as a line of the tree.
+    ///
+    /// @param depth below the root, as a style: `depth2`
+    /// @param reached whether the alert that was asked about ends up here
+    record Line(
+            String depth,
+            List<String> matchers,
+            String receiver,
+            String receiverHref,
+            boolean continues,
+            boolean reached,
+            String groupBy,
+            String timing,
+            String intervals) {}
+
+    /// The page.
+    ///
+    /// @param asked whether labels were given
+    /// @param told the receivers that would be told, in order
+    record Model(String labels, String problem, boolean asked, String told, List<Line> routes) {}
+
+    /// The tree.
+    @GET
+    public Response page(@Context UriInfo uri, @Context HttpHeaders headers) {
+        String typed = uri.getQueryParameters().getFirst("labels");
+        String text = typed == null ? "" : typed.strip();
+        String problem = "";
+        Optional<Labels> alert = Optional.empty();
+        try {
+            alert = text.isEmpty() ? Optional.empty() : Optional.of(labels(text));
+        } catch (IllegalArgumentException e) {
+            problem = String.valueOf(e.getMessage());
+        }
+        Route tree = root.get();
+        List<Route> reached = alert.map(tree::match).orElse(List.of());
+        Set<String> ids = reached.stream().map(Route::id).collect(Collectors.toSet());
+        var lines = new ArrayList<Line>();
+        add(tree, 0, ids, lines);
+        String told =
+                reached.stream().map(Route::receiver).distinct().collect(Collectors.joining(", "));
+        var model = new Model(text, problem, alert.isPresent(), told, lines);
+        return render.answer(Page.still("routes", "Routes", "Routes", model), uri, headers);
+    }
+
+    private Labels labels(String text) {
+        var labels = new LabelsBuilder();
+        for (Matcher each : matchers.apply(text)) {
+            if (each.type() != MatchType.EQUAL) {
+                throw new IllegalArgumentException(
+                        "expected the labels of one alert, as severity=\"critical\"; found "
+                                + each);
+            }
+            labels.set(each.name(), each.value());
+        }
+        return labels.build();
+    }
+
+    private static void add(Route route, int depth, Set<String> reached, List<Line> lines) {
+        lines.add(
+                new Line(
+                        "depth" + Math.min(depth, 8),
+                        route.matchers().stream().map(Matcher::toString).toList(),
+                        route.receiver(),
+                        Link.to("").with("receiver", route.receiver()).toString(),
+                        route.continues(),
+                        reached.contains(route.id()),
+                        groupBy(route.groupBy()),
+                        "wait %s, interval %s, repeat %s"
+                                .formatted(
+                                        DurationText.format(route.groupWait()),
+                                        DurationText.format(route.groupInterval()),
+                                        DurationText.format(route.repeatInterval())),
+                        intervals(route)));
+        route.children().forEach(child -> add(child, depth + 1, reached, lines));
+    }
+
+    private static String groupBy(GroupBy by) {
+        if (by.all()) {
+            return "all labels";
+        }
+        return by.names().isEmpty() ? "nothing" : String.join(", ", by.names());
+    }
+
+    private static String intervals(Route route) {
+        var said = new ArrayList<String>();
+        if (!route.muteTimeIntervals().isEmpty()) {
+            said.add("muted during " + String.join(", ", route.muteTimeIntervals()));
+        }
+        if (!route.activeTimeIntervals().isEmpty()) {
+            said.add("only during " + String.join(", ", route.activeTimeIntervals()));
+        }
+        return String.join("; ", said);
+    }
+}

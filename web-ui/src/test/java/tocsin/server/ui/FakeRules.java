@@ -1,0 +1,33 @@
+package tocsin.server.ui;
+
+import tocsin.rules.RuleGroupView;
+import tocsin.server.api.tocsin.RuleStand;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Rules as a test puts them.
+public final class FakeRules implements RuleStand {
+    private final List<RuleGroupView> groups = new ArrayList<>();
+    public final List<List<String>> cycles = new ArrayList<>();
+    public final List<Quarantined> quarantined = new ArrayList<>();
+
+    public void add(RuleGroupView group) {
+        groups.add(group);
+    }
+
+    @Override
+    public List<RuleGroupView> groups() {
+        return List.copyOf(groups);
+    }
+
+    @Override
+    public List<List<String>> cycles() {
+        return List.copyOf(cycles);
+    }
+
+    @Override
+    public List<Quarantined> quarantined() {
+        return List.copyOf(quarantined);
+    }
+}

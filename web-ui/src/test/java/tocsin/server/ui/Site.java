@@ -1,0 +1,129 @@
+package tocsin.server.ui;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.labels.MatcherParser;
+import tocsin.routing.GroupBy;
+import tocsin.routing.Route;
+import tocsin.routing.RouteSpec;
+import tocsin.server.api.alertmanager.ClusterStatus;
+import tocsin.server.api.alertmanager.FakeAlerting;
+import tocsin.server.api.tocsin.FakeOutgoing;
+import tocsin.server.api.tocsin.FakeResponding;
+import tocsin.server.http.Errors;
+import tocsin.server.http.HttpServer;
+import tocsin.server.http.LoopbackServer;
+import tocsin.server.replay.Replays;
+import tocsin.server.ui.rules.ReplayPage;
+import tocsin.server.ui.status.Build;
+import tocsin.server.ui.status.Received;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// All pages over fakes, below the prefix `/bell`, and a client that asks for them.
+public final class Site implements AutoCloseable {
+    /// All to `team-x`, and what is critical to `pager` as well.
+    private static final Route ROUTES =
+            Route.tree(spec("team-x", List.of(), spec("pager", List.of("severity=critical"))));
+
+    public final FakeAlerting alerting = new FakeAlerting();
+    final FakeRules rules = new FakeRules();
+    final List<Received> received = new ArrayList<>();
+    private final FakeResponding responding = new FakeResponding(alerting);
+    public final FakeOutgoing outgoing = new FakeOutgoing(FakeAlerting.NOW);
+    private final Replays replays = new Replays();
+    public Optional<Instant> refused = Optional.empty();
+    private final HttpClient client = HttpClient.newHttpClient();
+    private HttpServer server;
+
+    private static RouteSpec spec(String receiver, List<String> matchers, RouteSpec... children) {
+        var parser = new MatcherParser(MatcherParser.Mode.FALLBACK, "test");
+        return new RouteSpec(
+                Optional.of(receiver),
+                matchers.stream().map(parser::one).toList(),
+                false,
+                Optional.of(GroupBy.names("alertname")),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of(children));
+    }
+
+    public void start() throws Exception {
+        var pages = new ArrayList<Object>();
+        pages.add(new Errors(List.of()));
+        pages.addAll(
+                UserInterface.pages(
+                        new UserInterface.Ports(
+                                alerting,
+                                () ->
+                                        new ClusterStatus(
+                                                "a",
+                                                "ready",
+                                                List.of(
+                                                        new ClusterStatus.Peer(
+                                                                "a", "127.0.0.1:1"))),
+                                rules,
+                                new ReplayPage.Replaying(replays, new FakeMaking()),
+                                new FakeQueries(),
+                                new FakeExplaining(),
+                                responding,
+                                () -> ROUTES,
+                                () -> List.copyOf(received),
+                                outgoing,
+                                new MatcherParser(MatcherParser.Mode.FALLBACK, "ui")::list,
+                                new Build(
+                                        FakeAlerting.NOW,
+                                        new LinkedHashMap<>(Map.of("Tocsin", "9.9")),
+                                        () -> refused),
+                                "https://alerts.example")));
+        server = serving(pages);
+    }
+
+    /// A server of some pages below `/bell`.
+    public static HttpServer serving(List<Object> pages) throws Exception {
+        return LoopbackServer.start("/bell", pages, new PrometheusRegistry());
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        server.close();
+        replays.close();
+    }
+
+    private HttpRequest.Builder to(String path) {
+        int port = server.addresses().getFirst().getPort();
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/bell" + path));
+    }
+
+    public HttpResponse<String> get(String path, String... headers) throws Exception {
+        HttpRequest.Builder request = to(path);
+        return send(headers.length == 0 ? request : request.headers(headers));
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+        return client.send(request.build(), BodyHandlers.ofString());
+    }
+
+    public HttpResponse<String> post(String path, String form, String... headers) throws Exception {
+        return send(
+                to(path).header("Content-Type", "application/x-www-form-urlencoded")
+                        .headers(headers)
+                        .POST(BodyPublishers.ofString(form)));
+    }
+}

@@ -1,0 +1,129 @@
+package tocsin.server.ui.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import tocsin.server.http.Errors;
+import tocsin.server.http.HttpServer;
+import tocsin.server.replay.Replays;
+import tocsin.server.replay.Replays.State;
+import tocsin.server.ui.FakeMaking;
+import tocsin.server.ui.Site;
+import tocsin.server.ui.page.Assets;
+import tocsin.server.ui.page.Rendering;
+import tocsin.server.ui.page.SameOrigin;
+
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+
+class ReplayPageTest {
+    private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
+
+    private final Replays replays = new Replays();
+    private final HttpClient client = HttpClient.newHttpClient();
+    private HttpServer server;
+
+    @BeforeEach
+    void start() throws Exception {
+        var assets = new Assets();
+        server =
+                Site.serving(
+                        List.of(
+                                new Errors(List.of()),
+                                assets,
+                                new ReplayPage(
+                                        new ReplayPage.Replaying(replays, new FakeMaking()),
+                                        () -> NOW,
+                                        new SameOrigin("https://alerts.example"),
+                                        new Rendering(assets))));
+    }
+
+    @AfterEach
+    void stop() {
+        client.close();
+        server.close();
+        replays.close();
+    }
+
+    private HttpRequest.Builder to(String path) {
+        int port = server.addresses().getFirst().getPort();
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/bell" + path));
+    }
+
+    private String get(String path) throws Exception {
+        return client.send(to(path).build(), BodyHandlers.ofString()).body();
+    }
+
+    private HttpResponse<String> post(String rules, String site) throws Exception {
+        String form =
+                "last=1d&night=22:00-06:00&zone=Europe/Berlin&file="
+                        + encoded(FakeMaking.FILE)
+                        + "&config="
+                        + encoded("route: {receiver: own}")
+                        + "&rules="
+                        + encoded(rules);
+        return client.send(
+                to("/rules/replay")
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .header("Sec-Fetch-Site", site)
+                        .POST(BodyPublishers.ofString(form))
+                        .build(),
+                BodyHandlers.ofString());
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void theFormHoldsTheTextOfTheFileThatRuns() throws Exception {
+        assertThat(get("/rules/replay"))
+                .contains("vector(time()) &gt; 1767600000")
+                .contains("/etc/rules/&lt;b&gt;.yml")
+                .doesNotContain("<b>.yml");
+        assertThat(get("/rules/replay?file=other.yml")).contains("no rule file other.yml runs");
+    }
+
+    @Test
+    void aChangeIsReplayedAndToldInASentence() throws Exception {
+        HttpResponse<String> begun =
+                post(FakeMaking.RUNS.replace("1767600000", "1767700000"), "same-origin");
+        assertThat(begun.statusCode()).as(begun.body()).isEqualTo(303);
+        assertThat(begun.headers().firstValue("Location")).hasValue("../rules/replay/r1");
+        while (!(replays.find("r1").orElseThrow().state() instanceof State.Done)) {
+            Thread.onSpinWait();
+        }
+        assertThat(get("/rules/replay/r1"))
+                .contains("This change would have paged as often as before")
+                .contains("(22:00 to 06:00 Europe/Berlin)")
+                .containsPattern("<b>Always</b></td><td[^>]*>1</td><td[^>]*>0</td><td[^>]*>1 less<")
+                .contains("../../api/tocsin/v1/replay/r1/report.html");
+        assertThat(get("/rules/replay?of=r1"))
+                .contains("vector(time()) &gt; 1767700000")
+                .contains("route: {receiver: own}")
+                .contains("value=\"Europe/Berlin\"")
+                .contains("value=\"1d\"");
+    }
+
+    @Test
+    void whatIsWrongIsToldBesideTheText() throws Exception {
+        HttpResponse<String> refused = post("groups: [{rules: 3}]", "same-origin");
+        assertThat(refused.statusCode()).isEqualTo(422);
+        assertThat(refused.body())
+                .contains("Groupname must not be empty")
+                .contains("groups: [{rules: 3}]");
+        assertThat(post(FakeMaking.RUNS, "cross-site").statusCode()).isEqualTo(403);
+        assertThat(get("/rules/replay/r9")).contains("knows no replay r9");
+    }
+}
