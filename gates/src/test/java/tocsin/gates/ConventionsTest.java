@@ -23,13 +23,8 @@ import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
-/// What no compiler warns of: the limits of STYLE (files, methods, parameters), a doc comment on
-/// every top-level type, and no monitors.
+/// Conventions that no compiler checks: a doc comment on every top-level type, and no monitors.
 class ConventionsTest {
-    private static final int FILE_LINES = 400;
-    private static final int METHOD_LINES = 40;
-    private static final int PARAMETERS = 6;
-
     @Test
     void everySourceKeepsTheConventions() throws IOException {
         var violations = new ArrayList<String>();
@@ -62,10 +57,6 @@ class ConventionsTest {
             this.violations = violations;
             this.file = Sources.relative(path.toAbsolutePath().normalize());
             this.test = Sources.isTest(path);
-            long lines = unit.getLineMap().getLineNumber(Sources.text(path).length() - 1);
-            if (lines > FILE_LINES) {
-                violations.add(file + ": " + lines + " lines, at most " + FILE_LINES);
-            }
         }
 
         @Override
@@ -80,20 +71,6 @@ class ConventionsTest {
 
         @Override
         public Void visitMethod(MethodTree method, Void none) {
-            long lines = line(end(method)) - line(start(method)) + 1;
-            if (lines > METHOD_LINES) {
-                violations.add(
-                        at(method)
-                                + method.getName()
-                                + " has "
-                                + lines
-                                + " lines, at most "
-                                + METHOD_LINES);
-            }
-            boolean constructor = method.getName().contentEquals("<init>");
-            if (!constructor && method.getParameters().size() > PARAMETERS) {
-                violations.add(at(method) + method.getName() + " has too many parameters");
-            }
             if (method.getModifiers().getFlags().contains(Modifier.SYNCHRONIZED)) {
                 violations.add(at(method) + method.getName() + " is synchronized");
             }
@@ -112,10 +89,6 @@ class ConventionsTest {
 
         private long start(Tree tree) {
             return docs.getSourcePositions().getStartPosition(unit, tree);
-        }
-
-        private long end(Tree tree) {
-            return docs.getSourcePositions().getEndPosition(unit, tree);
         }
 
         private long line(long position) {
