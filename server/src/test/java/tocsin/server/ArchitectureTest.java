@@ -1,31 +1,35 @@
 package tocsin.server;
 
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.Location;
 
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What the modules' POMs cannot say: who may read the clock, wait, or roll dice; that packages of
-/// the three thinking modules have never met; that no package is called after nothing.
+/// Checks the dependencies between modules and packages, and that time and randomness are injected.
 class ArchitectureTest {
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
                     .withImportOption(new ImportOption.DoNotIncludeTests())
-                    .withImportOption((Location location) -> !location.contains("/test-classes/"))
+                    .withImportOption(location ->
+                            !location.contains("-tests.jar") && !location.contains("/testkit/"))
                     .importPackages("tocsin");
 
-    /// The wall clock, and waiting: where loops, threads and sockets are made, and at the doors.
+    /// Packages that create loops, threads or sockets, and the application itself.
     private static final List<String> MAY_READ_THE_CLOCK =
             List.of(
                     "tocsin.loop",
@@ -35,12 +39,11 @@ class ArchitectureTest {
                     "tocsin.mesh.wire",
                     "tocsin.http");
 
-    /// Durations of work may be measured in a few more places; nothing is decided by them but when
-    /// to give up.
+    /// Packages that may measure elapsed time, for metrics and timeouts only.
     private static final List<String> MAY_MEASURE =
             List.of("tocsin.promql.eval", "tocsin.storage", "tocsin.gotemplate");
 
-    private static final List<String> MAY_ROLL_DICE =
+    private static final List<String> MAY_CREATE_RANDOMNESS =
             List.of("tocsin.server", "tocsin.mesh.atomix");
 
     private static final Map<String, Set<String>> CLOCK =
@@ -52,14 +55,14 @@ class ArchitectureTest {
                     "java.lang.System", Set.of("currentTimeMillis", "nanoTime"),
                     "java.lang.Thread", Set.of("sleep"));
 
-    private static final Map<String, Set<String>> DICE =
+    private static final Map<String, Set<String>> RANDOMNESS =
             Map.of(
                     "java.util.UUID", Set.of("randomUUID"),
                     "java.lang.Math", Set.of("random"),
                     "java.util.concurrent.ThreadLocalRandom", Set.of("current"));
 
     @Test
-    void onlyLoopsAndDoorsReadTheClock() {
+    void timeIsInjected() {
         var found = new TreeSet<String>();
         for (JavaClass type : CLASSES) {
             boolean measures = isIn(type, MAY_MEASURE);
@@ -76,14 +79,14 @@ class ArchitectureTest {
     }
 
     @Test
-    void chanceIsHandedIn() {
+    void randomnessIsInjected() {
         var found = new TreeSet<String>();
         for (JavaClass type : CLASSES) {
             for (JavaAccess<?> access : type.getAccessesFromSelf()) {
                 boolean unseeded =
                         access.getTargetOwner().getName().equals("java.util.Random")
                                 && access.getDescription().contains("<init>()");
-                if (!isIn(type, MAY_ROLL_DICE) && (unseeded || is(access, DICE))) {
+                if (!isIn(type, MAY_CREATE_RANDOMNESS) && (unseeded || is(access, RANDOMNESS))) {
                     found.add(access.getDescription());
                 }
             }
@@ -92,12 +95,12 @@ class ArchitectureTest {
     }
 
     @Test
-    void noPackageIsNamedAfterNothing() {
+    void noPackageHasAVagueName() {
         var found = new TreeSet<String>();
-        Set<String> nothing = Set.of("util", "utils", "common", "impl", "core", "manager", "misc");
+        Set<String> vague = Set.of("util", "utils", "common", "impl", "core", "manager", "misc");
         for (JavaClass type : CLASSES) {
             for (String part : type.getPackageName().split("\\.", -1)) {
-                if (nothing.contains(part)) {
+                if (vague.contains(part)) {
                     found.add(type.getPackageName());
                 }
             }
@@ -105,43 +108,38 @@ class ArchitectureTest {
         assertThat(found).isEmpty();
     }
 
-    /// The pipeline, the rules and the mesh are joined by the server, and by nobody else.
     @Test
-    void theThreeThatThinkHaveNeverMet() {
-        List<List<String>> thinking =
-                List.of(
-                        List.of("tocsin.promql", "tocsin.rules"),
-                        List.of("tocsin.mesh"),
-                        List.of(
-                                "tocsin.alerts",
-                                "tocsin.dispatch",
-                                "tocsin.history",
-                                "tocsin.incident",
-                                "tocsin.inhibit",
-                                "tocsin.nflog",
-                                "tocsin.notify",
-                                "tocsin.outbox",
-                                "tocsin.pipeline",
-                                "tocsin.routing",
-                                "tocsin.silence",
-                                "tocsin.timeinterval"));
-        var found = new TreeSet<String>();
+    void packagesHaveNoCycles() {
+        slices().matching("tocsin.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    @Test
+    void everyDependencyIsInTheTable() throws IOException {
+        AllowedDependencies table = AllowedDependencies.read();
+        var violations = new TreeMap<String, String>();
         for (JavaClass type : CLASSES) {
-            for (List<String> own : thinking) {
-                if (isIn(type, own)) {
-                    thinking.stream()
-                            .filter(other -> other != own)
-                            .forEach(other -> met(type, other, found));
+            for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                String from = type.getPackageName();
+                String to = dependency.getTargetClass().getPackageName();
+                if (to.startsWith("tocsin.") && !table.allows(from, to)) {
+                    violations.putIfAbsent(from + " -> " + to, dependency.getDescription());
                 }
             }
         }
-        assertThat(found).isEmpty();
+        assertThat(violations).as("not in %s", AllowedDependencies.FILE).isEmpty();
     }
 
-    private static void met(JavaClass type, List<String> other, Set<String> into) {
-        type.getDirectDependenciesFromSelf().stream()
-                .filter(dependency -> isIn(dependency.getTargetClass(), other))
-                .forEach(dependency -> into.add(dependency.getDescription()));
+    @Test
+    void theTableListsEveryPackageUnderItsModule() throws IOException {
+        var actual = new TreeSet<String>();
+        for (JavaClass type : CLASSES) {
+            String location = type.getSource().orElseThrow().getUri().toString();
+            String module = location.replaceFirst(".*/([^/]+)/target/.*", "$1");
+            actual.add(module + " " + type.getPackageName());
+        }
+        assertThat(AllowedDependencies.read().moduleOfPackage().entrySet())
+                .map(row -> row.getValue() + " " + row.getKey())
+                .containsExactlyInAnyOrderElementsOf(actual);
     }
 
     @Test
