@@ -78,9 +78,19 @@
     <jspecify.version>1.0.1</jspecify.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
-    <!-- Error Prone is a plugin of the forked javac; -Pquick empties this line. -->
-    <errorprone.arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/(target|src/test)/.*</errorprone.arg>
-    <surefire.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=4 -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</surefire.jvm>
+    <!-- Error Prone checks sources and tests; NullAway checks sources only. -->
+    <errorprone>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/generated-sources/.*</errorprone>
+    <errorprone.main>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:JSpecifyMode=true</errorprone.main>
+    <!-- Tests bind to loopback literals, split their own fixtures and name their configuration templates. -->
+    <errorprone.test>${errorprone} -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:StringSplitter:OFF -Xep:InlineFormatString:OFF -XepCompilingTestOnlyCode</errorprone.test>
+    <quick>false</quick>
+
+    <!-- Test tiers are JUnit tags: see CONTRIBUTING.md. -->
+    <extended.tags>peers,release,containers,namespaces,long</extended.tags>
+    <excludedGroups>${extended.tags},soak</excludedGroups>
+    <!-- Most test JVMs end before the optimizing compiler pays off. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <surefire.jvm>-XX:+UseSerialGC ${test.jit} -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</surefire.jvm>
   </properties>
 
   <dependencyManagement>
@@ -188,7 +198,6 @@
               <arg>-Xlint:all,-processing,-classfile,-path</arg>
               <arg>-Xdoclint:all,-missing</arg>
               <arg>-Werror</arg>
-              <arg>${errorprone.arg}</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
@@ -207,6 +216,16 @@
               <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
             </annotationProcessorPaths>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-compile</id>
+              <configuration><compilerArgs combine.children="append"><arg>${errorprone.main}</arg></compilerArgs></configuration>
+            </execution>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration><compilerArgs combine.children="append"><arg>${errorprone.test}</arg></compilerArgs></configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -237,6 +256,8 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Not marked thread-safe, but it discovers JDKs in this project, which is built first and alone.
+           .mvn/jvm.config turns off the warning that Maven would print for every module. -->
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
@@ -281,14 +302,74 @@
   </build>
 
   <profiles>
-    <!-- For the inner loop only: no Error Prone. What lands has passed without it. -->
+    <!-- Runs only the tests that need other programs, root or minutes. -->
+    <profile>
+      <id>extended</id>
+      <properties>
+        <groups>${extended.tags}</groups>
+        <excludedGroups>soak</excludedGroups>
+      </properties>
+    </profile>
+    <!-- Runs only the simulations with fresh seeds or very large clusters. -->
+    <profile>
+      <id>soak</id>
+      <properties>
+        <groups>soak</groups>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <!-- Compiles without Error Prone and NullAway, and leaves a marker in target/ that says so. -->
     <profile>
       <id>quick</id>
       <properties>
-        <errorprone.arg>-Xlint:none</errorprone.arg>
+        <quick>true</quick>
+        <errorprone.main>-Xlint:none</errorprone.main>
+        <errorprone.test>-Xlint:none</errorprone.test>
         <enforcer.skip>true</enforcer.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mark-unchecked</id>
+                <phase>initialize</phase>
+                <goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}/.mvn</directory>
+                      <includes><include>unchecked</include></includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A full build that finds the marker compiles the module again, so -Pquick hides no warning. -->
+    <profile>
+      <id>recheck</id>
+      <activation><file><exists>${basedir}/target/unchecked</exists></file></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>discard-unchecked</id>
+                <phase>initialize</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration><skip>${quick}</skip></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

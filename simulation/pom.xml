@@ -10,6 +10,11 @@
   </parent>
   <artifactId>simulation</artifactId>
 
+  <properties>
+    <!-- These tests compute for long enough to gain from the optimizing compiler. -->
+    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>cluster-mesh</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>alert-pipeline</artifactId></dependency>

@@ -33,7 +33,7 @@ final class AckSchemaTest {
         return new Versioned<>(value, Stamp.of(1000 + (choice >> 4 & 1), 0, "a" + (choice >> 5)));
     }
 
-    @Property
+    @Property(seed = "1")
     void theOrderInWhichWordsArriveDoesNotMatter(
             @ForAll @IntRange(max = 127) int a,
             @ForAll @IntRange(max = 127) int b,
@@ -47,7 +47,7 @@ final class AckSchemaTest {
                 .isEqualTo(schema.merge(one, schema.merge(two, three)));
     }
 
-    @Property
+    @Property(seed = "1")
     void whatIsWrittenIsRead(@ForAll @IntRange(max = 127) int choice) {
         Acknowledgement value = ack(choice).value();
         assertThat(schema.values().decode(schema.values().encode(value))).isEqualTo(value);

@@ -27,14 +27,14 @@ class LimitsTest {
         world.maxAlerts = 2;
         var a = world.start("a");
         var first =
-                a.post(
+                a.submit(
                         world.firing("Down", "1"),
                         world.firing("Down", "2"),
                         world.firing("Down", "3"));
         world.advance(15);
         assertThat(first).isCompletedWithValue(1);
         var second =
-                a.post(
+                a.submit(
                         world.firing("Down", "1"),
                         world.firing("Down", "2"),
                         world.firing("Down", "4"));
@@ -45,7 +45,7 @@ class LimitsTest {
                         "10s pager, first notification: +1 +2",
                         "40s pager, some alerts resolved: -1 +2");
         assertThat(second).isCompletedWithValue(1);
-        var known = a.post(world.firing("Down", "2"));
+        var known = a.submit(world.firing("Down", "2"));
         world.advance(1);
         assertThat(known).isCompletedWithValue(0);
     }
@@ -56,7 +56,7 @@ class LimitsTest {
         a.post(world.firing("Down", "1"), world.firing("Down", "2"));
         world.advance(15);
         world.heapIsFull = true;
-        var full = a.post(world.firing("Down", "2"), world.firing("Down", "3"));
+        var full = a.submit(world.firing("Down", "2"), world.firing("Down", "3"));
         a.post(world.resolved("Down", "1"));
         world.advance(30);
         assertThat(full).isCompletedWithValue(1);
@@ -64,7 +64,7 @@ class LimitsTest {
                 .isNull();
         assertThat(refused(a, "tocsin_alerts_limited")).containsExactly("{} 1.0");
         world.heapIsFull = false;
-        var later = a.post(world.firing("Down", "3"));
+        var later = a.submit(world.firing("Down", "3"));
         world.advance(30);
         assertThat(later).isCompletedWithValue(0);
         assertThat(world.told)
@@ -83,7 +83,7 @@ class LimitsTest {
         a.post(world.resolved("Down", "1"), world.resolved("Down", "2"));
         world.advance(60);
         var next =
-                a.post(
+                a.submit(
                         world.firing("Slow", "1"),
                         world.firing("Slow", "2"),
                         world.firing("Slow", "3"));
@@ -92,7 +92,7 @@ class LimitsTest {
         assertThat(world.told).last().isEqualTo("85s pager, first notification: +1 +2");
         a.post(world.resolved("Slow", "1"), world.resolved("Slow", "2"));
         world.advance(60);
-        var third = a.post(world.firing("Late", "1"));
+        var third = a.submit(world.firing("Late", "1"));
         world.advance(1);
         assertThat(third).isCompletedWithValue(0);
     }

@@ -22,7 +22,7 @@ final class PausesTest {
     private static final Delivery DOWN =
             new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "503");
     private static final Delivery ALONE =
-            new Delivery.TryLater(Duration.ofSeconds(300), Reason.RATE_LIMITED, "429");
+            new Delivery.TryLater(Duration.ofMinutes(5), Reason.RATE_LIMITED, "429");
 
     private final World world = new World();
 

@@ -105,7 +105,12 @@ final class World {
             own.after(settling, pipeline::open);
         }
 
-        CompletableFuture<Integer> post(Alert... alerts) {
+        /// Posts alerts without waiting for the acknowledgement.
+        void post(Alert... alerts) {
+            var _ = submit(alerts);
+        }
+
+        CompletableFuture<Integer> submit(Alert... alerts) {
             return pipeline.put(List.of(alerts));
         }
 

@@ -66,7 +66,8 @@ final class SilenceIndexTest {
         var matchers = new ArrayList<Matcher>();
         int count = 1 + random.nextInt(3);
         for (int i = 0; i < count; i++) {
-            MatchType type = MatchType.values()[random.nextInt(MatchType.values().length)];
+            MatchType type =
+                    List.of(MatchType.values()).get(random.nextInt(MatchType.values().length));
             matchers.add(
                     Matcher.of(
                             type,

@@ -59,7 +59,7 @@ final class DigestTreeTest {
     void sumsAndCountsOfChildrenMakeUpThoseOfTheirParent() {
         DigestTree<Thing> tree = tree(things);
         for (int level = 0; level < DigestTree.LEAVES; level++) {
-            for (int index = 0; index < 1 << 6 * Math.min(level, 1); index++) {
+            for (int index = 0; index < 1 << (6 * Math.min(level, 1)); index++) {
                 var node = new DigestTree.Node(level, index);
                 long counted = 0;
                 for (int child = 0; child < DigestTree.WIDTH; child++) {

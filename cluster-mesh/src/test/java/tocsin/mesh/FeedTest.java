@@ -6,13 +6,14 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 final class FeedTest {
     private static final long SECOND = 1_000_000_000;
-    private static final Function<String, byte[]> BYTES =
-            key -> key.getBytes(StandardCharsets.UTF_8);
+
+    private static byte[] bytes(String key) {
+        return key.getBytes(StandardCharsets.UTF_8);
+    }
 
     private final Feed<String> feed = new Feed<>(100);
 
@@ -25,23 +26,23 @@ final class FeedTest {
         feed.add("a", 0);
         feed.add("b", 0);
         feed.add("a", 0);
-        assertThat(texts(feed.next(0, BYTES))).containsExactly("a", "b");
+        assertThat(texts(feed.next(0, FeedTest::bytes))).containsExactly("a", "b");
     }
 
     @Test
     void oneDeltaIsUnderWayAtATime() {
         feed.add("a", 0);
-        feed.next(0, BYTES);
+        feed.next(0, FeedTest::bytes);
         feed.add("b", 0);
-        assertThat(feed.next(0, BYTES)).isEmpty();
+        assertThat(feed.next(0, FeedTest::bytes)).isEmpty();
         feed.acknowledged(feed.number(), true, 0);
-        assertThat(texts(feed.next(0, BYTES))).containsExactly("b");
+        assertThat(texts(feed.next(0, FeedTest::bytes))).containsExactly("b");
     }
 
     @Test
     void whatIsNotAcknowledgedIsSentAgainLessAndLessOften() {
         feed.add("a", 0);
-        feed.next(0, BYTES);
+        feed.next(0, FeedTest::bytes);
         assertThat(feed.again(SECOND - 1, SECOND)).isEmpty();
         assertThat(texts(feed.again(SECOND, SECOND))).containsExactly("a");
         assertThat(feed.again(2 * SECOND, SECOND)).isEmpty();
@@ -53,7 +54,7 @@ final class FeedTest {
     @Test
     void anOldAcknowledgementChangesNothing() {
         feed.add("a", 0);
-        feed.next(0, BYTES);
+        feed.next(0, FeedTest::bytes);
         feed.acknowledged(feed.number() - 1, true, 0);
         assertThat(feed.isIdle()).isFalse();
         assertThat(feed.behindNanos(SECOND)).isEqualTo(SECOND);
@@ -74,7 +75,7 @@ final class FeedTest {
         var heard = new Confirmation(SECOND);
         feed.add("a", heard.asked(1), 0);
         heard.durable();
-        feed.next(0, BYTES);
+        feed.next(0, FeedTest::bytes);
         assertThat(heard.stage()).isNotDone();
         feed.acknowledged(feed.number(), true, 0);
         assertThat(heard.stage()).isCompleted();
@@ -86,11 +87,11 @@ final class FeedTest {
         all.durable();
         Confirmation.Asked asked = all.asked(2);
         feed.add("a", asked, 0);
-        feed.next(0, BYTES);
+        feed.next(0, FeedTest::bytes);
         feed.add("b", asked, 0);
         feed.acknowledged(feed.number(), true, 0);
         assertThat(all.stage()).isNotDone();
-        feed.next(0, BYTES);
+        feed.next(0, FeedTest::bytes);
         feed.acknowledged(feed.number(), true, 0);
         assertThat(all.stage()).isCompleted();
     }
@@ -114,11 +115,11 @@ final class FeedTest {
         var confirmation = new Confirmation(SECOND);
         feed.add("a", confirmation.asked(1), 0);
         confirmation.durable();
-        feed.next(0, BYTES);
+        feed.next(0, FeedTest::bytes);
         feed.add("b", 0);
         feed.pause();
         assertThat(confirmation.stage()).isCompleted();
-        assertThat(texts(feed.next(0, BYTES))).containsExactlyInAnyOrder("a", "b");
+        assertThat(texts(feed.next(0, FeedTest::bytes))).containsExactlyInAnyOrder("a", "b");
     }
 
     @Test
@@ -136,11 +137,11 @@ final class FeedTest {
     void aRepairHasNoLimitAndGivesWayToWhatIsWritten() {
         feed.repair(IntStream.range(0, Feed.LIMIT + 1_000).mapToObj(i -> "k" + i).toList(), 0);
         assertThat(feed.waiting()).isEqualTo(Feed.LIMIT + 1_000);
-        feed.next(0, BYTES);
+        feed.next(0, FeedTest::bytes);
         feed.add("written", 0);
         feed.add("k2000", 0);
         feed.acknowledged(feed.number(), true, 0);
-        assertThat(texts(feed.next(0, BYTES)))
+        assertThat(texts(feed.next(0, FeedTest::bytes)))
                 .startsWith("written", "k2000", "k2001")
                 .doesNotHaveDuplicates();
     }
@@ -150,7 +151,7 @@ final class FeedTest {
         for (int i = 0; i < 5_000; i++) {
             feed.add("k" + i, 0);
         }
-        assertThat(feed.next(0, BYTES)).hasSizeLessThanOrEqualTo(2_000);
+        assertThat(feed.next(0, FeedTest::bytes)).hasSizeLessThanOrEqualTo(2_000);
         feed.acknowledged(feed.number(), true, 0);
         List<byte[]> large = feed.next(0, _ -> new byte[200_000]);
         assertThat(large).hasSizeLessThanOrEqualTo(3);

@@ -31,7 +31,9 @@ final class ConfigCorpusTest {
     private static Stream<Path> files(String folder) {
         try {
             URL found = Objects.requireNonNull(ConfigCorpusTest.class.getResource(folder));
-            return Files.list(Path.of(found.toURI())).sorted();
+            try (Stream<Path> files = Files.list(Path.of(found.toURI()))) {
+                return files.sorted().toList().stream();
+            }
         } catch (IOException | URISyntaxException e) {
             throw new IllegalStateException("the corpus " + folder + " cannot be read", e);
         }

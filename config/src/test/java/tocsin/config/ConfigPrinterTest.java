@@ -9,6 +9,7 @@ import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
 
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// What a real Alertmanager prints, to the letter; see also `ConfigDumpBesideIT`.
@@ -254,7 +255,7 @@ final class ConfigPrinterTest {
         assertThat(seen).hasSizeGreaterThan(40);
     }
 
-    private static void reach(String shape, TreeSet<String> seen) {
+    private static void reach(String shape, SortedSet<String> seen) {
         if (!seen.add(shape)) {
             return;
         }

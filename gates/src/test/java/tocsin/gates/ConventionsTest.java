@@ -3,6 +3,7 @@ package tocsin.gates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.doctree.DocCommentTree;
+import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
@@ -23,7 +24,8 @@ import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
-/// Conventions that no compiler checks: a doc comment on every top-level type, and no monitors.
+/// Conventions that no compiler checks: a doc comment on every top-level type, no monitors, and a
+/// fixed seed for every property test.
 class ConventionsTest {
     @Test
     void everySourceKeepsTheConventions() throws IOException {
@@ -66,7 +68,7 @@ class ConventionsTest {
             if (topLevel && !test && doc == null) {
                 violations.add(at(type) + "type " + type.getSimpleName() + " has no doc comment");
             }
-            return super.visitClass(type, none);
+            return super.visitClass(type, null);
         }
 
         @Override
@@ -74,13 +76,23 @@ class ConventionsTest {
             if (method.getModifiers().getFlags().contains(Modifier.SYNCHRONIZED)) {
                 violations.add(at(method) + method.getName() + " is synchronized");
             }
-            return super.visitMethod(method, none);
+            return super.visitMethod(method, null);
         }
 
         @Override
         public Void visitSynchronized(SynchronizedTree block, Void none) {
             violations.add(at(block) + "a synchronized block");
-            return super.visitSynchronized(block, none);
+            return super.visitSynchronized(block, null);
+        }
+
+        @Override
+        public Void visitAnnotation(AnnotationTree annotation, Void none) {
+            if (annotation.getAnnotationType().toString().equals("Property")
+                    && annotation.getArguments().stream()
+                            .noneMatch(argument -> argument.toString().startsWith("seed ="))) {
+                violations.add(at(annotation) + "a property test without a seed");
+            }
+            return super.visitAnnotation(annotation, null);
         }
 
         private String at(Tree tree) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import tocsin.jepsen.check.Verdict;
 import tocsin.jepsen.fault.Fault;
@@ -17,6 +18,7 @@ import java.util.List;
 
 /// What three members promise under faults, wherever they run. A short fixed schedule: the report
 /// of a failure is the history, whose folder is kept and named.
+@ResourceLock("test hosts")
 public abstract class FaultsContract {
     private static final Duration LENGTH = Duration.ofSeconds(45);
 
@@ -29,7 +31,7 @@ public abstract class FaultsContract {
         void close();
     }
 
-    /// A place with so many hosts; skips the test where there can be none.
+    /// A place with so many hosts.
     protected abstract Place place(int hosts);
 
     /// What runs there.

@@ -1,8 +1,8 @@
 package tocsin.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,18 +22,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// A file system with no byte left, beneath one member of two.
+@Tag("namespaces")
 final class FullDiskIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
     void aMemberWhoseDiskIsFullSaysSoPagesFromMemoryRefusesSilencesAndRecovers(@TempDir Path folder)
             throws IOException {
-        Optional<String> impossible = Volume.impossible();
-        assumeTrue(impossible.isEmpty(), () -> "skipped: " + impossible.orElse(""));
+        assertThat(Volume.impossible()).as("missing prerequisite").isEmpty();
         try (var sink = new WebhookSink("127.0.0.1");
                 var cluster =
                         Cluster.on(

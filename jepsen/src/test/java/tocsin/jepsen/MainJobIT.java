@@ -1,10 +1,10 @@
 package tocsin.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,10 +24,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// The main job on real processes: three members on loopback, a real Prometheus, a real amtool, a
-/// webhook sink that counts. What needs a peer that is not installed is skipped, and says so.
+/// webhook sink that counts.
 class MainJobIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration QUIET = Duration.ofSeconds(8);
@@ -103,12 +102,6 @@ class MainJobIT {
         }
     }
 
-    private static Path installed(String program) {
-        Optional<Path> found = Commands.find(program);
-        assumeTrue(found.isPresent(), () -> "skipped: " + program + " is not installed");
-        return found.orElseThrow();
-    }
-
     @Test
     void anAlertPostedToEveryMemberIsToldOnceFiringAndOnceResolved() {
         cluster.members().forEach(member -> fire(member, "Disk"));
@@ -123,8 +116,9 @@ class MainJobIT {
     }
 
     @Test
+    @Tag("peers")
     void alertsOfARealPrometheusAndOfOwnRulesReachTheReceiverOnce() {
-        Path program = installed("prometheus");
+        Path program = Commands.require("prometheus");
         String rules =
                 """
                 groups:
@@ -152,8 +146,9 @@ class MainJobIT {
     }
 
     @Test
+    @Tag("peers")
     void aSilenceMadeWithAmtoolHoldsOnAllMembersSurvivesAKillAndIsExpiredElsewhere() {
-        String amtool = installed("amtool").toString();
+        String amtool = Commands.require("amtool").toString();
         Member taker = cluster.member(0);
         String id = silence(amtool, taker);
         taker.daemon().killHard();

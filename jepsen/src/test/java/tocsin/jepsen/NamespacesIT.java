@@ -1,20 +1,21 @@
 package tocsin.jepsen;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
 
 import tocsin.jepsen.process.Namespaces;
 import tocsin.jepsen.process.Product;
 import tocsin.jepsen.process.Site;
 
 import java.util.List;
-import java.util.Optional;
 
 /// Plain processes in network namespaces.
+@Tag("namespaces")
 final class NamespacesIT extends FaultsContract {
     @Override
     protected Place place(int hosts) {
-        Optional<String> impossible = Namespaces.impossible();
-        assumeTrue(impossible.isEmpty(), () -> "skipped: " + impossible.orElse(""));
+        assertThat(Namespaces.impossible()).as("missing prerequisite").isEmpty();
         var net = new Namespaces(hosts);
         return new Place() {
             @Override

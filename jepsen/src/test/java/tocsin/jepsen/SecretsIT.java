@@ -180,18 +180,14 @@ class SecretsIT {
 
     private static Set<String> paths() throws Exception {
         var found = new TreeSet<String>();
-        URI code =
-                tocsin.server.Main.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .toURI();
-        Path at = Path.of(code);
-        if (Files.isDirectory(at)) {
-            collect(at, found);
-        } else {
-            try (FileSystem jar = FileSystems.newFileSystem(at)) {
-                collect(jar.getPath("/"), found);
+        Path target = Path.of(System.getProperty("tocsin.root"), "server", "target");
+        try (Stream<Path> files = Files.walk(target, 2)) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".jar")).toList()) {
+                try (FileSystem jar = FileSystems.newFileSystem(file)) {
+                    if (Files.isDirectory(jar.getPath("/tocsin/server"))) {
+                        collect(jar.getPath("/"), found);
+                    }
+                }
             }
         }
         return found;

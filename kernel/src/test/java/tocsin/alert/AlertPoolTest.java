@@ -28,6 +28,7 @@ final class AlertPoolTest {
         assertThat(isShared("x".repeat(60_000))).isFalse();
     }
 
+    @SuppressWarnings("ReferenceEquality") // Sharing means identity.
     private boolean isShared(String summary) {
         var first = pool.keep(ONE, Labels.of("summary", summary), "");
         var second = pool.keep(OTHER, Labels.of("summary", summary), "");

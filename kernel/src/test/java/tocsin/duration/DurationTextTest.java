@@ -64,7 +64,7 @@ class DurationTextTest {
         assertThat(DurationText.format(duration)).isEqualTo(text);
     }
 
-    @Property
+    @Property(seed = "1")
     void whatIsWrittenReadsBack(@ForAll @LongRange(min = 0, max = 9_000_000_000_000L) long millis) {
         Duration duration = Duration.ofMillis(millis);
         assertThat(DurationText.parse(DurationText.format(duration))).isEqualTo(duration);

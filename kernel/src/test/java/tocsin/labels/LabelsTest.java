@@ -54,7 +54,7 @@ class LabelsTest {
         assertThat(Fingerprint.parse("cbf29ce484222325")).isEqualTo(Labels.EMPTY.fingerprint());
     }
 
-    @Property
+    @Property(seed = "1")
     void stringsAreOrderedAsTheirBytes(@ForAll String a, @ForAll String b) {
         byte[] bytesOfA = a.getBytes(StandardCharsets.UTF_8);
         byte[] bytesOfB = b.getBytes(StandardCharsets.UTF_8);
@@ -65,7 +65,7 @@ class LabelsTest {
         }
     }
 
-    @Property
+    @Property(seed = "1")
     void equalMapsGiveEqualLabels(@ForAll Map<String, String> values) {
         Labels labels = Labels.of(values);
         assertThat(labels).isEqualTo(labels.toBuilder().build());
@@ -74,7 +74,7 @@ class LabelsTest {
                 .allSatisfy((name, value) -> assertThat(labels.get(name)).isEqualTo(value));
     }
 
-    @Property
+    @Property(seed = "1")
     void oneLabelChangedIsAsIfItHadBeenSetAtFirst(
             @ForAll Map<String, String> values,
             @ForAll String name,

@@ -10,7 +10,7 @@ import net.jqwik.api.Property;
 import java.io.UnsupportedEncodingException;
 
 final class HeaderTextTest {
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void whateverIsEncodedIsReadBackAndBreaksNoLine(@ForAll String text)
             throws UnsupportedEncodingException {
         String value =

@@ -308,9 +308,9 @@ final class ContractTest {
         }
         int status = Integer.parseInt(answer.substring(0, 3));
         return status >= 500
-                || status == 429
-                        && List.of("pagerduty", "opsgenie", "jira", "incidentio").contains(name)
-                || status == 403 && name.equals("pagerduty-v1");
+                || (status == 429
+                        && List.of("pagerduty", "opsgenie", "jira", "incidentio").contains(name))
+                || (status == 403 && name.equals("pagerduty-v1"));
     }
 
     @Test

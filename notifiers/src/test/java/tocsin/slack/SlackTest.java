@@ -265,11 +265,13 @@ final class SlackTest {
         assertThat(
                         Fixtures.problems(
                                 new SlackKind(),
-                                "api_url: http://x\n"
-                                        + "fields:\n"
-                                        + "- {value: x}\n"
-                                        + "actions:\n"
-                                        + "- {type: x}\n"))
+                                """
+                                api_url: http://x
+                                fields:
+                                - {value: x}
+                                actions:
+                                - {type: x}
+                                """))
                 .contains("alertmanager.yml:3")
                 .contains("missing title in Slack field configuration")
                 .contains("missing text in Slack action configuration")

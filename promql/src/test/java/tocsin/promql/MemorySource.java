@@ -26,7 +26,7 @@ public final class MemorySource implements SeriesSource {
     /// A sample as it is kept.
     public sealed interface Value {
         /// A float.
-        record Number(double value) implements Value {}
+        record FloatValue(double value) implements Value {}
 
         /// A histogram.
         record Histogram(FloatHistogram histogram) implements Value {}
@@ -55,7 +55,7 @@ public final class MemorySource implements SeriesSource {
             samples.subMap(fromExclusive, false, toInclusive, true)
                     .forEach((time, kept) -> {
                         switch (kept.value()) {
-                            case Value.Number(double value) -> into.add(time, value);
+                            case Value.FloatValue(double value) -> into.add(time, value);
                             case Value.Histogram(var histogram) -> into.add(time, histogram);
                         }
                         if (kept.start() != 0) {
@@ -67,7 +67,7 @@ public final class MemorySource implements SeriesSource {
 
     /// Adds a float.
     public void add(Labels labels, long timestampMillis, double value) {
-        add(labels, timestampMillis, new Value.Number(value), 0);
+        add(labels, timestampMillis, new Value.FloatValue(value), 0);
     }
 
     /// Adds a sample; `start` is when its counter began, 0 when not known.

@@ -100,7 +100,7 @@ class BalanceTest {
     }
 
     /// However it begins, it ends, and then no move would help the busiest.
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void itComesToAnEnd(@ForAll("groups") List<Placed> start) {
         List<Placed> groups = start;
         int rounds = 0;

@@ -159,7 +159,7 @@ class CatchingUpTest {
         world.run(DOWN);
         pass(65);
         Instant since = activeAt();
-        world.manager.stop();
+        var _ = world.manager.stop();
         pass(180);
         world.evaluated.clear();
         world.restart();
@@ -183,7 +183,7 @@ class CatchingUpTest {
         world.result("down", NODE, 1);
         world.run(DOWN);
         pass(65);
-        world.manager.stop();
+        var _ = world.manager.stop();
         world.nothing("down");
         world.read.put("down", 1L);
         pass(180);
@@ -201,7 +201,7 @@ class CatchingUpTest {
         world.run(DOWN);
         pass(65);
         Instant since = activeAt();
-        world.manager.stop();
+        var _ = world.manager.stop();
         world.nothing("down");
         world.read.put("down", 0L);
         pass(180);

@@ -88,7 +88,8 @@ class PlacementTest {
 
             @Override
             public List<String> order(String group) {
-                Comparator<String> byHash = Comparator.comparing(each -> (each + group).hashCode());
+                Comparator<String> byHash =
+                        Comparator.comparingInt(each -> (each + group).hashCode());
                 return network.seenBy(member).stream().sorted(byHash).toList();
             }
 
@@ -122,7 +123,7 @@ class PlacementTest {
         loop.settle();
         RuleManager manager = opened.join();
         pass(Duration.ofMillis(20)); // a member settles first: what the others know comes before
-        manager.update(groups().subList(0, known));
+        var _ = manager.update(groups().subList(0, known));
         loop.settle();
         managers.put(member, manager);
     }
@@ -152,7 +153,7 @@ class PlacementTest {
 
     private void crash(String member) {
         network.crash(member);
-        managers.remove(member).stop();
+        var _ = managers.remove(member).stop();
         loop.settle();
     }
 

@@ -61,14 +61,14 @@ class RuleGroupSchemaTest {
         return Combinators.combine(marks, stamps).as(Versioned::new);
     }
 
-    @Property
+    @Property(seed = "1")
     void mergeIsCommutative(
             @ForAll("entries") Versioned<RuleGroupMark> a,
             @ForAll("entries") Versioned<RuleGroupMark> b) {
         assertThat(schema.merge(a, b)).isEqualTo(schema.merge(b, a));
     }
 
-    @Property
+    @Property(seed = "1")
     void mergeIsAssociative(
             @ForAll("entries") Versioned<RuleGroupMark> a,
             @ForAll("entries") Versioned<RuleGroupMark> b,
@@ -77,18 +77,18 @@ class RuleGroupSchemaTest {
                 .isEqualTo(schema.merge(a, schema.merge(b, c)));
     }
 
-    @Property
+    @Property(seed = "1")
     void mergeIsIdempotent(@ForAll("entries") Versioned<RuleGroupMark> a) {
         assertThat(schema.merge(a, a)).isEqualTo(a);
     }
 
-    @Property
+    @Property(seed = "1")
     void aValueReadsBackFromItsBytes(@ForAll("entries") Versioned<RuleGroupMark> entry) {
         byte[] bytes = schema.values().encode(entry.value());
         assertThat(schema.values().decode(bytes)).isEqualTo(entry.value());
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void bytesThatAreCutShortAreRefused(@ForAll("entries") Versioned<RuleGroupMark> entry) {
         byte[] bytes = schema.values().encode(entry.value());
         for (int length = 0; length < bytes.length; length++) {

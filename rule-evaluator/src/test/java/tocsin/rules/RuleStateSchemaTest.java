@@ -55,13 +55,13 @@ class RuleStateSchemaTest {
         return Combinators.combine(alerts, stamps).as(Versioned::new);
     }
 
-    @Property
+    @Property(seed = "1")
     void mergeIsCommutative(
             @ForAll("entries") Versioned<RuleAlert> a, @ForAll("entries") Versioned<RuleAlert> b) {
         assertThat(schema.merge(a, b)).isEqualTo(schema.merge(b, a));
     }
 
-    @Property
+    @Property(seed = "1")
     void mergeIsAssociative(
             @ForAll("entries") Versioned<RuleAlert> a,
             @ForAll("entries") Versioned<RuleAlert> b,
@@ -70,18 +70,18 @@ class RuleStateSchemaTest {
                 .isEqualTo(schema.merge(a, schema.merge(b, c)));
     }
 
-    @Property
+    @Property(seed = "1")
     void mergeIsIdempotent(@ForAll("entries") Versioned<RuleAlert> a) {
         assertThat(schema.merge(a, a)).isEqualTo(a);
     }
 
-    @Property
+    @Property(seed = "1")
     void aValueReadsBackFromItsBytes(@ForAll("entries") Versioned<RuleAlert> entry) {
         byte[] bytes = schema.values().encode(entry.value());
         assertThat(schema.values().decode(bytes)).isEqualTo(entry.value());
     }
 
-    @Property
+    @Property(seed = "1")
     void bytesThatAreCutShortAreRefused(@ForAll("entries") Versioned<RuleAlert> entry) {
         byte[] bytes = schema.values().encode(entry.value());
         for (int length = 0; length < bytes.length; length++) {

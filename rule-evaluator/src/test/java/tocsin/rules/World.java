@@ -96,7 +96,7 @@ final class World implements Expressions, SampleSink, Replication {
     }
 
     void restart() {
-        manager.stop();
+        var _ = manager.stop();
         loop.settle();
         manager = manager();
     }
@@ -150,7 +150,7 @@ final class World implements Expressions, SampleSink, Replication {
     }
 
     void run(RuleGroupSpec... groups) {
-        manager.update(List.of(groups));
+        var _ = manager.update(List.of(groups));
         loop.settle();
     }
 

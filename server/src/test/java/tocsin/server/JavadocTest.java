@@ -2,6 +2,7 @@ package tocsin.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /// The `javadoc` tool reads every module without a warning. It runs here, where the class path of
 /// all modules is at hand, and beside doclint in the compiler, which lets a Markdown reference to
 /// nothing pass. `benchmarks` is left out: what it needs is not on this class path.
+@Tag("long")
 class JavadocTest {
     private static final Path ROOT = Path.of(System.getProperty("tocsin.root", ".."));
 

@@ -2,6 +2,7 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tocsin.simulation.CrashTrial.Plan;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// A member dies before and after each thing it does, and comes back soon or late.
@@ -29,6 +31,7 @@ final class CrashTrialTest {
     }
 
     @Test
+    @Tag("long")
     void anyOfThreeMayDieAnywhere() {
         var seen = new TreeSet<String>();
         for (String victim : List.of("a", "b", "c")) {
@@ -39,13 +42,14 @@ final class CrashTrialTest {
     }
 
     @Test
+    @Tag("long")
     void allMayDieAtOnce() {
         steps(3, "a", true, LATE);
         steps(3, "b", true, SOON);
     }
 
     /// What the victim did, each of which it died of once.
-    private static TreeSet<String> steps(int members, String victim, boolean all, Duration away) {
+    private static SortedSet<String> steps(int members, String victim, boolean all, Duration away) {
         var seen = new TreeSet<String>();
         for (long seed = 1; seed <= SEEDS; seed++) {
             Map<Long, String> steps =

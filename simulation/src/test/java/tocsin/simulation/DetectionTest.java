@@ -2,8 +2,8 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,10 +21,9 @@ final class DetectionTest {
         assertThat(sixty.packets()).isLessThan(1.3 * ten.packets());
     }
 
-    /// Minutes long: `-Dtocsin.swim.large=true`.
     @ParameterizedTest
     @ValueSource(ints = {300, 1_000})
-    @EnabledIfSystemProperty(named = "tocsin.swim.large", matches = "true")
+    @Tag("soak")
     void inALargeMeshEachSaysAsMuchAsInASmallOne(int members) {
         Figures large = Detection.measure(members, 1);
         assertFair(large);

@@ -2,6 +2,7 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.stream.LongStream;
@@ -28,6 +29,7 @@ final class MeshScenarioTest {
     }
 
     @Test
+    @Tag("soak")
     void aFreshSeedPasses() {
         long seed = Long.getLong("tocsin.seed", System.nanoTime() & Long.MAX_VALUE);
         assertThat(MeshScenario.run(seed).problem())

@@ -2,6 +2,7 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,13 +16,15 @@ import java.util.stream.LongStream;
 final class PageScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.page.seeds", 60);
 
-    private static List<Verdict> verdicts() {
-        return LongStream.range(0, SEEDS).parallel().mapToObj(PageScenario::run).toList();
+    private static List<Verdict> verdicts;
+
+    @BeforeAll
+    static void runSeeds() {
+        verdicts = LongStream.range(0, SEEDS).parallel().mapToObj(PageScenario::run).toList();
     }
 
     @Test
     void whateverBreaksSomebodyIsToldOfWhatFires() {
-        List<Verdict> verdicts = verdicts();
         assertThat(verdicts.stream().flatMap(verdict -> verdict.lost().stream())).isEmpty();
         assertThat(verdicts.stream().mapToInt(Verdict::pages).sum())
                 .isGreaterThan((int) (10 * SEEDS));
@@ -29,7 +32,7 @@ final class PageScenarioTest {
 
     @Test
     void everyEndIsToldAndEveryCopyHasItsCause() {
-        assertThat(verdicts().stream().flatMap(verdict -> verdict.unfinished().stream())).isEmpty();
+        assertThat(verdicts.stream().flatMap(verdict -> verdict.unfinished().stream())).isEmpty();
     }
 
     /// In the first two a group was told by a member that had heard of the last word about it, and

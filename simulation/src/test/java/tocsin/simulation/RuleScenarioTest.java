@@ -2,6 +2,7 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ final class RuleScenarioTest {
     }
 
     @Test
+    @Tag("long")
     void plannedMovesMissNoSlot() {
         // A group waits up to five seconds for its inputs, and is evaluated then.
         assertThat(run(Trouble.PLANNED))
@@ -36,6 +38,7 @@ final class RuleScenarioTest {
     }
 
     @Test
+    @Tag("long")
     void theGroupsOfADeadMemberGoOnWithinSeconds() {
         assertThat(run(Trouble.CRASHES))
                 .allMatch(verdict -> verdict.latest().compareTo(Duration.ofSeconds(15)) < 0);
@@ -54,11 +57,13 @@ final class RuleScenarioTest {
     /// Where links break and members stand still some seeds still differ: RELIABILITY.md says how.
     @Test
     @EnabledIfSystemProperty(named = "tocsin.rules.anything", matches = "true")
+    @Tag("soak")
     void nothingIsMissingWhateverBreaks() {
         run(Trouble.ANYTHING);
     }
 
     @Test
+    @Tag("soak")
     void aFreshSeedPasses() {
         long seed = Long.getLong("tocsin.seed", System.nanoTime() & Long.MAX_VALUE);
         assertThat(RuleScenario.run(seed, Trouble.PLANNED).problem())

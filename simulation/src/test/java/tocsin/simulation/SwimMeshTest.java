@@ -2,6 +2,7 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tocsin.mesh.swim.SwimTiming;
@@ -173,6 +174,7 @@ final class SwimMeshTest {
     private record Told(long seed, @org.jspecify.annotations.Nullable String problem) {}
 
     @Test
+    @Tag("soak")
     void aFreshSeedPasses() {
         long seed = Long.getLong("tocsin.seed", System.nanoTime() & Long.MAX_VALUE);
         assertThat(SwimScenario.run(seed)).as("replay with -Dtocsin.seed=%d", seed).isNull();

@@ -6,6 +6,8 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.simulation.SwimTrial.Outcome;
 
+import java.util.List;
+
 /// Each mechanism that keeps members from wronging each other has a trial here that fails without
 /// it. The bounds were set from 600 seeds, and from the outcomes with each mechanism taken out.
 final class SwimTrialTest {
@@ -60,8 +62,10 @@ final class SwimTrialTest {
 
     @Test
     void aSeedHasOneOutcome() {
-        assertThat(SwimTrial.STARVED.run(2)).isEqualTo(SwimTrial.STARVED.run(2));
-        assertThat(SwimTrial.LOSS.run(2)).isEqualTo(SwimTrial.LOSS.run(2));
+        for (SwimTrial trial : List.of(SwimTrial.STARVED, SwimTrial.LOSS)) {
+            Outcome first = trial.run(2);
+            assertThat(trial.run(2)).isEqualTo(first);
+        }
     }
 
     private static Outcome run(SwimTrial trial) {

@@ -23,10 +23,6 @@ final class Amtool {
         Files.writeString(folder.resolve("data.json"), AmtoolTest.resource("data.json"));
     }
 
-    static boolean isInstalled() {
-        return Files.isExecutable(PROGRAM);
-    }
-
     /// What it prints for a template, or `ERROR` and what it complains of.
     ///
     /// @param files further templates, after the default ones

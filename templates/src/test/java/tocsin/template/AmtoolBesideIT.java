@@ -1,11 +1,11 @@
 package tocsin.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +19,7 @@ import java.util.List;
 
 /// What is recorded of amtool is what the one that is installed here says, so that a record can be
 /// neither wrong nor made to fit; and ours says the same.
+@Tag("peers")
 class AmtoolBesideIT {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -26,7 +27,6 @@ class AmtoolBesideIT {
 
     @Test
     void everyExpressionOfTheCorpusIsRenderedAlike() throws Exception {
-        assumeTrue(Amtool.isInstalled(), "amtool is not installed");
         var amtool = new Amtool(folder);
         TemplateData data =
                 TemplateData.byValue(TemplateRender.facts(AmtoolTest.resource("data.json")));
@@ -51,7 +51,6 @@ class AmtoolBesideIT {
 
     @Test
     void wholeTemplatesAreRenderedAlike() throws Exception {
-        assumeTrue(Amtool.isInstalled(), "amtool is not installed");
         var amtool = new Amtool(folder);
         for (Path file : WholeTemplatesTest.files()) {
             String theirs =

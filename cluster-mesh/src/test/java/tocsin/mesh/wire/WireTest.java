@@ -196,6 +196,8 @@ final class WireTest {
                 new ProcessBuilder(
                                 List.of(
                                         keytool,
+                                        "-J-XX:TieredStopAtLevel=1",
+                                        "-J-XX:+UseSerialGC",
                                         "-genkeypair",
                                         "-alias",
                                         "m",

@@ -45,6 +45,13 @@ public final class Commands {
         }
     }
 
+    /// The path of a program that must be installed.
+    public static Path require(String program) {
+        return find(program)
+                .orElseThrow(() ->
+                        new AssertionError(program + " is not installed; .ci/install installs it"));
+    }
+
     /// Where a program is installed, if it is.
     public static Optional<Path> find(String program) {
         String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");

@@ -83,8 +83,10 @@ public final class Namespaces implements AutoCloseable {
 
     /// Why there can be no namespaces here; empty when there can.
     public static Optional<String> impossible() {
-        if (Commands.find("ip").isEmpty()) {
-            return Optional.of("ip is not installed");
+        for (String program : List.of("ip", "iptables")) {
+            if (Commands.find(program).isEmpty()) {
+                return Optional.of(program + " is not installed");
+            }
         }
         String probe = "tjp" + ProcessHandle.current().pid();
         if (Commands.run(List.of("ip", "netns", "add", probe)).status() != 0) {

@@ -43,8 +43,7 @@ public sealed interface Product {
         }
     }
 
-    /// Tocsin as its launcher would start it: by the class path and the cache that the launcher
-    /// hands on, or by the class path of this Java process.
+    /// Tocsin as built in this checkout.
     ///
     /// @param flags flags beside those of addresses and folders
     record Tocsin(List<String> flags) implements Product {
@@ -70,25 +69,10 @@ public sealed interface Product {
 
         @Override
         public List<String> command(Place self, List<Place> all, Path data, Path config) {
-            String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            var line = new ArrayList<>(List.of(java, "-Xmx512m", "@" + jvmOptions()));
-            String learnt = System.getProperty("tocsin.member", "");
-            if (!learnt.isEmpty()) {
-                line.add(learnt);
-            }
-            String here = System.getProperty("java.class.path");
-            line.addAll(
-                    List.of(
-                            "-cp",
-                            System.getProperty("tocsin.member.path", here),
-                            "tocsin.server.Main"));
+            var line = new ArrayList<>(Launcher.command());
             addCommon(line, self, all, data, config);
             line.addAll(flags);
             return line;
-        }
-
-        private static Path jvmOptions() {
-            return Path.of(System.getProperty("tocsin.root", ".")).resolve("tools/jvm.options");
         }
     }
 
@@ -118,13 +102,7 @@ public sealed interface Product {
 
         @Override
         public List<String> command(Place self, List<Place> all, Path data, Path config) {
-            var line =
-                    new ArrayList<>(
-                            List.of(
-                                    "env",
-                                    "TOCSIN_NO_BUILD=1",
-                                    "TOCSIN_JAVA_OPTS=-Xmx512m",
-                                    launcher.toString()));
+            var line = new ArrayList<>(Launcher.command(launcher));
             addCommon(line, self, all, data, config);
             line.addAll(flags);
             return line;

@@ -9,7 +9,8 @@ import java.util.Optional;
 /// Which processes this harness has started and not yet seen end, a file each, so that `.ci/leaks`
 /// can end by their ids those that outlive it, and need not look at anybody else's.
 final class Started {
-    private static final Path FOLDER = Path.of("/tmp", "tocsin-harness");
+    private static final Path FOLDER =
+            Path.of("/tmp", "tocsin-harness-" + System.getProperty("user.name"));
 
     private Started() {}
 

@@ -1,12 +1,12 @@
 package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -40,6 +40,7 @@ import java.util.stream.Stream;
 
 /// Alerts of the same rules, sent to Alertmanagers by the same `alerting` block: two members of
 /// Tocsin together must send what one real Prometheus sends, byte for byte but for the times.
+@Tag("peers")
 class AlertmanagersBesideIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration RESEND = Duration.ofSeconds(5);
@@ -151,12 +152,6 @@ class AlertmanagersBesideIT {
                 Instant.parse(json.path("endsAt").asText()));
     }
 
-    private static Path installed(String program) {
-        Optional<Path> found = Commands.find(program);
-        assumeTrue(found.isPresent(), () -> "skipped: " + program + " is not installed");
-        return found.orElseThrow();
-    }
-
     private Daemon prometheus(Path program, int port, Path rules, String alerting)
             throws IOException {
         Path home = Files.createDirectories(folder.resolve("prometheus"));
@@ -199,7 +194,7 @@ class AlertmanagersBesideIT {
         return Cluster.on(List.of(Host.LOOPBACK, Host.LOOPBACK), product, folder, config).start();
     }
 
-    private static TreeSet<String> instruments(URI metrics) {
+    private static SortedSet<String> instruments(URI metrics) {
         var names = new TreeSet<String>();
         for (String line : Http.get(metrics).required().body().split("\n", -1)) {
             if (line.startsWith("# TYPE prometheus_notifications_")) {
@@ -234,8 +229,8 @@ class AlertmanagersBesideIT {
 
     @Test
     void twoMembersSendWhatAPrometheusSends() throws IOException {
-        Path program = installed("prometheus");
-        Member real = realAlertmanager(installed("prometheus-alertmanager"));
+        Path program = Commands.require("prometheus");
+        Member real = realAlertmanager(Commands.require("prometheus-alertmanager"));
         Path rules = folder.resolve("rules.yml");
         Files.writeString(rules, "groups: []");
         int port = FreePort.find();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import java.util.List;
 
 /// The same requests to the real Alertmanager and to Tocsin: the same status and, but for ids,
 /// times and what 0.34 words otherwise than Debian's Alertmanager, the same body.
+@Tag("peers")
 class ApiBesideIT {
     private static final String CONFIG =
             """

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import java.util.List;
 /// `config.original` of `/api/v2/status`: line by line what the real Alertmanager prints of the
 /// same file, in the same order. Debian's is older than the one that Tocsin follows, so that ours
 /// may have lines besides: those of fields that the older one does not know, and of no others.
+@Tag("peers")
 class ConfigDumpBesideIT {
     /// Fields that are newer than Debian's Alertmanager 0.25.
     private static final String NEWER =

@@ -1,8 +1,8 @@
 package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tocsin.jepsen.process.Commands;
@@ -11,16 +11,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The corpus of configurations, put to the real `amtool check-config`: the names that the unit
 /// test of `config` goes by must say what upstream says.
+@Tag("peers")
 class ConfigVerdictsBesideIT {
     @Test
     void amtoolSaysOfEachFileWhatItsNameSays() throws IOException {
-        Optional<Path> amtool = Commands.find("amtool");
-        assumeTrue(amtool.isPresent(), "skipped: amtool is not installed");
+        Path amtool = Commands.require("amtool");
         Path corpus =
                 Path.of(System.getProperty("tocsin.root"), "config/src/test/resources/corpus");
         try (Stream<Path> files = Files.list(corpus)) {
@@ -28,11 +27,7 @@ class ConfigVerdictsBesideIT {
             assertThat(all).hasSizeGreaterThan(50);
             for (Path file : all) {
                 boolean good =
-                        Commands.run(
-                                                List.of(
-                                                        amtool.orElseThrow().toString(),
-                                                        "check-config",
-                                                        file.toString()))
+                        Commands.run(List.of(amtool.toString(), "check-config", file.toString()))
                                         .status()
                                 == 0;
                 assertThat(good)

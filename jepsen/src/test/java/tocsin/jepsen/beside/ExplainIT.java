@@ -7,6 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Http;
+import tocsin.jepsen.process.Launcher;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ class ExplainIT {
     @TempDir private Path folder;
 
     private static Commands.Outcome explain(Lone member, String... words) {
-        var line = new ArrayList<>(Pair.tocsinProgram());
+        var line = new ArrayList<>(Launcher.command());
         line.addAll(List.of("explain", "--alertmanager.url=" + member.uri("")));
         line.addAll(List.of(words));
         return Commands.run(line);

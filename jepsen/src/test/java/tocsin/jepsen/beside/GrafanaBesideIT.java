@@ -1,17 +1,18 @@
 package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
+import tocsin.jepsen.process.Launcher;
 import tocsin.jepsen.process.Waiting;
 import tocsin.ports.FreePort;
 
@@ -33,7 +34,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.StreamSupport;
@@ -41,6 +41,7 @@ import java.util.zip.GZIPInputStream;
 
 /// What Grafana's data source for Prometheus asks, as it asks it, of a Prometheus and of the Tocsin
 /// that it writes to: "save and test", exploring, suggestions while people type, exemplars.
+@Tag("peers")
 class GrafanaBesideIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String FORM = "application/x-www-form-urlencoded";
@@ -77,15 +78,14 @@ class GrafanaBesideIT {
 
     @Test
     void bothAnswerGrafanaAlike() throws Exception {
-        Optional<Path> prometheus = Commands.find("prometheus");
-        assumeTrue(prometheus.isPresent(), "skipped: prometheus is not installed");
+        Path prometheus = Commands.require("prometheus");
         HttpServer scraped = scraped();
         try (var a = new Daemon("tocsin", folder.resolve("tocsin.log"), tocsin());
                 var b =
                         new Daemon(
                                 "prometheus",
                                 folder.resolve("prometheus.log"),
-                                prometheus(prometheus.get(), scraped.getAddress().getPort()))) {
+                                prometheus(prometheus, scraped.getAddress().getPort()))) {
             a.start();
             ready(ours);
             b.start();
@@ -281,7 +281,7 @@ class GrafanaBesideIT {
                         folder.resolve("alertmanager.yml"),
                         "route: {receiver: x}\nreceivers: [{name: x}]");
         Path own = Files.writeString(folder.resolve("tocsin.yml"), "self_scrape: {interval: 0s}\n");
-        var line = new ArrayList<>(Pair.tocsinProgram());
+        var line = new ArrayList<>(Launcher.command());
         line.add("--config.file=" + config);
         line.add("--tocsin.config=" + own);
         line.add("--storage.path=" + folder.resolve("tocsin"));

@@ -2,6 +2,7 @@ package tocsin.jepsen.beside;
 
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
+import tocsin.jepsen.process.Launcher;
 import tocsin.jepsen.process.Waiting;
 import tocsin.ports.FreePort;
 
@@ -30,7 +31,7 @@ public final class Lone implements AutoCloseable {
     public Lone(Path folder, String text) throws IOException {
         config = folder.resolve("alertmanager.yml");
         write(text);
-        var line = new ArrayList<>(Pair.tocsinProgram());
+        var line = new ArrayList<>(Launcher.command());
         line.add("--config.file=" + config);
         line.add("--storage.path=" + folder.resolve("data"));
         line.add("--web.listen-address=127.0.0.1:" + port);

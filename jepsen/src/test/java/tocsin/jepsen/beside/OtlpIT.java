@@ -7,6 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
+import tocsin.jepsen.process.Launcher;
 import tocsin.jepsen.process.Waiting;
 import tocsin.ports.FreePort;
 import tocsin.storage.codec.ProtoOut;
@@ -48,7 +49,7 @@ class OtlpIT {
                 folder.resolve("alertmanager.yml"), "route: {receiver: x}\nreceivers: [{name: x}]");
         Files.writeString(
                 folder.resolve("tocsin.yml"), "otlp: {promote_resource_attributes: [host.name]}\n");
-        var line = new ArrayList<>(Pair.tocsinProgram());
+        var line = new ArrayList<>(Launcher.command());
         line.add("--config.file=" + folder.resolve("alertmanager.yml"));
         line.add("--tocsin.config=" + folder.resolve("tocsin.yml"));
         line.add("--storage.path=" + folder.resolve("data"));

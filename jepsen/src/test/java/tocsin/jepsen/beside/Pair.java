@@ -1,10 +1,9 @@
 package tocsin.jepsen.beside;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
+import tocsin.jepsen.process.Launcher;
 import tocsin.jepsen.process.Waiting;
 import tocsin.ports.FreePort;
 
@@ -16,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// The real Alertmanager and one Tocsin member beside each other, with the same configuration and a
 /// sink each.
@@ -39,7 +37,7 @@ final class Pair implements AutoCloseable {
         }
     }
 
-    /// Starts both; skips the test where there is no Alertmanager.
+    /// Starts both.
     ///
     /// @param config with `SINK` where the sink's URL belongs
     Pair(Path folder, String config) {
@@ -59,33 +57,16 @@ final class Pair implements AutoCloseable {
 
     /// Starts both with more flags, and does not wait for them.
     Pair(Path folder, String config, List<String> flags) {
-        Optional<Path> program = Commands.find("prometheus-alertmanager");
-        assumeTrue(program.isPresent(), "skipped: prometheus-alertmanager is not installed");
+        Path program = Commands.require("prometheus-alertmanager");
         alertmanager =
-                start(
-                        folder,
-                        "alertmanager",
-                        config,
-                        with(List.of(program.orElseThrow().toString()), flags));
-        tocsin = start(folder, "tocsin", config, with(tocsinProgram(), flags));
+                start(folder, "alertmanager", config, with(List.of(program.toString()), flags));
+        tocsin = start(folder, "tocsin", config, with(Launcher.command(), flags));
     }
 
     private static List<String> with(List<String> program, List<String> flags) {
         var line = new ArrayList<>(program);
         line.addAll(flags);
         return line;
-    }
-
-    static List<String> tocsinProgram() {
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx512m",
-                "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "tocsin.server.Main");
     }
 
     private static Side start(Path folder, String name, String config, List<String> program) {

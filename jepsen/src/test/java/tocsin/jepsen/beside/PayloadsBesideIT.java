@@ -2,6 +2,7 @@ package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import java.util.List;
 /// What people's providers are told is what the real Alertmanager tells them, field by field: every
 /// integration that Debian's Alertmanager knows, with its defaults and with all of its fields,
 /// while two alerts fire, when one has ended, and when both have.
+@Tag("peers")
 class PayloadsBesideIT {
     /// Fields that are newer than Debian's Alertmanager.
     private static final String NEWER =

@@ -1,16 +1,17 @@
 package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
+import tocsin.jepsen.process.Launcher;
 import tocsin.jepsen.process.Waiting;
 import tocsin.ports.FreePort;
 
@@ -24,11 +25,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /// A Prometheus and a Tocsin without any state begin over the same blocks, in which
 /// `ALERTS_FOR_STATE` ended ten minutes ago: both must take up each `for` at the same moment.
+@Tag("peers")
 class RestorationBesideIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Duration OUTAGE = Duration.ofMinutes(10);
@@ -53,19 +54,16 @@ class RestorationBesideIT {
 
     @Test
     void bothTakeUpEachForAtTheSameMoment() throws Exception {
-        Optional<Path> prometheus = Commands.find("prometheus");
-        Optional<Path> promtool = Commands.find("promtool");
-        assumeTrue(
-                prometheus.isPresent() && promtool.isPresent(),
-                "skipped: prometheus and promtool are not installed");
+        Path prometheus = Commands.require("prometheus");
+        Path promtool = Commands.require("promtool");
         Path rules = Files.writeString(folder.resolve("rules.yml"), rules());
         Instant now = Instant.now();
         Path samples = Files.writeString(folder.resolve("past.txt"), past(now));
-        blocks(promtool.get(), samples, folder.resolve("prometheus"));
-        blocks(promtool.get(), samples, folder.resolve("tocsin").resolve("samples"));
+        blocks(promtool, samples, folder.resolve("prometheus"));
+        blocks(promtool, samples, folder.resolve("tocsin").resolve("samples"));
         int theirs = FreePort.find();
         int ours = FreePort.find();
-        try (var a = new Daemon("prometheus", log("prometheus"), theirs(prometheus.get(), theirs));
+        try (var a = new Daemon("prometheus", log("prometheus"), theirs(prometheus, theirs));
                 var b = new Daemon("tocsin", log("tocsin"), ours(rules, ours))) {
             a.start();
             b.start();
@@ -149,7 +147,7 @@ class RestorationBesideIT {
 
     private List<String> ours(Path rules, int port) throws IOException {
         Path config = Files.writeString(folder.resolve("alertmanager.yml"), CONFIG);
-        var line = new ArrayList<>(Pair.tocsinProgram());
+        var line = new ArrayList<>(Launcher.command());
         line.add("--config.file=" + config);
         line.add("--rules=" + rules);
         line.add("--storage.path=" + folder.resolve("tocsin"));

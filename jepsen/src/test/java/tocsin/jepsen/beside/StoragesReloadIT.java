@@ -7,6 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
+import tocsin.jepsen.process.Launcher;
 import tocsin.jepsen.process.Waiting;
 import tocsin.ports.FreePort;
 
@@ -142,7 +143,7 @@ class StoragesReloadIT {
                         folder.resolve(name + "-alertmanager.yml"),
                         "route: {receiver: x}\nreceivers: [{name: x}]");
         Path own = Files.writeString(folder.resolve(name + ".yml"), QUIET);
-        List<String> line = new ArrayList<>(Pair.tocsinProgram());
+        List<String> line = new ArrayList<>(Launcher.command());
         line.add("--config.file=" + config);
         line.add("--tocsin.config=" + own);
         line.add("--rules=" + rules);

@@ -2,6 +2,7 @@ package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,7 @@ import java.util.stream.LongStream;
 /// half a second they may differ all the same, so a seed fails when it differs twice.
 ///
 /// `-Dtimelines=N` runs more seeds, `-Dtimelines.seed=S` begins elsewhere.
+@Tag("peers")
 class TimelinesBesideIT {
     private static final int FIRING_SECONDS = 9;
     private static final int ENDING_SECONDS = 7;

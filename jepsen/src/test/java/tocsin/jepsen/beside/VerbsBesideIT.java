@@ -1,19 +1,19 @@
 package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.jepsen.process.Commands;
+import tocsin.jepsen.process.Launcher;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// amtool and Tocsin's verbs of the same names: the same server, the same flags, the same output
 /// and the same exit code. What they complain of is compared as well, but for line ends, where
@@ -22,6 +22,7 @@ import java.util.Optional;
 /// Left out are the known differences to Debian's amtool 0.25: errors of the API, which the newer
 /// one quotes; the words for files that cannot be used, where ours name line and field; parsing of
 /// matchers in UTF-8; what the older one does without a URL.
+@Tag("peers")
 class VerbsBesideIT {
     private static final String CONFIG =
             """
@@ -58,7 +59,7 @@ class VerbsBesideIT {
     }
 
     private static List<String> verbs() {
-        var verbs = new ArrayList<>(Pair.tocsinProgram());
+        var verbs = new ArrayList<>(Launcher.command());
         verbs.add("amtool");
         return verbs;
     }
@@ -94,9 +95,7 @@ class VerbsBesideIT {
 
     @Test
     void bothSayAndDoTheSame() throws IOException {
-        Optional<Path> installed = Commands.find("amtool");
-        assumeTrue(installed.isPresent(), "skipped: amtool is not installed");
-        amtool = installed.orElseThrow();
+        amtool = Commands.require("amtool");
         try (var both = new Pair(folder, CONFIG)) {
             pair = both;
             alerts();

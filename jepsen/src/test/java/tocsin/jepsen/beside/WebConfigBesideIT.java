@@ -2,10 +2,12 @@ package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.jepsen.process.Commands;
+import tocsin.jepsen.process.Launcher;
 import tocsin.jepsen.process.Waiting;
 
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.util.List;
 
 /// The same `--web.config.file` before the real Alertmanager and before Tocsin: both let in and
 /// turn away the same requests, on every path, in the same words; both serve `amtool`.
+@Tag("peers")
 class WebConfigBesideIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -154,7 +157,7 @@ class WebConfigBesideIT {
     }
 
     private static List<String> verbs() {
-        var line = new ArrayList<>(Pair.tocsinProgram());
+        var line = new ArrayList<>(Launcher.command());
         line.add("amtool");
         return line;
     }

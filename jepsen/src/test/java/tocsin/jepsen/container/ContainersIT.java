@@ -1,11 +1,14 @@
 package tocsin.jepsen.container;
 
+import org.junit.jupiter.api.Tag;
+
 import tocsin.jepsen.FaultsContract;
 import tocsin.jepsen.process.Product;
 
 import java.util.List;
 
 /// The image, in containers.
+@Tag("containers")
 final class ContainersIT extends FaultsContract {
     @Override
     protected Place place(int hosts) {

@@ -1,6 +1,6 @@
 package tocsin.jepsen.container;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -19,9 +19,6 @@ final class Image {
     private static final String NAME =
             GIVEN.isEmpty() ? "tocsin:test-" + ProcessHandle.current().pid() : GIVEN;
 
-    /// What `tools/image` ends with where no container can run.
-    private static final int NO_CONTAINERS = 3;
-
     private static boolean made;
 
     static {
@@ -33,16 +30,13 @@ final class Image {
 
     private Image() {}
 
-    /// The image's name. Where no engine answers the test is skipped, and says so.
+    /// The image's name. Fails if no container engine is running.
     static String name() {
         if (!made) {
-            boolean engine =
-                    Commands.find("docker").isPresent()
-                            && Commands.run(List.of("docker", "version")).status() == 0;
-            assumeTrue(engine, "skipped: no container engine answers");
-            assumeTrue(
-                    Commands.run(List.of("id", "-u")).output().strip().equals("0"),
-                    "skipped: breaking the networks of containers needs root");
+            Commands.run(List.of(Commands.require("docker").toString(), "version")).required();
+            assertThat(Commands.run(List.of("id", "-u")).required())
+                    .as("user id: partitioning containers needs root")
+                    .isEqualTo("0");
             if (GIVEN.isEmpty()) {
                 make();
             }
@@ -53,11 +47,7 @@ final class Image {
 
     private static void make() {
         String tool = Path.of(System.getProperty("tocsin.root"), "tools", "image").toString();
-        Commands.Outcome outcome = Commands.run(List.of("env", "TOCSIN_NO_BUILD=1", tool, NAME));
-        assumeTrue(
-                outcome.status() != NO_CONTAINERS,
-                () -> "skipped: " + outcome.complaints().strip());
-        outcome.required();
+        Commands.run(List.of("env", "TOCSIN_NO_BUILD=1", tool, NAME)).required();
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> Commands.run(List.of("docker", "rmi", "-f", NAME))));

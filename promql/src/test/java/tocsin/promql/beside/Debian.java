@@ -42,10 +42,6 @@ final class Debian implements AutoCloseable {
     /// What it answered: an error, or rows of values by time.
     record Answer(String error, Map<Labels, Map<Long, Double>> rows) {}
 
-    static boolean isInstalled() {
-        return Files.isExecutable(PROGRAM);
-    }
-
     Debian(Path folder) throws IOException, InterruptedException {
         int port = FreePort.find();
         address = "http://127.0.0.1:" + port;
@@ -82,7 +78,7 @@ final class Debian implements AutoCloseable {
 
     /// Adds a sample to the next message of remote write.
     void write(Labels labels, long timestampMillis, Value value) throws Exception {
-        if (!(value instanceof Value.Number(double number))) {
+        if (!(value instanceof Value.FloatValue(double number))) {
             throw new IllegalArgumentException("floats only: " + value);
         }
         var series = new ByteArrayOutputStream();
@@ -96,7 +92,7 @@ final class Debian implements AutoCloseable {
         sample.write(1 << 3 | 1);
         long bits = Double.doubleToRawLongBits(number);
         for (int i = 0; i < Long.BYTES; i++) {
-            sample.write((int) (bits >>> 8 * i));
+            sample.write((int) (bits >>> (8 * i)));
         }
         sample.write(2 << 3);
         varint(sample, timestampMillis);
@@ -116,7 +112,7 @@ final class Debian implements AutoCloseable {
     private static void varint(ByteArrayOutputStream out, long value) {
         long left = value;
         while ((left & ~0x7fL) != 0) {
-            out.write((int) (left & 0x7f | 0x80));
+            out.write((int) ((left & 0x7f) | 0x80));
             left >>>= 7;
         }
         out.write((int) left);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +36,7 @@ import java.util.function.Supplier;
 /// that it makes no difference that its version 2.42 closes them on the left.
 ///
 /// `-Dtocsin.promql.beside=…` asks that many, `-Dtocsin.promql.seed=…` begins at another seed.
+@Tag("peers")
 final class DebianIT {
     private static final long START = 1_700_000_000_000L;
     private static final int SCRAPES = 240;
@@ -120,11 +121,6 @@ final class DebianIT {
 
     @Test
     void queriesAreAnsweredAsPrometheusAnswersThem(@TempDir Path folder) throws Exception {
-        boolean installed = Debian.isInstalled();
-        if (!installed) {
-            System.out.println("skipped: no /usr/bin/prometheus");
-        }
-        Assumptions.assumeTrue(installed);
         var differences = new ArrayList<String>();
         int empty = 0;
         try (var debian = new Debian(folder)) {

@@ -75,11 +75,12 @@ final class QuerySlotsTest {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 3; i++) {
                 int number = i;
-                threads.submit(() -> {
-                    slots.take(soon(), new Cancellation());
-                    served.add(number);
-                    slots.giveBack();
-                });
+                var _ =
+                        threads.submit(() -> {
+                            slots.take(soon(), new Cancellation());
+                            served.add(number);
+                            slots.giveBack();
+                        });
                 untilWaiting(slots, i + 1);
             }
             assertThatThrownBy(() -> slots.take(soon(), new Cancellation()))
@@ -120,6 +121,7 @@ final class QuerySlotsTest {
     }
 
     @Test
+    @SuppressWarnings("ThreadPriorityCheck") // Yields to interleave the virtual threads.
     void noSlotIsLostWhenQueriesAreCancelledJustAsTheyAreServed() throws Exception {
         int most = 3;
         var slots = new QuerySlots(most, 1_000, metrics);
@@ -127,13 +129,14 @@ final class QuerySlotsTest {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 5_000; i++) {
                 var cancellation = new Cancellation();
-                threads.submit(() -> {
-                    slots.take(soon(), cancellation);
-                    Thread.yield();
-                    slots.giveBack();
-                });
+                var _ =
+                        threads.submit(() -> {
+                            slots.take(soon(), cancellation);
+                            Thread.yield();
+                            slots.giveBack();
+                        });
                 if (random.nextBoolean()) {
-                    threads.submit(cancellation::cancel);
+                    var _ = threads.submit(cancellation::cancel);
                 }
             }
         }

@@ -121,10 +121,10 @@ public final class RandomSeries {
         }
         if (track.kind == Kind.BUCKETS) {
             for (double bound : BOUNDS) {
-                sink.add(bucket(track.labels, bound), at, new Value.Number(StaleMarker.VALUE));
+                sink.add(bucket(track.labels, bound), at, new Value.FloatValue(StaleMarker.VALUE));
             }
         } else {
-            sink.add(track.labels, at, new Value.Number(StaleMarker.VALUE));
+            sink.add(track.labels, at, new Value.FloatValue(StaleMarker.VALUE));
         }
     }
 
@@ -140,11 +140,12 @@ public final class RandomSeries {
                         resets
                                 ? Math.floor(track.state[0] / 2)
                                 : track.state[0] + random.nextInt(500);
-                sink.add(track.labels, at, new Value.Number(track.state[0]));
+                sink.add(track.labels, at, new Value.FloatValue(track.state[0]));
             }
-            case GAUGE -> sink.add(track.labels, at, new Value.Number(random.nextInt(-200, 1000)));
-            case ODD -> sink.add(track.labels, at, new Value.Number(odd()));
-            case INFO -> sink.add(track.labels, at, new Value.Number(1));
+            case GAUGE ->
+                    sink.add(track.labels, at, new Value.FloatValue(random.nextInt(-200, 1000)));
+            case ODD -> sink.add(track.labels, at, new Value.FloatValue(odd()));
+            case INFO -> sink.add(track.labels, at, new Value.FloatValue(1));
             case BUCKETS -> buckets(track, resets, at, sink);
             case NATIVE -> sink.add(track.labels, at, new Value.Histogram(natively(track, resets)));
             case MIXED ->
@@ -152,7 +153,7 @@ public final class RandomSeries {
                             track.labels,
                             at,
                             random.nextInt(4) == 0
-                                    ? new Value.Number(random.nextInt(9))
+                                    ? new Value.FloatValue(random.nextInt(9))
                                     : new Value.Histogram(natively(track, resets)));
         }
     }
@@ -179,7 +180,7 @@ public final class RandomSeries {
         double total = 0;
         for (int i = 0; i < BOUNDS.length; i++) {
             total += track.state[i];
-            sink.add(bucket(track.labels, BOUNDS[i]), at, new Value.Number(total));
+            sink.add(bucket(track.labels, BOUNDS[i]), at, new Value.FloatValue(total));
         }
     }
 

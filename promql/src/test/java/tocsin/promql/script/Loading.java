@@ -69,7 +69,7 @@ final class Loading {
                         labels,
                         time,
                         histogram == null
-                                ? new MemorySource.Value.Number(value.number())
+                                ? new MemorySource.Value.FloatValue(value.number())
                                 : new MemorySource.Value.Histogram(histogram),
                         offset == Long.MIN_VALUE ? 0 : time + offset);
             }

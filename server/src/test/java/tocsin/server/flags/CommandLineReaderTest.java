@@ -34,7 +34,7 @@ class CommandLineReaderTest {
 
         assertThat(options.configFile()).isEqualTo(Path.of("alertmanager.yml"));
         assertThat(options.storage().path()).isEqualTo(Path.of("data/"));
-        assertThat(options.storage().retention()).isEqualTo(Duration.ofHours(120));
+        assertThat(options.storage().retention()).isEqualTo(Duration.ofDays(5));
         assertThat(options.web().listen()).containsExactly(new HostPort("", 9093));
         assertThat(options.cluster().listen()).contains(new HostPort("0.0.0.0", 9094));
         assertThat(options.cluster().timing().peerTimeout()).isEqualTo(Duration.ofSeconds(15));

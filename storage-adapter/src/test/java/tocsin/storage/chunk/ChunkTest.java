@@ -41,7 +41,7 @@ class ChunkTest {
         chunk.append(at, Double.doubleToRawLongBits(value));
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void floatsComeBackBitForBit(
             @ForAll @Size(min = 1, max = 240) List<@LongRange(min = 1, max = 1L << 40) Long> gaps,
             @ForAll @Size(240) List<Long> bits)

@@ -115,16 +115,15 @@ public final class FaultyDisk {
     }
 
     private Object call(Path real, Method method, Object[] arguments) throws Throwable {
-        switch (method.getName()) {
-            case "real":
-                return real;
-            case "getFileSystem":
-                return provider.fileSystem;
-            case "equals":
-                return real.equals(unwrap(arguments[0]));
-            default:
-                break;
-        }
+        return switch (method.getName()) {
+            case "real" -> real;
+            case "getFileSystem" -> provider.fileSystem;
+            case "equals" -> real.equals(unwrap(arguments[0]));
+            default -> delegate(real, method, arguments);
+        };
+    }
+
+    private Object delegate(Path real, Method method, Object[] arguments) throws Throwable {
         Object[] plain = arguments == null ? new Object[0] : arguments.clone();
         for (int i = 0; i < plain.length; i++) {
             plain[i] = unwrap(plain[i]);

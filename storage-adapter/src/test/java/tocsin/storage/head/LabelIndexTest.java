@@ -35,7 +35,7 @@ class LabelIndexTest {
     private static Matcher matcher(SplittableRandom chance) {
         String name = List.of("__name__", "few", "many", "none").get(chance.nextInt(4));
         String value = name.equals("__name__") ? "m" + chance.nextInt(7) : "v" + chance.nextInt(9);
-        MatchType type = MatchType.values()[chance.nextInt(MatchType.values().length)];
+        MatchType type = List.of(MatchType.values()).get(chance.nextInt(MatchType.values().length));
         boolean regex = type == MatchType.MATCHES || type == MatchType.NOT_MATCHES;
         return Matcher.promql(
                 type, name, regex ? EXPRESSIONS.get(chance.nextInt(EXPRESSIONS.size())) : value);

@@ -2,11 +2,11 @@ package tocsin.storage.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -85,22 +86,22 @@ class BlocksTest {
     }
 
     /// Everything, as text by series.
-    private TreeMap<String, String> everything() throws Exception {
+    private SortedMap<String, String> everything() throws Exception {
         return everything(List.of(ALL));
     }
 
-    private TreeMap<String, String> everything(List<Matcher> matchers) throws Exception {
+    private SortedMap<String, String> everything(List<Matcher> matchers) throws Exception {
         return everything(store, matchers);
     }
 
-    private static TreeMap<String, String> everything(SeriesSource source, List<Matcher> matchers)
+    private static SortedMap<String, String> everything(SeriesSource source, List<Matcher> matchers)
             throws Exception {
         try (var selector = source.prepare(matchers)) {
             return contents(selector);
         }
     }
 
-    private static TreeMap<String, String> contents(SeriesSource.Selector selector)
+    private static SortedMap<String, String> contents(SeriesSource.Selector selector)
             throws Exception {
         var all = new TreeMap<String, String>();
         Labels before = Labels.EMPTY;
@@ -201,7 +202,7 @@ class BlocksTest {
                         List.of(ALL, Matcher.promql(MatchType.NOT_MATCHES, "instance", "host-.+")),
                         List.of(ALL, Matcher.promql(MatchType.NOT_MATCHES, "__name__", "metric_.")),
                         List.of(ALL, Matcher.equal("nothing", "")));
-        var before = new ArrayList<TreeMap<String, String>>();
+        var before = new ArrayList<SortedMap<String, String>>();
         for (var matchers : sets) {
             before.add(everything(matchers));
         }
@@ -299,17 +300,9 @@ class BlocksTest {
         return out;
     }
 
-    private static boolean promtool() {
-        boolean there = Files.isExecutable(Path.of("/usr/bin/promtool"));
-        if (!there) {
-            System.out.println("skipped: no promtool here");
-        }
-        return there;
-    }
-
     @Test
+    @Tag("peers")
     void promtoolReadsWhatWasWritten() throws Exception {
-        assumeTrue(promtool());
         open(StoreSettings.of(folder));
         fill(7, 13);
         maintain(2);
@@ -334,8 +327,8 @@ class BlocksTest {
     }
 
     @Test
+    @Tag("peers")
     void whatPrometheusWroteIsRead() throws Exception {
-        assumeTrue(promtool());
         var text = new StringBuilder("# TYPE up gauge\n");
         for (int i = 0; i < 400; i++) {
             text.append("up{job=\"a\"} %d %d\n".formatted(i, START / 1000 + 60 * i));

@@ -1,11 +1,11 @@
 package tocsin.storage.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
@@ -257,12 +258,8 @@ class DeletionTest {
     }
 
     @Test
+    @Tag("peers")
     void promtoolSeesWhatIsLeft() throws Exception {
-        boolean there = Files.isExecutable(Path.of("/usr/bin/promtool"));
-        if (!there) {
-            System.out.println("skipped: no promtool here");
-        }
-        assumeTrue(there);
         open();
         fill(0, 9);
         maintain(2);
@@ -284,7 +281,7 @@ class DeletionTest {
         assertThat(store.blocks()).extracting(BlockMeta::stats).noneMatch(s -> s.tombstones() > 0);
     }
 
-    private static TreeSet<String> dump(Path of) throws IOException, InterruptedException {
+    private static SortedSet<String> dump(Path of) throws IOException, InterruptedException {
         var process =
                 new ProcessBuilder("promtool", "tsdb", "dump", of.toString())
                         .redirectErrorStream(true)

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// A disk that fills up at every single step of moving the head to blocks: nothing is lost, nothing
@@ -71,7 +72,7 @@ class FullDiskTest {
         store.maintain(Instant.ofEpochMilli(START + Duration.ofHours(10).toMillis()));
     }
 
-    private TreeMap<String, String> everything() throws Exception {
+    private SortedMap<String, String> everything() throws Exception {
         var all = new TreeMap<String, String>();
         try (var selector = store.prepare(List.of(ALL))) {
             for (var each : selector.select(0, Long.MAX_VALUE).series()) {

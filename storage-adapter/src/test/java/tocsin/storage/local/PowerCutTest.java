@@ -20,7 +20,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -33,8 +36,8 @@ class PowerCutTest {
 
     @TempDir Path folder;
     private final FaultyDisk disk = new FaultyDisk();
-    private final TreeMap<String, TreeSet<String>> answered = new TreeMap<>();
-    private final TreeMap<String, TreeSet<String>> tried = new TreeMap<>();
+    private final TreeMap<String, SortedSet<String>> answered = new TreeMap<>();
+    private final TreeMap<String, SortedSet<String>> tried = new TreeMap<>();
     private LocalStore store;
     private long now = START;
 
@@ -107,7 +110,7 @@ class PowerCutTest {
         note(samples, answered);
     }
 
-    private static void note(List<Sample> samples, TreeMap<String, TreeSet<String>> in) {
+    private static void note(List<Sample> samples, SortedMap<String, SortedSet<String>> in) {
         for (Sample each : samples) {
             in.computeIfAbsent(each.labels().toString(), _ -> new TreeSet<>())
                     .add(each.timestampMillis() + "=" + each.value());
@@ -115,15 +118,24 @@ class PowerCutTest {
     }
 
     private void assertAnsweredIsThere(String when) throws Exception {
-        var found = new TreeMap<String, TreeSet<String>>();
+        var found = new TreeMap<String, SortedSet<String>>();
         Contents.of(store)
                 .forEach((series, text) ->
                         found.put(series, new TreeSet<>(List.of(text.trim().split(" ")))));
-        answered.forEach((series, samples) ->
-                assertThat(found.getOrDefault(series, new TreeSet<>()))
-                        .as("%s, %s", when, series)
-                        .containsAll(samples));
-        found.forEach((series, samples) ->
-                assertThat(tried.get(series)).as("%s, %s", when, series).containsAll(samples));
+        assertThat(missing(answered, found)).as("%s: acknowledged but lost", when).isEmpty();
+        assertThat(missing(found, tried)).as("%s: stored but never written", when).isEmpty();
+    }
+
+    /// The samples of `expected` that `actual` lacks. AssertJ's `containsAll` takes quadratic time.
+    private static List<String> missing(
+            Map<String, SortedSet<String>> expected, Map<String, SortedSet<String>> actual) {
+        var missing = new ArrayList<String>();
+        expected.forEach((series, samples) -> {
+            SortedSet<String> present = actual.getOrDefault(series, new TreeSet<>());
+            samples.stream()
+                    .filter(sample -> !present.contains(sample))
+                    .forEach(sample -> missing.add(series + " " + sample));
+        });
+        return missing;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +39,7 @@ import java.util.stream.LongStream;
 /// alike: what one takes the other takes, and what one gives the other gives. The seed and the time
 /// of the data are the same in each run; `-Ddifferential.seed=N`, `-Ddifferential.seeds=N` and
 /// `-Ddifferential.steps=N` ask for others, and for more.
+@Tag("peers")
 class DifferentialIT {
     private static final int SERIES = 12;
     private static final Map<String, String> HEADERS =

@@ -1,10 +1,10 @@
 package tocsin.storage.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +26,6 @@ import tocsin.storage.read.RemoteReadSource;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +38,7 @@ import java.util.SortedMap;
 /// One data folder that changes hands: the store fills it with floats, native histograms, late
 /// samples and deletions, `promtool` looks into it, a Prometheus runs over it and gives what the
 /// store gave, and the store takes it back.
+@Tag("peers")
 class FoldersIT {
     private static final Duration HOUR = Duration.ofHours(1);
 
@@ -129,7 +129,6 @@ class FoldersIT {
 
     @Test
     void aFolderChangesHands() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/promtool")), "skipped: no promtool here");
         SortedMap<String, String> before = filled();
         assertThat(promtool("list").lines().count()).isGreaterThan(3);
         assertThat(promtool("analyze")).contains("Series: ");

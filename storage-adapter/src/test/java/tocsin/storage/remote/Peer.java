@@ -1,7 +1,6 @@
 package tocsin.storage.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import tocsin.ports.FreePort;
 
@@ -37,17 +36,8 @@ final class Peer implements AutoCloseable {
         this.port = port;
     }
 
-    private static void skipUnless(String program) {
-        boolean there = Files.isExecutable(Path.of("/usr/bin", program));
-        if (!there) {
-            System.out.println("skipped: no " + program + " here");
-        }
-        assumeTrue(there);
-    }
-
     /// A Prometheus that takes remote write and deletions.
     static Peer prometheus(Path folder, String config, String... flags) throws Exception {
-        skipUnless("prometheus");
         int port = FreePort.find();
         Path file = Files.writeString(folder.resolve("prometheus.yml"), config);
         var command =
@@ -66,7 +56,6 @@ final class Peer implements AutoCloseable {
 
     /// A VictoriaMetrics.
     static Peer victoriaMetrics(Path folder) throws Exception {
-        skipUnless("victoria-metrics");
         int port = FreePort.find();
         var command =
                 List.of(

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,10 +43,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
 
 /// Every way to and from the storages of others, against their real servers.
+@Tag("peers")
 class PeersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String PLAIN = "global: {scrape_interval: 1h}\n";
@@ -169,7 +172,7 @@ class PeersIT {
         }
     }
 
-    private static TreeSet<String> contents(SeriesSource source) throws Exception {
+    private static SortedSet<String> contents(SeriesSource source) throws Exception {
         var found = new TreeSet<String>();
         var all = List.of(Matcher.promql(MatchType.MATCHES, "__name__", "m|h"));
         try (var selector = source.prepare(all)) {

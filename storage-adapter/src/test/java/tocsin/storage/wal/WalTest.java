@@ -111,7 +111,7 @@ class WalTest {
                 at += left;
             } else {
                 kinds.append("-UFML".charAt(kind));
-                at += WalFormat.HEADER + ((all[at + 1] & 0xff) << 8 | all[at + 2] & 0xff);
+                at += WalFormat.HEADER + ((all[at + 1] & 0xff) << 8 | (all[at + 2] & 0xff));
             }
         }
         return kinds.toString();

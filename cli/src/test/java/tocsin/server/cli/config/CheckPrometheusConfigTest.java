@@ -1,9 +1,9 @@
 package tocsin.server.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,8 +100,8 @@ class CheckPrometheusConfigTest {
     }
 
     @Test
+    @Tag("peers")
     void promtoolSaysTheSame() throws Exception {
-        assumeTrue(Files.isExecutable(PROMTOOL), "promtool is not installed");
         var others = new ArrayList<String>();
         for (Case one : cases()) {
             if (!one.isNewer()) {

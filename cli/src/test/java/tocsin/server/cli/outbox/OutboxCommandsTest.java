@@ -1,12 +1,12 @@
 package tocsin.server.cli.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,8 +143,8 @@ class OutboxCommandsTest {
     }
 
     @Test
+    @Tag("peers")
     void aTemplateIsRenderedAsAmtoolRendersIt() throws Exception {
-        assumeTrue(Files.isExecutable(AMTOOL), "amtool is not installed");
         Path file =
                 Files.writeString(
                         folder.resolve("my.tmpl"),

@@ -1,8 +1,8 @@
 package tocsin.server.cli.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,8 +124,8 @@ class AlertSeriesBesideTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
+    @Tag("peers")
     void theSeriesOfAlertsAreThoseOfPrometheus(long seed) throws Exception {
-        assumeTrue(Files.isExecutable(RulesBeside.PROMTOOL), "promtool is not installed");
         RulesBeside beside = run(seed);
         assertThat(Files.readString(beside.tests()))
                 .contains("alertstate=\"firing\"", "alertstate=\"pending\"");
@@ -134,8 +134,8 @@ class AlertSeriesBesideTest {
     }
 
     @Test
+    @Tag("peers")
     void aDifferenceWouldBeSeen() throws Exception {
-        assumeTrue(Files.isExecutable(RulesBeside.PROMTOOL), "promtool is not installed");
         RulesBeside beside = run(1);
         String text = Files.readString(beside.tests());
         int at = text.lastIndexOf("alertstate=\"firing\"");

@@ -1,10 +1,10 @@
 package tocsin.server.cli.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,8 +79,8 @@ class PublishedRulesTest {
     }
 
     @Test
+    @Tag("peers")
     void eachRuleGivesWhatPrometheusGives() throws Exception {
-        assumeTrue(Files.isExecutable(RulesBeside.PROMTOOL), "promtool is not installed");
         var others = new ArrayList<String>();
         int rules = 0;
         int failing = 0;

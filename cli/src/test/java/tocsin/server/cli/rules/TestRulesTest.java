@@ -1,8 +1,8 @@
 package tocsin.server.cli.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,8 +47,8 @@ class TestRulesTest {
     }
 
     @Test
+    @Tag("peers")
     void promtoolSaysTheSame() throws Exception {
-        assumeTrue(Files.isExecutable(PROMTOOL), "promtool is not installed");
         var others = new ArrayList<String>();
         for (Path file : corpus()) {
             if (!Files.readString(file).startsWith("# newer")) {

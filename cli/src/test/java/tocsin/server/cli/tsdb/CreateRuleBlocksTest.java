@@ -1,13 +1,13 @@
 package tocsin.server.cli.tsdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -144,8 +144,8 @@ class CreateRuleBlocksTest {
     }
 
     @Test
+    @Tag("peers")
     void blocksHoldWhatThoseOfPromtoolHold() throws Exception {
-        assumeTrue(Files.exists(Path.of(PROMTOOL)), "promtool is not installed");
         Path own = folder.resolve("own");
         Path theirs = folder.resolve("theirs");
         promtool(arguments(theirs));

@@ -34,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 
 class LedgerPageTest {
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
@@ -161,7 +162,7 @@ class LedgerPageTest {
                 tick(60, "a", Kind.LET_GO));
     }
 
-    private static LinkedHashMap<String, String> none() {
+    private static SequencedMap<String, String> none() {
         return new LinkedHashMap<>();
     }
 
