@@ -11,6 +11,18 @@ public interface Links {
     /// The members thought alive, this one left out. Any thread.
     List<Peer> peers();
 
+    /// Whether this member and the named peer both support an optional protocol feature. False
+    /// while there is no connection to the peer. Ask before each use: a peer can restart with
+    /// another version without a change in [#peers]. Thread-safe.
+    default boolean supports(String peer, String capability) {
+        return false;
+    }
+
+    /// Whether [#supports] holds for every live peer; true if there are none.
+    default boolean allSupport(String capability) {
+        return peers().stream().allMatch(peer -> supports(peer.name(), capability));
+    }
+
     /// How many other members this one was told of when it began. A name that stands for several
     /// addresses, as that of a headless Service, stands for as many members.
     default int named() {

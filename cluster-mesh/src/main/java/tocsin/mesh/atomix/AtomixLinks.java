@@ -64,7 +64,18 @@ public final class AtomixLinks implements Links, AutoCloseable {
     /// @param refusals is told a word for everything from outside that is refused
     public static AtomixLinks join(Consumer<String> refusals, AtomixSettings settings)
             throws MeshException, InterruptedException {
-        WireMessaging wire = wire(refusals, settings);
+        return join(refusals, settings, Set.of());
+    }
+
+    /// Joins, and announces the optional protocol features that this member implements.
+    ///
+    /// @param capabilities names of lower-case letters, digits, dots and hyphens; see
+    ///   [Links#supports]
+    /// @throws MeshException if this member cannot listen
+    public static AtomixLinks join(
+            Consumer<String> refusals, AtomixSettings settings, Set<String> capabilities)
+            throws MeshException, InterruptedException {
+        WireMessaging wire = wire(refusals, settings, capabilities);
         var membership = new Membership(settings.timing(), wire);
         var seeds =
                 new Seeds(settings.seeds(), settings.lookUpInterval(), settings.resolveTimeout());
@@ -86,7 +97,8 @@ public final class AtomixLinks implements Links, AutoCloseable {
         return new Address(advertise.getHostString(), advertise.getPort());
     }
 
-    private static WireMessaging wire(Consumer<String> refusals, AtomixSettings settings) {
+    private static WireMessaging wire(
+            Consumer<String> refusals, AtomixSettings settings, Set<String> capabilities) {
         Address self = self(settings);
         return new WireMessaging(
                 new Wire.Settings(
@@ -97,7 +109,8 @@ public final class AtomixLinks implements Links, AutoCloseable {
                         settings.trust(),
                         settings.connectTimeout()),
                 self,
-                new Mailroom(refusals));
+                new Mailroom(refusals),
+                capabilities);
     }
 
     private static AtomixCluster build(
@@ -170,6 +183,11 @@ public final class AtomixLinks implements Links, AutoCloseable {
     @Override
     public List<Peer> peers() {
         return inSight.peers();
+    }
+
+    @Override
+    public boolean supports(String peer, String capability) {
+        return wire.supports(peer, capability);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -30,9 +31,12 @@ final class WireMessaging implements ManagedMessagingService {
     private final Wire.Settings settings;
     private final Address self;
     private final Mailroom mailroom;
+    private final Set<String> capabilities;
     private volatile @Nullable Wire wire;
 
-    WireMessaging(Wire.Settings settings, Address self, Mailroom mailroom) {
+    WireMessaging(
+            Wire.Settings settings, Address self, Mailroom mailroom, Set<String> capabilities) {
+        this.capabilities = capabilities;
         this.settings = settings;
         this.self = self;
         this.mailroom = mailroom;
@@ -65,6 +69,11 @@ final class WireMessaging implements ManagedMessagingService {
         if (open != null) {
             open.renew(to, lane);
         }
+    }
+
+    boolean supports(String peer, String capability) {
+        Wire open = wire;
+        return open != null && open.supports(peer, capability);
     }
 
     void hangUp(String to) {
@@ -192,7 +201,7 @@ final class WireMessaging implements ManagedMessagingService {
     @Override
     public CompletableFuture<MessagingService> start() {
         try {
-            wire = Wire.open(settings, mailroom);
+            wire = Wire.open(settings, mailroom, capabilities);
             return CompletableFuture.completedFuture(this);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);

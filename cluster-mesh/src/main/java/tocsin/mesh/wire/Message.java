@@ -12,7 +12,8 @@ sealed interface Message {
     /// A greeting is the only thing a stranger can make us read.
     int LARGEST_GREETING = 4 << 10;
 
-    /// The version of the wire.
+    /// The protocol version. Released members reject any other, so extend the protocol through
+    /// [Capabilities] instead of raising it.
     int VERSION = 1;
 
     /// Who is there.
@@ -76,7 +77,12 @@ sealed interface Message {
             byte kind = in.readByte();
             return switch (kind) {
                 case 1 -> {
-                    var greeting = new Greeting(in.readInt(), text(in), text(in), text(in));
+                    // Checked first, because another version may have other fields.
+                    int version = in.readInt();
+                    if (version != VERSION) {
+                        throw new ProtocolVersionException(version);
+                    }
+                    var greeting = new Greeting(version, text(in), text(in), text(in));
                     if (in.isReadable()) {
                         throw new IllegalArgumentException("a greeting with something behind it");
                     }

@@ -30,6 +30,9 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
 
         void ended(Stream stream);
 
+        /// The peer uses an unsupported protocol version.
+        void incompatible(int version, Channel channel);
+
         /// Something was refused.
         void refused(String reason);
 
@@ -41,12 +44,14 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private final Message.Greeting ours;
+    private final Capabilities capabilities;
     private final Reader reader;
     private final CompletableFuture<Stream> ready = new CompletableFuture<>();
     private @Nullable Channel channel;
     private Message.@Nullable Greeting theirs;
 
-    Stream(Message.Greeting ours, Reader reader) {
+    Stream(Message.Greeting ours, Capabilities capabilities, Reader reader) {
+        this.capabilities = capabilities;
         this.ours = ours;
         this.reader = reader;
     }
@@ -111,15 +116,14 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
                 if (known == null) {
                     throw new IllegalArgumentException("a message before the greeting");
                 }
-                reader.read(known, message, this);
+                if (!capabilities.handle(known.name(), this, message)) {
+                    reader.read(known, message, this);
+                }
             }
         }
     }
 
     private void greeted(ChannelHandlerContext context, Message.Greeting greeting) {
-        if (greeting.version() != Message.VERSION) {
-            throw new IllegalArgumentException("version " + greeting.version() + " of the wire");
-        }
         if (!greeting.label().equals(ours.label())) {
             reader.estranged("label", context.channel());
             var _ = context.close();
@@ -135,6 +139,7 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
             return;
         }
         theirs = greeting;
+        send(capabilities.announcement());
         context.pipeline().replace(FRAMES, FRAMES, frames(Message.LARGEST));
         ready.complete(this);
     }
@@ -142,12 +147,15 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         ready.completeExceptionally(new IOException("the connection was closed"));
+        capabilities.closed(this);
         reader.ended(this);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (cause instanceof TooLongFrameException) {
+        if (cause instanceof ProtocolVersionException mismatch) {
+            reader.incompatible(mismatch.version(), context.channel());
+        } else if (cause instanceof TooLongFrameException) {
             reader.refused("size");
         } else if (cause instanceof DecoderException
                 || cause instanceof javax.net.ssl.SSLException) {

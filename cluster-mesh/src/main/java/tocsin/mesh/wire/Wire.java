@@ -43,6 +43,8 @@ public final class Wire {
 
     private final Settings settings;
     private final Listener listener;
+    private final Capabilities capabilities;
+    private final WarningLimiter versionWarnings = new WarningLimiter();
     private final EventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
     private final Lines lines = new Lines(this::dial);
@@ -88,7 +90,8 @@ public final class Wire {
         }
     }
 
-    private Wire(Settings settings, Listener listener) {
+    private Wire(Settings settings, Listener listener, Capabilities capabilities) {
+        this.capabilities = capabilities;
         this.settings = settings;
         this.listener = listener;
     }
@@ -98,7 +101,15 @@ public final class Wire {
     /// @throws IOException when the address is taken, or the trust's material cannot be used
     public static Wire open(Settings settings, Listener listener)
             throws IOException, InterruptedException {
-        var wire = new Wire(settings, listener);
+        return open(settings, listener, Set.of());
+    }
+
+    /// Listens, and announces `capabilities` to every peer.
+    ///
+    /// @throws IOException if the address is in use or the TLS material is invalid
+    public static Wire open(Settings settings, Listener listener, Set<String> capabilities)
+            throws IOException, InterruptedException {
+        var wire = new Wire(settings, listener, new Capabilities(capabilities));
         var bound =
                 new ServerBootstrap()
                         .group(wire.loops)
@@ -133,12 +144,18 @@ public final class Wire {
                                 settings.label(),
                                 settings.name(),
                                 settings.advertise()),
+                        capabilities,
                         reader);
         var impatience = new ReadTimeoutHandler(GREET_WITHIN.toSeconds(), TimeUnit.SECONDS);
         channel.pipeline().addLast(impatience);
         stream.install(channel.pipeline());
         var _ = stream.ready().thenRun(() -> channel.pipeline().remove(impatience));
         return stream;
+    }
+
+    /// Whether this member and the connected peer with this name both announced a capability.
+    public boolean supports(String peer, String capability) {
+        return capabilities.supports(peer, capability);
     }
 
     /// Sends a letter that wants no answer; it may be lost.
@@ -333,12 +350,31 @@ public final class Wire {
         }
 
         @Override
+        public void incompatible(int version, Channel channel) {
+            listener.refused("version");
+            String host = host(channel);
+            if (versionWarnings.tryAcquire(host, System.nanoTime())) {
+                LOG.atWarn()
+                        .addKeyValue("peer", host)
+                        .addKeyValue("peer_version", version)
+                        .addKeyValue("supported_version", Message.VERSION)
+                        .log(
+                                "Rejected a peer with an incompatible mesh protocol version;"
+                                    + " notifications may be duplicated until the older member is"
+                                    + " upgraded");
+            }
+        }
+
+        private static String host(Channel channel) {
+            return channel.remoteAddress() instanceof InetSocketAddress address
+                    ? address.getHostString()
+                    : "";
+        }
+
+        @Override
         public void estranged(String reason, Channel channel) {
             listener.refused(reason);
-            String host =
-                    channel.remoteAddress() instanceof InetSocketAddress address
-                            ? address.getHostString()
-                            : "";
+            String host = host(channel);
             if (strangers.size() < MOST_STRANGERS && strangers.add(host + " " + reason)) {
                 LOG.atWarn()
                         .addKeyValue("peer", host)

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +54,22 @@ final class AtomixLinksTest {
         assertThat(a.peers().getFirst().address()).isEqualTo("127.0.0.1:" + ports.get(1));
     }
 
-    private AtomixLinks join(String name, List<Integer> ports, int index) throws Exception {
+    @Test
+    void capabilitiesFollowTheLiveMembers() throws Exception {
+        List<Integer> ports = ports(3);
+        AtomixLinks a = join("a", ports, 0, "leases", "samples");
+        AtomixLinks b = join("b", ports, 1, "leases", "samples");
+        AtomixLinks c = join("c", ports, 2, "leases");
+        await(() -> a.peers().size() == 2 && a.allSupport("leases") && b.supports("a", "samples"));
+        assertThat(a.allSupport("samples")).isFalse();
+
+        open.remove(c);
+        c.close();
+        await(() -> a.allSupport("samples") && !a.supports("c", "leases"));
+    }
+
+    private AtomixLinks join(String name, List<Integer> ports, int index, String... capabilities)
+            throws Exception {
         var address = new InetSocketAddress("127.0.0.1", ports.get(index));
         AtomixLinks links =
                 AtomixLinks.join(
@@ -69,7 +85,8 @@ final class AtomixLinksTest {
                                 Duration.ofSeconds(5),
                                 Duration.ofSeconds(15),
                                 Duration.ofSeconds(5),
-                                Trust.CLEAR_TEXT));
+                                Trust.CLEAR_TEXT),
+                        Set.of(capabilities));
         open.add(links);
         return links;
     }
