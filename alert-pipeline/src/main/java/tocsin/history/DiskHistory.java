@@ -62,6 +62,14 @@ public final class DiskHistory implements History, AutoCloseable {
         this.thread = Thread.ofPlatform().name("history").daemon(true).start(this::run);
     }
 
+    /// Checks, without changing them, that the files in `folder` have no event of a newer format.
+    /// Call this before opening the history, which deletes the oldest files.
+    ///
+    /// @throws tocsin.durable.NewerFormatException if they have one
+    public static void checkFormat(Path folder) throws IOException {
+        EventFiles.checkFormat(folder);
+    }
+
     @Override
     public void add(Event event) {
         added.inc();

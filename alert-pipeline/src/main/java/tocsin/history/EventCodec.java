@@ -4,6 +4,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
+import tocsin.replica.NewerVersionException;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,12 +47,22 @@ final class EventCodec {
         return event;
     }
 
+    /// Decodes only the version and the kind.
+    ///
+    /// @throws NewerVersionException if either is unknown
+    static void checkFormat(byte[] bytes) {
+        var fields = new FieldReader(bytes, VERSION);
+        var _ = fields.instant();
+        var _ = kind(fields.text());
+    }
+
     private static Event.Kind kind(String word) {
         for (Event.Kind kind : Event.Kind.values()) {
             if (kind.word().equals(word)) {
                 return kind;
             }
         }
-        throw new IllegalArgumentException("no kind of event: " + word);
+        throw new NewerVersionException(
+                "event kind \"" + word + "\" is unknown in version " + VERSION);
     }
 }

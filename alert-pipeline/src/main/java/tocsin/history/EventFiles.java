@@ -3,7 +3,9 @@ package tocsin.history;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.durable.NewerFormatException;
 import tocsin.replica.FieldWriter;
+import tocsin.replica.NewerVersionException;
 
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -17,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -47,10 +50,28 @@ final class EventFiles {
         this.folder = folder;
         this.limit = limit;
         Files.createDirectories(folder);
-        List<Path> known = files();
+        List<Path> known = files(folder);
         this.number = known.isEmpty() ? 1 : number(known.getLast()) + 1;
         this.channel = open();
         forget();
+    }
+
+    static void checkFormat(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
+        for (Path file : files(folder)) {
+            try {
+                read(ByteBuffer.wrap(Files.readAllBytes(file)), EventCodec::checkFormat);
+            } catch (NewerVersionException e) {
+                throw new NewerFormatException(file, e);
+            } catch (IOException | IllegalArgumentException e) {
+                LOG.atDebug()
+                        .addKeyValue("file", file)
+                        .setCause(e)
+                        .log("Format check skipped damaged history");
+            }
+        }
     }
 
     private FileChannel open() throws IOException {
@@ -59,7 +80,7 @@ final class EventFiles {
     }
 
     /// The files, oldest first.
-    private List<Path> files() throws IOException {
+    private static List<Path> files(Path folder) throws IOException {
         try (Stream<Path> all = Files.list(folder)) {
             return all.filter(file -> name(file).matches("[0-9]{10}\\.events")).sorted().toList();
         }
@@ -75,7 +96,7 @@ final class EventFiles {
 
     /// Deletes the oldest files while there is too much.
     private void forget() throws IOException {
-        List<Path> all = files();
+        List<Path> all = files(folder);
         long size = 0;
         for (int i = all.size() - 1; i >= 0; i--) {
             size += Files.size(all.get(i));
@@ -148,7 +169,7 @@ final class EventFiles {
     /// The newest events that pass, oldest first.
     List<Event> find(Predicate<Event> wanted, int most) throws IOException {
         List<Event> found = List.of();
-        for (Path file : files().reversed()) {
+        for (Path file : files(folder).reversed()) {
             if (found.size() >= most) {
                 break;
             }
@@ -163,7 +184,17 @@ final class EventFiles {
             throws IOException {
         var found = new ArrayDeque<Event>();
         try {
-            read(ByteBuffer.wrap(Files.readAllBytes(file)), wanted, most, found);
+            read(
+                    ByteBuffer.wrap(Files.readAllBytes(file)),
+                    record -> {
+                        Event event = EventCodec.decode(record);
+                        if (wanted.test(event)) {
+                            if (found.size() >= most) {
+                                found.removeFirst();
+                            }
+                            found.addLast(event);
+                        }
+                    });
         } catch (NoSuchFileException e) {
             LOG.debug("{} was forgotten while it was to be read", file, e);
         } catch (IllegalArgumentException | BufferUnderflowException e) {
@@ -172,8 +203,7 @@ final class EventFiles {
         return List.copyOf(found);
     }
 
-    private static void read(
-            ByteBuffer bytes, Predicate<Event> wanted, int most, ArrayDeque<Event> found) {
+    private static void read(ByteBuffer bytes, Consumer<byte[]> each) {
         while (bytes.remaining() >= HEADER) {
             int length = bytes.getInt();
             int checksum = bytes.getInt();
@@ -185,13 +215,7 @@ final class EventFiles {
             if (checksum(record, length) != checksum) {
                 return;
             }
-            Event event = EventCodec.decode(record);
-            if (wanted.test(event)) {
-                if (found.size() >= most) {
-                    found.removeFirst();
-                }
-                found.addLast(event);
-            }
+            each.accept(record);
         }
     }
 

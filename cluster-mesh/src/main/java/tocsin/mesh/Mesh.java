@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.durable.DurableLog;
 import tocsin.loop.EventLoop;
 import tocsin.replica.MapSchema;
 import tocsin.replica.ReplicatedMap;
@@ -12,6 +13,7 @@ import tocsin.replica.Replication;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -71,6 +73,13 @@ public final class Mesh implements Replication, AutoCloseable {
             throw new UncheckedIOException(
                     "the log of " + schema.name() + " cannot be opened: " + e.getMessage(), e);
         }
+    }
+
+    /// Checks, without changing it, that the log in `folder` has no entry of a newer format.
+    ///
+    /// @throws tocsin.durable.NewerFormatException if it has one
+    public static void checkFormat(Path folder, MapSchema<?, ?> schema) throws IOException {
+        DurableLog.checkFormat(folder, record -> Entry.decode(schema, record));
     }
 
     private void on(MapReplica<?, ?> replica, Runnable task) {

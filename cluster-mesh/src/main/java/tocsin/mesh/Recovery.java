@@ -34,7 +34,7 @@ final class Recovery<K, V> implements Consumer<byte[]> {
         record Dropped<K, V>(K key, long upTo) implements Found<K, V> {}
 
         /// It cannot be read.
-        record Broken<K, V>(String why) implements Found<K, V> {}
+        record Broken<K, V>(IllegalArgumentException error) implements Found<K, V> {}
     }
 
     Recovery(MapSchema<K, V> schema, Consumer<Found<K, V>> apply) {
@@ -72,7 +72,7 @@ final class Recovery<K, V> implements Consumer<byte[]> {
                 case Entry.Dropped<K, V>(K key, long upTo) -> new Found.Dropped<>(key, upTo);
             };
         } catch (IllegalArgumentException e) {
-            return new Found.Broken<>(String.valueOf(e.getMessage()));
+            return new Found.Broken<>(e);
         }
     }
 

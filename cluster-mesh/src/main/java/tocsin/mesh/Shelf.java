@@ -7,6 +7,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.durable.RecordLog;
 import tocsin.loop.EventLoop;
 import tocsin.replica.MapSchema;
+import tocsin.replica.NewerVersionException;
 import tocsin.replica.ReplicatedMap.Watcher;
 import tocsin.replica.Replication;
 import tocsin.replica.Stamp;
@@ -101,11 +102,15 @@ final class Shelf<K, V> {
                     contents.remove(before);
                 }
             }
-            case Recovery.Found.Broken<K, V>(String why) -> {
+            // Skipping the entry would let the next compaction delete it.
+            case Recovery.Found.Broken<K, V>(NewerVersionException newer) ->
+                    throw new NewerVersionException(
+                            "replicated map " + schema.name() + ": " + newer.getMessage());
+            case Recovery.Found.Broken<K, V>(IllegalArgumentException error) -> {
                 metrics.refused.labelValues("recovery").inc();
                 LOG.atWarn()
                         .addKeyValue("map", schema.name())
-                        .addKeyValue("err", why)
+                        .addKeyValue("err", error.getMessage())
                         .log("A record on disk could not be read; peers may fill the gap");
             }
         }

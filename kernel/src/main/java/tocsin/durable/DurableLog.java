@@ -4,6 +4,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.replica.NewerVersionException;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -67,6 +69,38 @@ public final class DurableLog implements RecordLog {
         var log = new DurableLog(folder, disk, found, newest + 1);
         log.openSegment();
         return log;
+    }
+
+    /// Passes each record with a valid checksum to `decoder`, without changing any file. Corrupt
+    /// records and unreadable segments are left for [#recover] to report.
+    ///
+    /// @throws NewerFormatException if the decoder throws [NewerVersionException]
+    public static void checkFormat(Path folder, Consumer<byte[]> decoder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return;
+        }
+        for (Path file : segments(folder)) {
+            try {
+                Segment.read(file, record -> checkRecord(record, decoder));
+            } catch (NewerVersionException e) {
+                throw new NewerFormatException(file, e);
+            } catch (IOException e) {
+                LOG.atDebug()
+                        .addKeyValue("file", file)
+                        .setCause(e)
+                        .log("Format check skipped an unreadable segment");
+            }
+        }
+    }
+
+    private static void checkRecord(byte[] record, Consumer<byte[]> decoder) {
+        try {
+            decoder.accept(record);
+        } catch (NewerVersionException e) {
+            throw e;
+        } catch (IllegalArgumentException e) {
+            LOG.debug("Format check skipped a malformed record", e);
+        }
     }
 
     private static List<Path> segments(Path folder) throws IOException {

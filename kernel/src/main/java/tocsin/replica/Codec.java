@@ -31,6 +31,7 @@ public interface Codec<T> {
 
     /// The value of these bytes.
     ///
+    /// @throws NewerVersionException if a later release encoded them
     /// @throws IllegalArgumentException when they are none; nothing may be allocated in proportion
     ///   to a length that the bytes merely claim
     T decode(byte[] bytes);

@@ -21,12 +21,13 @@ public final class FieldReader {
     private int next;
 
     /// Begins to read a value of a version not above `newest`.
+    ///
+    /// @throws NewerVersionException if the version is higher
     public FieldReader(byte[] bytes, int newest) {
         this.bytes = bytes;
         this.version = take();
         if (version > newest) {
-            throw new IllegalArgumentException(
-                    "version " + version + " is newer than the newest known, " + newest);
+            throw new NewerVersionException("version", version, newest);
         }
     }
 

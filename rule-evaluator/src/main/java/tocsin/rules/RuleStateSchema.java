@@ -5,6 +5,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.replica.Codec;
 import tocsin.replica.MapSchema;
+import tocsin.replica.NewerVersionException;
 import tocsin.replica.Versioned;
 
 import java.io.ByteArrayInputStream;
@@ -97,6 +98,9 @@ public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert>
         public RuleAlert decode(byte[] bytes) {
             try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
                 int version = in.readUnsignedByte();
+                if (version > VERSION) {
+                    throw new NewerVersionException("version", version, VERSION);
+                }
                 if (version != VERSION) {
                     throw new IllegalArgumentException("a rule state of version " + version);
                 }

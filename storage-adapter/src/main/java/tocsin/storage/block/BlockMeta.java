@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import tocsin.durable.NewerFormatException;
 import tocsin.storage.codec.CorruptDataException;
 
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.List;
 /// @param minTime of its samples, at least
 /// @param maxTime beyond all its samples
 public record BlockMeta(String ulid, long minTime, long maxTime, Stats stats, Origin origin) {
+    private static final int VERSION = 1;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// What a block was made of.
@@ -69,7 +71,11 @@ public record BlockMeta(String ulid, long minTime, long maxTime, Stats stats, Or
             JsonNode root = JSON.readTree(Files.readAllBytes(file));
             JsonNode compaction = root.path("compaction");
             JsonNode stats = root.path("stats");
-            if (root.path("version").asInt() != 1 || !root.path("maxTime").isIntegralNumber()) {
+            int version = root.path("version").asInt();
+            if (version > VERSION) {
+                throw new NewerFormatException(file, "block version", version, VERSION);
+            }
+            if (version != VERSION || !root.path("maxTime").isIntegralNumber()) {
                 throw new CorruptDataException(file + ": no meta file of version 1");
             }
             return new BlockMeta(
@@ -138,7 +144,7 @@ public record BlockMeta(String ulid, long minTime, long maxTime, Stats stats, Or
                 parent.put("minTime", each.minTime()).put("maxTime", each.maxTime());
             }
         }
-        root.put("version", 1);
+        root.put("version", VERSION);
         return JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(root);
     }
 }

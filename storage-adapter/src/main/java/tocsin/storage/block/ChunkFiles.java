@@ -11,6 +11,7 @@ import java.util.Locale;
 /// The chunks of a block being written: files of at most 512 MiB.
 final class ChunkFiles implements AutoCloseable {
     static final int MAGIC = 0x85BD40DD;
+    static final int VERSION = 1;
     static final int HEADER = 8;
     private static final long MOST = 512L << 20;
 
@@ -31,7 +32,7 @@ final class ChunkFiles implements AutoCloseable {
     private FileOut next() throws IOException {
         number++;
         var fresh = new FileOut(file(folder, number));
-        fresh.write(record.clear().u32(MAGIC).u8(1).u8(0).u16(0));
+        fresh.write(record.clear().u32(MAGIC).u8(VERSION).u8(0).u16(0));
         return fresh;
     }
 

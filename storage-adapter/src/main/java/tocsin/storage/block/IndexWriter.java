@@ -16,6 +16,7 @@ import java.util.TreeMap;
 /// that finds them.
 final class IndexWriter implements AutoCloseable {
     static final int MAGIC = 0xBAAAD700;
+    static final int VERSION = 2;
 
     private final FileOut file;
     private final ByteOut out = new ByteOut(4096);
@@ -43,7 +44,7 @@ final class IndexWriter implements AutoCloseable {
     /// Begins an index that may use these strings, sorted by bytes.
     IndexWriter(Path block, Collection<String> sortedSymbols) throws IOException {
         file = new FileOut(block.resolve("index"));
-        file.write(out.clear().u32(MAGIC).u8(2));
+        file.write(out.clear().u32(MAGIC).u8(VERSION));
         symbolsAt = file.position();
         writeSymbols(sortedSymbols);
         seriesAt = file.position();

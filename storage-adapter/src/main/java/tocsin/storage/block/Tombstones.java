@@ -18,10 +18,10 @@ import java.util.TreeMap;
 /// What was deleted from a block: stretches of time by series. Filtered out when read, and gone for
 /// good when the block is written anew. Immutable.
 final class Tombstones {
-    private static final int MAGIC = 0x0130BA30;
-    private static final int VERSION = 1;
+    static final int MAGIC = 0x0130BA30;
+    static final int VERSION = 1;
     private static final int HEAD = 5;
-    private static final String FILE = "tombstones";
+    static final String FILE = "tombstones";
 
     /// Nothing deleted.
     static final Tombstones NONE = new Tombstones(Map.of());

@@ -1,5 +1,6 @@
 package tocsin.storage.chunk;
 
+import tocsin.replica.NewerVersionException;
 import tocsin.storage.codec.CorruptDataException;
 
 /// The forms of chunks, with upstream's numbers.
@@ -19,6 +20,16 @@ public enum Encoding {
 
     /// The number in files.
     public int id() {
+        return id;
+    }
+
+    /// Returns `id`, which must come from data with a valid checksum.
+    ///
+    /// @throws NewerVersionException if a later release added the encoding
+    public static int requireNotNewer(int id) {
+        if (id > FLOAT_HISTOGRAM.id) {
+            throw new NewerVersionException("chunk encoding", id, FLOAT_HISTOGRAM.id);
+        }
         return id;
     }
 

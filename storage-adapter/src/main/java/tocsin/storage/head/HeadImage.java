@@ -4,8 +4,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.durable.NewerFormatException;
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
+import tocsin.replica.NewerVersionException;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
@@ -114,6 +116,21 @@ public final class HeadImage {
         void take(MemSeries series, long end);
     }
 
+    /// Checks the snapshot's version without changing the file. The version also applies to the
+    /// head chunk files, which have no header and are read only through the snapshot.
+    ///
+    /// @return where WAL replay starts; empty if the snapshot is missing or its header is damaged
+    /// @throws NewerFormatException if the version is newer
+    public Optional<Ends> checkFormat() throws NewerFormatException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            return readHead(new ImageSections(channel).next());
+        } catch (NewerVersionException e) {
+            throw new NewerFormatException(file, e);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
     /// Fills an empty head.
     ///
     /// @param usable whether the logs go on where an image ends
@@ -125,12 +142,15 @@ public final class HeadImage {
         if (Files.exists(file)) {
             var reader = new ImageReader(head, taker);
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-                ends = readHead(reader.next(channel)).filter(usable::test);
+                var sections = new ImageSections(channel);
+                ends = readHead(sections.next()).filter(usable::test);
                 if (ends.isPresent()) {
-                    reader.readAll(channel);
+                    reader.readAll(sections);
                     head.sealed().verify();
                     files = reader.files();
                 }
+            } catch (NewerVersionException e) {
+                throw new NewerFormatException(file, e);
             } catch (IOException e) {
                 LOG.atWarn()
                         .addKeyValue("file", file)
@@ -159,7 +179,11 @@ public final class HeadImage {
         if (in == null || in.u32() != MAGIC) {
             throw new CorruptDataException("no image of a head");
         }
-        boolean known = in.u8() == VERSION && in.u64() == LabelKey.hashOf(PROBE);
+        int version = in.u8();
+        if (version > VERSION) {
+            throw new NewerVersionException("head snapshot version", version, VERSION);
+        }
+        boolean known = version == VERSION && in.u64() == LabelKey.hashOf(PROBE);
         return known ? Optional.of(new Ends(in.u32(), in.u32())) : Optional.empty();
     }
 

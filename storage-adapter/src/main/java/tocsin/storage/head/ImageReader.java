@@ -3,17 +3,15 @@ package tocsin.storage.head;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.replica.NewerVersionException;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.Encoding;
 import tocsin.storage.chunk.OpenChunk;
 import tocsin.storage.codec.ByteIn;
-import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.head.Exemplars.Exemplar;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,14 +19,11 @@ import java.util.Set;
 
 /// Reads an image of the head into an empty one.
 final class ImageReader {
-    private static final int LARGEST_SECTION = 512 << 20;
-
     private final Head head;
     private final HeadImage.Taker taker;
     private final Window window;
     private final List<String> words = new ArrayList<>();
     private final Set<Integer> files = new HashSet<>();
-    private byte[] section = new byte[1 << 21];
 
     ImageReader(Head head, HeadImage.Taker taker) {
         this.head = head;
@@ -41,41 +36,17 @@ final class ImageReader {
         return files;
     }
 
-    /// The next section; null behind the last byte.
-    @Nullable ByteIn next(FileChannel channel) throws IOException {
-        ByteBuffer start = ByteBuffer.allocate(8);
-        if (!fill(channel, start)) {
-            return null;
-        }
-        int length = start.getInt(0);
-        if (length < 0 || length > LARGEST_SECTION) {
-            throw new CorruptDataException("a section of " + length + " bytes");
-        }
-        if (length > section.length) {
-            section = new byte[length];
-        }
-        if (!fill(channel, ByteBuffer.wrap(section, 0, length))
-                || ByteOut.crc(section, 0, length) != start.getInt(4)) {
-            throw new CorruptDataException("a section is not whole");
-        }
-        return new ByteIn(section, 0, length);
-    }
-
-    private static boolean fill(FileChannel channel, ByteBuffer bytes) throws IOException {
-        int got = 0;
-        while (bytes.hasRemaining() && got >= 0) {
-            got = channel.read(bytes);
-        }
-        return !bytes.hasRemaining();
-    }
-
-    void readAll(FileChannel channel) throws IOException {
+    void readAll(ImageSections sections) throws IOException {
         while (true) {
-            ByteIn in = next(channel);
+            ByteIn in = sections.next();
             if (in == null) {
                 throw new CorruptDataException("it has no end");
             }
-            switch (in.u8()) {
+            int type = in.u8();
+            if (type > HeadImage.END) {
+                throw new NewerVersionException("section type", type, HeadImage.END);
+            }
+            switch (type) {
                 case HeadImage.SERIES -> series(in);
                 case HeadImage.EXEMPLARS -> exemplars(in);
                 case HeadImage.END -> {
@@ -155,7 +126,7 @@ final class ImageReader {
     }
 
     private Chunk chunk(ByteIn in) throws IOException {
-        Encoding encoding = Encoding.of(in.u8());
+        Encoding encoding = Encoding.of(Encoding.requireNotNewer(in.u8()));
         long minTime = in.varint();
         long maxTime = minTime + in.uvarint();
         int count = in.number();
@@ -169,7 +140,7 @@ final class ImageReader {
     }
 
     private @Nullable OpenChunk open(ByteIn in) throws CorruptDataException {
-        int encoding = in.u8();
+        int encoding = Encoding.requireNotNewer(in.u8());
         OpenChunk open = encoding == 0 ? null : OpenChunk.resume(encoding, in);
         return open != null && open.maxTime() < head.bounds().notBefore() ? null : open;
     }

@@ -11,12 +11,14 @@ import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleSink;
 import tocsin.storage.block.Block;
 import tocsin.storage.block.BlockFolders;
+import tocsin.storage.block.BlockFormat;
 import tocsin.storage.block.BlockMeta;
 import tocsin.storage.head.Batch;
 import tocsin.storage.head.Bounds;
 import tocsin.storage.head.Deletion;
 import tocsin.storage.head.Exemplars;
 import tocsin.storage.head.Head;
+import tocsin.storage.head.HeadImage;
 import tocsin.storage.head.HeadMetrics;
 import tocsin.storage.head.LabelKey;
 import tocsin.storage.head.MappedChunks;
@@ -59,10 +61,12 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
     /// Opens the store of a folder and reads its log.
     ///
     /// @param random names blocks
+    /// @throws tocsin.durable.NewerFormatException if a file has a newer format
     /// @throws IOException when the folder cannot be read or written
     public static LocalStore open(
             StoreSettings settings, PrometheusRegistry registry, RandomGenerator random)
             throws IOException {
+        checkFormat(settings.folder());
         Logs logs = Logs.open(settings, registry);
         var bounds = new Bounds(settings.blockRange().toMillis(), settings.lateWindow().toMillis());
         var metrics = new HeadMetrics(registry);
@@ -79,9 +83,26 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         blocks.load();
         bounds.refuseBefore(blocks.end());
         var images = new Images(settings.folder(), head, logs);
-        replay(settings.folder(), images, head);
+        try {
+            replay(settings.folder(), images, head);
+        } catch (IOException e) {
+            try (logs;
+                    SealedChunks _ = head.sealed()) {
+                throw e;
+            }
+        }
         var keeper = new Keeper(settings, head, blocks, logs, images, random);
         return new LocalStore(logs, head, blocks, keeper);
+    }
+
+    /// Checks the format of the blocks, head snapshot, WAL and checkpoints without changing them.
+    ///
+    /// @throws tocsin.durable.NewerFormatException if a file has a newer format
+    public static void checkFormat(Path folder) throws IOException {
+        for (Path block : BlockFolders.list(folder)) {
+            BlockFormat.check(block);
+        }
+        Logs.checkFormat(folder, new HeadImage(folder).checkFormat());
     }
 
     private static void replay(Path folder, Images images, Head head) throws IOException {

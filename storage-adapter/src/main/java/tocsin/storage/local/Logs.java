@@ -68,6 +68,11 @@ final class Logs implements AutoCloseable {
         return new Logs(main, late);
     }
 
+    static void checkFormat(Path folder, Optional<Ends> snapshot) throws IOException {
+        WalReplay.checkFormat(folder.resolve("wal"), snapshot.map(Ends::main));
+        WalReplay.checkFormat(folder.resolve("wbl"), snapshot.map(Ends::late));
+    }
+
     Head.Logs sinks() {
         return new Head.Logs(main.wal(), late.wal());
     }

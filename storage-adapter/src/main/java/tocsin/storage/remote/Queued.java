@@ -1,5 +1,6 @@
 package tocsin.storage.remote;
 
+import tocsin.replica.NewerVersionException;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
@@ -40,11 +41,20 @@ record Queued(long number, long epoch, int shard, int samples, long newest, byte
         return record.toBytes();
     }
 
+    /// Throws [NewerVersionException] if the record has a type that a later release added.
+    static void checkFormat(byte[] record) {
+        int type = record.length == 0 ? 0 : Byte.toUnsignedInt(record[0]);
+        if (type > SHARDED) {
+            throw new NewerVersionException("queue record type", type, SHARDED);
+        }
+    }
+
     /// Reads a record of the log.
     ///
     /// @param done takes the numbers of what waits no more
     /// @return what waits; nothing when the record is about the other
     static List<Queued> read(byte[] record, LongConsumer done) throws CorruptDataException {
+        checkFormat(record);
         var in = new ByteIn(record);
         int kind = in.u8();
         if (kind == DONE) {

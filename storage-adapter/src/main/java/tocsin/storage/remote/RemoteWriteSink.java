@@ -4,12 +4,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.durable.DurableLog;
 import tocsin.durable.RecordLog;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.rules.SampleSink;
 import tocsin.storage.remote.WriteQueue.Epoch;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -72,6 +75,13 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         this.metrics = metrics.of(settings);
         this.queue = new WriteQueue(settings.minShards());
         this.sharding = new Sharding(settings.minShards(), settings.maxShards());
+    }
+
+    /// Checks, without changing it, that the queue in `folder` has no record of a newer format.
+    ///
+    /// @throws tocsin.durable.NewerFormatException if it has one
+    public static void checkFormat(Path folder) throws IOException {
+        DurableLog.checkFormat(folder, Queued::checkFormat);
     }
 
     /// Takes over what the log holds, and begins to send.

@@ -4,6 +4,8 @@ import io.airlift.compress.v3.MalformedInputException;
 import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
 
+import tocsin.durable.NewerFormatException;
+import tocsin.replica.NewerVersionException;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
@@ -42,22 +44,34 @@ final class WalReader {
 
     /// Reads a segment, and says what is wrong with it, if anything.
     static Optional<Torn> read(Path segment, Taker taker) throws IOException {
+        return read(segment, Long.MAX_VALUE, taker);
+    }
+
+    /// Reads the pages that start within the first `maxBytes` of a segment.
+    ///
+    /// @throws NewerFormatException if `taker` throws [NewerVersionException]
+    static Optional<Torn> read(Path segment, long maxBytes, Taker taker) throws IOException {
         try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.READ)) {
             var reader = new WalReader(channel);
             try {
-                reader.pages(taker);
+                reader.pages(maxBytes, taker);
                 return Optional.empty();
+            } catch (NewerVersionException e) {
+                throw new NewerFormatException(segment, e);
             } catch (CorruptDataException e) {
                 return Optional.of(new Torn(reader.whole, String.valueOf(e.getMessage())));
             }
         }
     }
 
-    private void pages(Taker taker) throws IOException {
+    private void pages(long maxBytes, Taker taker) throws IOException {
         int held = 0;
         boolean open = false;
         while (nextPage()) {
             long pageStart = channel.position() - page.limit();
+            if (pageStart >= maxBytes) {
+                return;
+            }
             while (page.remaining() > 0) {
                 int type = page.get() & 0xff;
                 if (type == WalFormat.PADDING) {

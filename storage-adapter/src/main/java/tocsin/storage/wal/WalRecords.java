@@ -2,6 +2,7 @@ package tocsin.storage.wal;
 
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
+import tocsin.replica.NewerVersionException;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
@@ -82,12 +83,31 @@ public final class WalRecords {
         labels.forEachLabel((name, text) -> out.text(name).text(text));
     }
 
-    /// Reads a record. One of a kind that is not known is passed over.
-    public static void read(ByteIn in, WalVisitor visitor) throws CorruptDataException {
+    /// Reads a record's type.
+    ///
+    /// @throws NewerVersionException if a later release added the type
+    static int readKnownType(ByteIn in) throws CorruptDataException {
+        int type = readType(in);
+        if (type > SAMPLES_V2) {
+            throw new NewerVersionException("WAL record type", type, SAMPLES_V2);
+        }
+        return type;
+    }
+
+    private static int readType(ByteIn in) throws CorruptDataException {
         if (!in.hasMore()) {
             throw new CorruptDataException("an empty record");
         }
-        int type = in.u8();
+        return in.u8();
+    }
+
+    /// Reads a record. One of a kind that is not known is passed over.
+    public static void read(ByteIn in, WalVisitor visitor) throws CorruptDataException {
+        read(readType(in), in, visitor);
+    }
+
+    /// Reads the rest of a record after its type.
+    static void read(int type, ByteIn in, WalVisitor visitor) throws CorruptDataException {
         switch (type) {
             case SERIES -> readSeries(in, visitor);
             case SAMPLES -> readSamples(in, visitor);

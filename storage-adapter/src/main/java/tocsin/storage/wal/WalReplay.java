@@ -3,6 +3,9 @@ package tocsin.storage.wal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.storage.codec.ByteIn;
+import tocsin.storage.codec.CorruptDataException;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -17,6 +20,7 @@ import java.util.Optional;
 /// the segments behind it are read all the same, for each begins anew.
 public final class WalReplay {
     private static final Logger LOG = LoggerFactory.getLogger(WalReplay.class);
+    private static final long CHECKED_BYTES_IF_COVERED = 1 << 20;
 
     private final Path folder;
     private final WalMetrics metrics;
@@ -69,14 +73,14 @@ public final class WalReplay {
 
     /// Reads everything before a segment.
     void readBefore(int end, WalVisitor visitor) throws IOException {
-        read(files(end), visitor);
+        read(files(folder, end), visitor);
     }
 
     private void read(List<Path> files, WalVisitor visitor) throws IOException {
         for (int i = 0; i < files.size(); i++) {
             Path file = files.get(i);
             Optional<WalReader.Torn> torn =
-                    WalReader.read(file, record -> WalRecords.read(record, visitor));
+                    WalReader.read(file, record -> readRecord(record, visitor));
             if (torn.isPresent() && readOnly) {
                 LOG.atWarn()
                         .addKeyValue("file", file)
@@ -92,8 +96,34 @@ public final class WalReplay {
         }
     }
 
+    /// Unknown record types are skipped only in a read-only log, where no checkpoint can drop them.
+    private void readRecord(ByteIn record, WalVisitor visitor) throws CorruptDataException {
+        if (readOnly) {
+            WalRecords.read(record, visitor);
+        } else {
+            WalRecords.read(WalRecords.readKnownType(record), record, visitor);
+        }
+    }
+
+    /// Checks, without changing it, that the log in `folder` has no record of a newer type.
+    ///
+    /// Files that a head snapshot covers can add up to gigabytes and are not replayed, so only
+    /// their beginning is checked. A newer record further in fails the checkpoint that would drop
+    /// it.
+    ///
+    /// @param replayFrom the first segment that the head snapshot does not cover, if there is one
+    /// @throws tocsin.durable.NewerFormatException if the log has such a record
+    public static void checkFormat(Path folder, Optional<Integer> replayFrom) throws IOException {
+        List<Path> covered = replayFrom.isPresent() ? files(folder, replayFrom.get()) : List.of();
+        for (Path file : files(folder, Integer.MAX_VALUE)) {
+            long maxBytes = covered.contains(file) ? CHECKED_BYTES_IF_COVERED : Long.MAX_VALUE;
+            // Replay repairs and reports a torn segment.
+            var _ = WalReader.read(file, maxBytes, WalRecords::readKnownType);
+        }
+    }
+
     /// The files to read, in order.
-    private List<Path> files(int end) throws IOException {
+    private static List<Path> files(Path folder, int end) throws IOException {
         var files = new ArrayList<Path>();
         int after = -1;
         List<Integer> checkpoints = WalFormat.checkpoints(folder);
