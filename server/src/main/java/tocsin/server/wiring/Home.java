@@ -3,6 +3,7 @@ package tocsin.server.wiring;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.durable.NewerFormatException;
 import tocsin.server.lifecycle.StartException;
 
 import java.io.IOException;
@@ -25,7 +26,7 @@ public record Home(Path folder, FileChannel lock, String name) implements AutoCl
 
     /// Makes the folder when it is not there, and takes hold of it.
     ///
-    /// @throws StartException when it cannot be written, or another process holds it
+    /// @throws StartException if it cannot be written, is locked, or has data of a newer format
     public static Home open(Path folder) throws StartException {
         try {
             Files.createDirectories(folder);
@@ -38,7 +39,15 @@ public record Home(Path folder, FileChannel lock, String name) implements AutoCl
                 lock.close();
                 throw new StartException("another process uses the storage folder " + folder);
             }
-            return new Home(folder, lock, name(folder.resolve("member-name")));
+            try {
+                DataFormat.checkAndMark(folder);
+                return new Home(folder, lock, name(folder.resolve("member-name")));
+            } catch (IOException | StartException e) {
+                lock.close();
+                throw e;
+            }
+        } catch (NewerFormatException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new StartException("cannot keep anything in " + folder + ": " + e, e);
         }

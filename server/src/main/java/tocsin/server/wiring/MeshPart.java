@@ -211,6 +211,8 @@ public final class MeshPart {
                         .help("What came from outside, or had to go there, and was refused.")
                         .labelNames("reason")
                         .register(registry);
+        // Exported from the start, so that an alert on its increase sees the first rejection.
+        refused.initLabelValues("version");
         return reason -> refused.labelValues(reason).inc();
     }
 

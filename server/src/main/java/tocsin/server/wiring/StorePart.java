@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.durable.NewerFormatException;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.loop.LoopThread;
@@ -87,6 +88,8 @@ public final class StorePart {
             store =
                     lifecycle.opened(
                             "store", LocalStore.open(settings, registry, new SecureRandom()));
+        } catch (NewerFormatException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new StartException("cannot open the store in " + folder + ": " + e, e);
         }
