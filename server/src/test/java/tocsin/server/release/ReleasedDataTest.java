@@ -1,0 +1,373 @@
+package tocsin.server.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import tocsin.alert.Alert;
+import tocsin.alerts.AlertSchema;
+import tocsin.dispatch.GroupSchema;
+import tocsin.durable.DiskThread;
+import tocsin.durable.DurableLog;
+import tocsin.history.DiskHistory;
+import tocsin.history.Event;
+import tocsin.incident.AckSchema;
+import tocsin.incident.Acknowledgement;
+import tocsin.incident.IncidentSchema;
+import tocsin.labels.Labels;
+import tocsin.labels.MatchType;
+import tocsin.labels.Matcher;
+import tocsin.nflog.LogKey;
+import tocsin.nflog.LogSchema;
+import tocsin.notify.Claim;
+import tocsin.notify.ClaimSchema;
+import tocsin.notify.DutySchema;
+import tocsin.outbox.Letter;
+import tocsin.outbox.OutboxSchema;
+import tocsin.outbox.PauseSchema;
+import tocsin.promql.source.SourceException;
+import tocsin.promql.value.SampleBuffer;
+import tocsin.replica.MapSchema;
+import tocsin.rules.AlertState;
+import tocsin.rules.RuleAlert;
+import tocsin.rules.RuleGroupSchema;
+import tocsin.rules.RuleMaps;
+import tocsin.rules.RuleStateSchema;
+import tocsin.server.wiring.DataFormat;
+import tocsin.silence.Silence;
+import tocsin.silence.SilenceSchema;
+import tocsin.storage.head.Exemplars;
+import tocsin.storage.ingest.IngestMetrics;
+import tocsin.storage.ingest.Metadata;
+import tocsin.storage.ingest.RemoteWriteReceiver;
+import tocsin.storage.ingest.WriteOutcome;
+import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.StoreSettings;
+import tocsin.storage.match.ValueTest;
+import tocsin.storage.remote.RemoteWriteMetrics;
+import tocsin.storage.remote.RemoteWriteSettings;
+import tocsin.storage.remote.RemoteWriteSink;
+import tocsin.storage.remote.Transport;
+import tocsin.testkit.SimLoop;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// Every released format opens with all that [DataFixtureGenerator] put into it. Components run on
+/// a clock set to the moment the release stopped, so nothing has expired.
+@ParameterizedClass
+@MethodSource("formats")
+final class ReleasedDataTest {
+    private static final Duration RETENTION = Duration.ofDays(5);
+    private static final Labels DISK_FULL = posted("DiskFull");
+    private static final Labels THROTTLED = posted("Throttled");
+    private static final Labels RULE_FIRING = Labels.of("alertname", "RuleFiring");
+
+    private final int format;
+    private final PrometheusRegistry registry = new PrometheusRegistry();
+    private final DiskThread disk = new DiskThread("disk");
+    private final Set<String> openedMaps = new HashSet<>();
+    private Path data;
+    private Instant origin;
+    private SimLoop loop;
+
+    ReleasedDataTest(int format) {
+        this.format = format;
+    }
+
+    static IntStream formats() {
+        return IntStream.rangeClosed(1, DataFormat.VERSION);
+    }
+
+    @BeforeEach
+    void extract(@TempDir Path folder) throws IOException {
+        DataFixture fixture = DataFixture.extract(format, folder);
+        data = fixture.data();
+        origin = fixture.origin();
+        loop = new SimLoop(fixture.stopped());
+    }
+
+    @AfterEach
+    void close() {
+        disk.close();
+    }
+
+    @Test
+    void everyReplicatedMapHasItsEntries() {
+        assertAlertMaps();
+        assertDeliveryMaps();
+        assertRuleMaps();
+        // A member creates a directory for each of its maps, even an empty one.
+        assertThat(openedMaps).containsExactlyInAnyOrder(data.resolve("state").toFile().list());
+    }
+
+    private void assertAlertMaps() {
+        Instant end = origin.plus(Duration.ofDays(1));
+        var alerts = open(new AlertSchema(RETENTION)).values();
+        assertThat(alerts)
+                .extracting(Alert::labels)
+                .containsExactlyInAnyOrder(DISK_FULL, THROTTLED, posted("Muted"), RULE_FIRING);
+        assertThat(alerts)
+                .extracting(Alert::labels, Alert::annotations, Alert::startsAt, Alert::endsAt)
+                .contains(tuple(DISK_FULL, Labels.of("summary", "posted"), origin, end));
+        assertThat(open(new SilenceSchema(RETENTION)).values())
+                .extracting(
+                        silence -> silence.matchers().toString(),
+                        Silence::endsAt,
+                        Silence::createdBy,
+                        Silence::comment)
+                .containsExactly(tuple("[alertname=~\"Mute.*\"]", end, "ann", "maintenance"));
+        assertThat(open(new AckSchema(RETENTION)).get(DISK_FULL.fingerprint()))
+                .extracting(
+                        Acknowledgement::episode,
+                        Acknowledgement::by,
+                        Acknowledgement::comment,
+                        Acknowledgement::withdrawn)
+                .containsExactly(origin, "bob", "on it", false);
+        assertThat(open(new IncidentSchema(RETENTION)).values())
+                .flatExtracting(incident -> incident.since().keySet())
+                .containsExactlyInAnyOrder(DISK_FULL.fingerprint(), RULE_FIRING.fingerprint());
+        var groups = open(new GroupSchema());
+        assertThat(groups.keySet())
+                .extracting(key -> key.receiver() + " " + key.labels().get("alertname"))
+                .containsExactlyInAnyOrder(
+                        "pager DiskFull", "pager Muted", "pager RuleFiring", "chat Throttled");
+        assertThat(groups.values())
+                .allSatisfy(group ->
+                        assertThat(group.nextFlush())
+                                .isBetween(loop.now(), loop.now().plus(Duration.ofMinutes(5))));
+    }
+
+    private void assertDeliveryMaps() {
+        var delivered = new LogKey("{}:{alertname=\"DiskFull\"}", "pager", "webhook", 0);
+        var notifications = open(new LogSchema());
+        assertThat(notifications).hasSize(2);
+        assertThat(notifications.get(delivered).latest().firing())
+                .containsExactly(DISK_FULL.fingerprint());
+        var leases = open(new ClaimSchema());
+        assertThat(leases).hasSize(3).containsKey(delivered);
+        assertThat(leases.values()).extracting(Claim::holder).containsOnly("fixture");
+        assertThat(open(new DutySchema()).get("fixture").since()).isBetween(origin, loop.now());
+        assertThat(open(new OutboxSchema()).values())
+                .extracting(Letter::state, Letter::attempts, Letter::firing, Letter::cause)
+                .containsExactly(
+                        tuple(
+                                Letter.State.PENDING,
+                                1,
+                                Set.of(THROTTLED.fingerprint()),
+                                "unexpected status code 429"));
+        assertThat(open(new PauseSchema()).entrySet())
+                .singleElement()
+                .satisfies(pause -> {
+                    assertThat(pause.getKey().receiver()).isEqualTo("chat");
+                    assertThat(pause.getValue().until())
+                            .isEqualTo(pause.getValue().at().plus(Duration.ofMinutes(10)));
+                });
+    }
+
+    private void assertRuleMaps() {
+        assertThat(open(new RuleStateSchema()).values())
+                .extracting(
+                        alert -> alert.labels().get("alertname"),
+                        RuleAlert::value,
+                        alert -> alert.state().orElseThrow().getClass())
+                .containsExactlyInAnyOrder(
+                        tuple("RuleFiring", 7.0, AlertState.Firing.class),
+                        tuple("RulePending", 8.0, AlertState.Pending.class));
+        var checkpoints = open(new RuleGroupSchema());
+        assertThat(checkpoints).hasSize(2);
+        assertThat(checkpoints.values())
+                .allSatisfy(
+                        checkpoint -> assertThat(checkpoint.slot()).isBetween(origin, loop.now()));
+        assertThat(checkpoints.values())
+                .extracting(checkpoint -> checkpoint.rules().size())
+                .containsExactlyInAnyOrder(1, 2);
+        MapSchema<?, ?> assignments =
+                RuleMaps.schemas().stream()
+                        .filter(schema -> schema.name().equals("rule-places"))
+                        .findFirst()
+                        .orElseThrow();
+        Object assignment = open(assignments).get("rules.yml;exported");
+        assertThat(assignment).hasFieldOrPropertyWithValue("member", "fixture");
+    }
+
+    @Test
+    void historyHasItsEvents() throws IOException {
+        try (var history = new DiskHistory(data.resolve("history"), 1 << 20, registry)) {
+            List<Event> events = history.find(_ -> true, 100);
+            assertThat(kinds(events, DISK_FULL))
+                    .containsExactly("received", "grouped", "claimed", "delivered", "acknowledged");
+            assertThat(kinds(events, RULE_FIRING))
+                    .containsExactly("received", "grouped", "claimed", "delivered");
+            assertThat(kinds(events, THROTTLED))
+                    .containsExactly("received", "grouped", "claimed", "retried");
+            assertThat(kinds(events, posted("Muted")))
+                    .containsExactly("received", "grouped", "silenced");
+            assertThat(events)
+                    .extracting(Event::receiver, Event::detail)
+                    .contains(tuple("chat/webhook[0]", "unexpected status code 429"));
+        }
+    }
+
+    @Test
+    void samplesAreReadFromBlocksSnapshotAndWal() throws Exception {
+        // Without the checkpoint, a fallback to WAL replay cannot hide an unreadable snapshot.
+        Files.delete(data.resolve("samples/wal/checkpoint.00000000/00000000"));
+        assertSamples();
+    }
+
+    @Test
+    void samplesAreReadFromBlocksCheckpointAndWal() throws Exception {
+        Files.delete(data.resolve("samples/head_image"));
+        assertSamples();
+    }
+
+    private void assertSamples() throws Exception {
+        try (var store =
+                LocalStore.open(
+                        StoreSettings.of(data.resolve("samples")), registry, new Random(1))) {
+            assertThat(store.blocks()).isNotEmpty();
+            assertThat(samples(store, "fixture_gauge"))
+                    .isEqualTo(
+                            IntStream.rangeClosed(-960, 0)
+                                    .mapToObj(i -> 15 * i + "=" + 15.0 * i)
+                                    .toList());
+            assertThat(samples(store, "fixture_deleted")).containsExactly("0=0.0");
+            assertThat(samples(store, "fixture_histogram"))
+                    .containsExactly("-14400=3.0/2.5", "0=3.0/2.5");
+            assertThat(samples(store, "fixture_wal_only")).containsExactly("-60=1.0", "0=2.0");
+            assertThat(
+                            store.exemplars()
+                                    .find(
+                                            List.of(ValueTest.of(named("fixture_gauge"))),
+                                            0,
+                                            Long.MAX_VALUE))
+                    .flatExtracting(Exemplars.OfSeries::exemplars)
+                    .containsExactly(
+                            new Exemplars.Exemplar(
+                                    Labels.of("trace_id", "abc"), 0.5, origin.toEpochMilli()));
+        }
+    }
+
+    @Test
+    void remoteWriteQueueIsDelivered() throws Exception {
+        try (var target =
+                LocalStore.open(
+                        StoreSettings.of(data.resolveSibling("target")), registry, new Random(1))) {
+            var receiver =
+                    new RemoteWriteReceiver(
+                            target, loop::now, new IngestMetrics(registry), new Metadata());
+            Transport transport =
+                    (_, _, body, _) -> {
+                        var snappy = new SnappyJavaDecompressor();
+                        byte[] message = new byte[snappy.getUncompressedLength(body, 0)];
+                        snappy.decompress(body, 0, body.length, message, 0, message.length);
+                        assertThat(receiver.writeV1(message))
+                                .isInstanceOf(WriteOutcome.Written.class);
+                        return new Transport.Answer(204, "", "", new byte[0]);
+                    };
+            Path queue = data.resolve("remote-write/central");
+            var records = new ArrayList<byte[]>();
+            DurableLog.checkFormat(queue, records::add);
+            try (var _ =
+                    RemoteWriteSink.start(
+                            RemoteWriteSettings.of("central", URI.create("http://central.example")),
+                            DurableLog.open(queue, disk),
+                            loop,
+                            Runnable::run,
+                            transport,
+                            new RemoteWriteMetrics(registry))) {
+                loop.settle();
+            }
+            assertThat(samples(target, "fixture_exported"))
+                    .hasSizeGreaterThan(3)
+                    .hasSameSizeAs(records)
+                    .allMatch(sample -> sample.endsWith("=42.0"));
+        }
+    }
+
+    /// Runs on the system clock, so it asserts only what does not expire.
+    @Test
+    void aMemberStartsAndOpensEveryMap() throws Exception {
+        try (var member = new InProcessMember()) {
+            member.start(data);
+            assertThat(
+                            member.get(
+                                    "/api/v1/query?query=count_over_time(fixture_gauge%5B5h%5D)&time="
+                                            + origin))
+                    .contains("\"961\"");
+            assertThat(member.get("/metrics")).doesNotContain("reason=\"recovery\"");
+            JsonNode maps =
+                    new ObjectMapper().readTree(member.get("/api/tocsin/v1/cluster")).path("maps");
+            assertThat(maps.valueStream().map(map -> map.path("name").asText()))
+                    .containsExactlyInAnyOrder(data.resolve("state").toFile().list())
+                    .as("DataFormat checks every map that a member opens")
+                    .containsExactlyInAnyOrderElementsOf(
+                            DataFormat.maps().stream().map(MapSchema::name).toList());
+        }
+        assertThat(data.resolve("format-version")).hasContent(String.valueOf(DataFormat.VERSION));
+    }
+
+    private <K, V> Map<K, V> open(MapSchema<K, V> schema) {
+        openedMaps.add(schema.name());
+        return StoredMap.read(data, schema, disk, loop);
+    }
+
+    /// Each sample as `seconds from the origin=value`, or `=count/sum` for a histogram.
+    private List<String> samples(LocalStore store, String metric) throws SourceException {
+        var buffer = new SampleBuffer();
+        try (var selector = store.prepare(named(metric))) {
+            for (var series : selector.select(0, Long.MAX_VALUE).series()) {
+                series.read(0, Long.MAX_VALUE, buffer);
+            }
+        }
+        var samples = new ArrayList<String>();
+        for (int i = 0; i < buffer.size(); i++) {
+            var histogram = buffer.histogram(i);
+            String value =
+                    histogram == null
+                            ? String.valueOf(buffer.value(i))
+                            : histogram.count() + "/" + histogram.sum();
+            samples.add((buffer.timestamp(i) - origin.toEpochMilli()) / 1000 + "=" + value);
+        }
+        return samples;
+    }
+
+    private static List<String> kinds(List<Event> events, Labels alert) {
+        return events.stream()
+                .filter(event -> event.alerts().contains(alert.fingerprint()))
+                .map(event -> event.kind().word())
+                .toList();
+    }
+
+    private static List<Matcher> named(String metric) {
+        return List.of(Matcher.promql(MatchType.MATCHES, "__name__", metric));
+    }
+
+    private static Labels posted(String name) {
+        return Labels.of("alertname", name, "site", "Zürich");
+    }
+}
