@@ -1,0 +1,176 @@
+package tocsin.jepsen.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.jepsen.process.Cluster;
+import tocsin.jepsen.process.Host;
+import tocsin.jepsen.process.Http;
+import tocsin.jepsen.process.Member;
+import tocsin.jepsen.process.Product;
+import tocsin.jepsen.process.Waiting;
+import tocsin.jepsen.process.WebhookSink;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Upgrades a cluster of released processes one member at a time, then rolls one member back.
+@Tag("release")
+final class RollingUpgradeIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final String CONFIG =
+            """
+            route: {receiver: pager, group_by: [alertname], group_wait: 0s, group_interval: 1s}
+            receivers: [{name: pager, webhook_configs: [{url: "%s"}]}]
+            """;
+
+    @TempDir private Path folder;
+    private final List<String> paged = new ArrayList<>();
+    private final List<String> silenced = new ArrayList<>();
+
+    @Test
+    void keepsStateAndPagesOnceThroughUpgradeAndRollback() throws Exception {
+        Product product =
+                new Product.Upgraded(
+                                new Product.Launched(buildRelease().resolve("tocsin"), List.of()),
+                                new Product.Tocsin(List.of()))
+                        .with(List.of("--cluster.peer-timeout=2s"));
+        try (var sink = new WebhookSink("127.0.0.1");
+                var cluster =
+                        Cluster.on(
+                                List.of(Host.LOOPBACK, Host.LOOPBACK),
+                                product,
+                                folder,
+                                Files.writeString(
+                                        folder.resolve("alertmanager.yml"),
+                                        CONFIG.formatted(sink.url())))) {
+            Member a = cluster.member(0);
+            Member b = cluster.member(1);
+            cluster.start();
+            exchange("Released", cluster, sink);
+            assertThat(a.folder().resolve("format-version")).doesNotExist();
+
+            a.daemon().terminate();
+            startOtherVersion(a);
+            cluster.awaitWhole();
+            assertThat(a.folder().resolve("format-version")).hasContent("1");
+            exchange("Mixed", cluster, sink);
+
+            switchVersionFromDisk(b, a);
+            cluster.awaitWhole();
+            exchange("Upgraded", cluster, sink);
+
+            switchVersionFromDisk(a, b);
+            cluster.awaitWhole();
+            exchange("RolledBack", cluster, sink);
+
+            // A duplicate would follow after the peer timeout and the next flush.
+            Waiting.pause(Duration.ofSeconds(4));
+            assertThat(sink.pages())
+                    .flatExtracting(WebhookSink.Page::alerts)
+                    .extracting(WebhookSink.Told::name)
+                    .as(cluster::logs)
+                    .containsExactlyInAnyOrderElementsOf(paged);
+        }
+    }
+
+    /// Restarts a member while its peer is paused, so that its state can only come from its disk.
+    private void switchVersionFromDisk(Member member, Member peer) {
+        member.daemon().terminate();
+        peer.daemon().pause();
+        startOtherVersion(member);
+        assertState(member);
+        peer.daemon().resume();
+    }
+
+    private static void startOtherVersion(Member member) {
+        member.changeVersion();
+        member.start();
+        member.awaitReady(TIMEOUT);
+    }
+
+    /// Each member receives an alert that pages, and one that a silence from its peer mutes.
+    private void exchange(String phase, Cluster cluster, WebhookSink sink) {
+        for (int i = 0; i < 2; i++) {
+            Member member = cluster.member(i);
+            String name = phase + i;
+            String muted = name + "Muted";
+            Instant now = Instant.now();
+            String id =
+                    Http.post(
+                                    cluster.member(1 - i).uri("/api/v2/silences"),
+                                    """
+                                    {"matchers": [{"name": "alertname", "value": "%s", "isRegex": false}],
+                                     "startsAt": "%s", "endsAt": "%s", "createdBy": "test", "comment": "%s"}
+                                    """
+                                            .formatted(
+                                                    muted,
+                                                    now,
+                                                    now.plus(Duration.ofHours(1)),
+                                                    muted))
+                            .required()
+                            .json()
+                            .path("silenceID")
+                            .asText();
+            Waiting.until(
+                    "the silence for " + muted + " is replicated",
+                    TIMEOUT,
+                    () -> Http.get(member.uri("/api/v2/silence/" + id)).status() == 200);
+            Http.post(
+                            member.uri("/api/v2/alerts"),
+                            """
+                            [{"labels": {"alertname": "%s"}}, {"labels": {"alertname": "%s"}}]
+                            """
+                                    .formatted(name, muted))
+                    .required();
+            paged.add(name);
+            silenced.add(muted);
+        }
+        Waiting.until(
+                phase + " alerts are replicated and delivered",
+                TIMEOUT,
+                () -> {
+                    cluster.members().forEach(this::assertState);
+                    return paged.stream().allMatch(name -> sink.told(name, "firing") > 0);
+                });
+        for (Member member : cluster.members()) {
+            assertThat(Http.get(member.uri("/metrics")).required().body().lines())
+                    .filteredOn(line ->
+                            line.matches(
+                                    "tocsin_mesh_(wire_)?refused_total.*\"(frame|entry|version|recovery)\".*"))
+                    .allMatch(line -> line.endsWith(" 0.0"));
+        }
+    }
+
+    private void assertState(Member member) {
+        assertThat(values(member, "/api/v2/alerts?silenced=false", "alertname"))
+                .containsExactlyInAnyOrderElementsOf(paged);
+        assertThat(values(member, "/api/v2/alerts?active=false", "alertname"))
+                .containsExactlyInAnyOrderElementsOf(silenced);
+        assertThat(values(member, "/api/v2/silences", "comment"))
+                .containsExactlyInAnyOrderElementsOf(silenced);
+    }
+
+    private static List<String> values(Member member, String path, String field) {
+        return Http.get(member.uri(path)).required().json().findValuesAsText(field);
+    }
+
+    private Path buildRelease() throws IOException, InterruptedException {
+        Path script = Path.of(System.getProperty("tocsin.root"), "tools", "build-release");
+        Path log = folder.resolve("build-release.log");
+        Process build = new ProcessBuilder(script.toString()).redirectError(log.toFile()).start();
+        String directory =
+                new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(build.waitFor()).as("%s", Files.readString(log)).isZero();
+        return Path.of(directory.strip());
+    }
+}
