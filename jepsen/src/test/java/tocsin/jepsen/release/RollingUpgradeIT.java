@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Upgrades a cluster of released processes one member at a time, then rolls one member back.
 @Tag("release")
@@ -33,6 +34,13 @@ final class RollingUpgradeIT {
             receivers: [{name: pager, webhook_configs: [{url: "%s"}]}]
             """;
 
+    /// Short-lived processes start faster without the optimising compiler.
+    private static final Host HOST =
+            new Host(
+                    "127.0.0.1",
+                    List.of("env", "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1"),
+                    Optional.empty());
+
     @TempDir private Path folder;
     private final List<String> paged = new ArrayList<>();
     private final List<String> silenced = new ArrayList<>();
@@ -43,11 +51,14 @@ final class RollingUpgradeIT {
                 new Product.Upgraded(
                                 new Product.Launched(buildRelease().resolve("tocsin"), List.of()),
                                 new Product.Tocsin(List.of()))
-                        .with(List.of("--cluster.peer-timeout=2s"));
+                        .with(
+                                List.of(
+                                        "--cluster.peer-timeout=2s",
+                                        "--cluster.reconnect-interval=1s"));
         try (var sink = new WebhookSink("127.0.0.1");
                 var cluster =
                         Cluster.on(
-                                List.of(Host.LOOPBACK, Host.LOOPBACK),
+                                List.of(HOST, HOST),
                                 product,
                                 folder,
                                 Files.writeString(
