@@ -1,0 +1,256 @@
+package tocsin.jepsen.release.surface;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+
+/// Calls every route of a member, in a state that makes optional fields appear.
+final class HttpScenario {
+    private static final String OWN = "/api/tocsin/v1";
+
+    private final ObservedMember member;
+    private final Instant now = Instant.now();
+
+    HttpScenario(ObservedMember member) {
+        this.member = member;
+    }
+
+    void run() {
+        member.set("now", now);
+        member.set("earlier", now.minusSeconds(60));
+        member.set("later", now.plusSeconds(600));
+        ingest();
+        queries();
+        alerts();
+        rules();
+        notifications();
+        replay();
+        pages();
+        errors();
+        removals();
+    }
+
+    private void ingest() {
+        member.protobuf(
+                "POST /api/v1/write",
+                RemoteMessages.write(now.minusSeconds(5)),
+                "Content-Encoding",
+                "snappy");
+        member.protobuf("POST /api/v1/otlp/v1/metrics", new byte[0]);
+        JsonNode silence =
+                member.json(
+                        "POST /api/v2/silences",
+                        """
+                        {"matchers": [{"name": "alertname", "value": "Muted", "isRegex": false}],
+                         "startsAt": "{now}", "endsAt": "{later}", "createdBy": "a", "comment": "b",
+                         "annotations": {"ticket": "1"}}
+                        """);
+        member.set("silence", silence.path("silenceID").asText());
+        member.json(
+                "POST /api/v2/alerts",
+                """
+                [{"labels": {"alertname": "Delivered"}, "annotations": {"summary": "a"},
+                  "generatorURL": "http://localhost/graph"},
+                 {"labels": {"alertname": "Muted"}},
+                 {"labels": {"alertname": "OffHours"}},
+                 {"labels": {"alertname": "Rejected"}},
+                 {"labels": {"alertname": "Throttled"}}]
+                """);
+    }
+
+    private void queries() {
+        for (String request :
+                List.of(
+                        "query?query=load&stats=all",
+                        "query_range?query=load&start={earlier}&end={now}&step=1&stats=all",
+                        "query_exemplars?query=load",
+                        "format_query?query=load",
+                        "parse_query?query=load",
+                        "series?match[]=load",
+                        "labels?limit=1")) {
+            member.get("/api/v1/" + request);
+            String[] parts = request.split("\\?", 2);
+            member.form("POST /api/v1/" + parts[0], parts[1]);
+        }
+        for (String expression :
+                List.of(
+                        "1",
+                        "\"a\"",
+                        "-(a)",
+                        "sum by (a) (b)",
+                        "topk(1, a)",
+                        "rate(a[5m] @ 1)",
+                        "a[5m:1m] @ end()",
+                        "a[1m+1m] offset (1m*2)",
+                        "a[1m+1m:1m*2]",
+                        "a / on (b) group_left (c) fill (0) d")) {
+            member.form("POST /api/v1/parse_query", "query=" + encode(expression));
+        }
+        for (String expression :
+                List.of(
+                        "1",
+                        "\"a\"",
+                        "latency",
+                        "latency[5m]",
+                        "abs(latency) or latency + 1",
+                        "quantile(2, load)")) {
+            member.form("POST /api/v1/query", "query=" + encode(expression));
+        }
+        for (String path :
+                List.of(
+                        "label/__name__/values",
+                        "metadata?metric=load",
+                        "features",
+                        "notifications",
+                        "status/config",
+                        "status/buildinfo",
+                        "status/runtimeinfo",
+                        "status/flags",
+                        "status/walreplay",
+                        "status/tsdb",
+                        "targets",
+                        "targets/metadata",
+                        "targets/relabel_steps",
+                        "scrape_pools",
+                        "scrape_pools/config")) {
+            member.get("/api/v1/" + path);
+        }
+        member.await("/api/v1/alertmanagers", "url");
+        member.protobuf(
+                "POST /api/v1/read", RemoteMessages.read(now), "Content-Encoding", "snappy");
+        member.call("OPTIONS /api/v1/query");
+    }
+
+    private void alerts() {
+        JsonNode alerts = member.call("GET /api/v2/alerts?filter=alertname=Delivered");
+        member.set("fingerprint", alerts.at("/0/fingerprint").asText());
+        member.await("/api/v2/alerts/groups", "\"always\"");
+        member.get(
+                "/api/v2/alerts",
+                "/api/v2/silences",
+                "/api/v2/silence/{silence}",
+                "/api/v2/receivers");
+    }
+
+    private void rules() {
+        member.await("/api/v1/alerts", "keepFiringSince");
+        member.await("/api/v1/rules", "keepFiringSince", "lastError");
+        member.get("/api/v1/rules?group_limit=1");
+        member.await(OWN + "/rules/ledger", "lastFired", "failedRules", "samplesIn");
+        member.await(
+                OWN + "/rules/report",
+                "\"failing\":[{",
+                "\"matchNothing\":[{",
+                "\"neverFired\":[{");
+    }
+
+    private void notifications() {
+        JsonNode explanation =
+                member.await(
+                        OWN + "/explain?fingerprint={fingerprint}",
+                        "lastTold",
+                        "nextFlush",
+                        "\"detail\"");
+        member.set("group", encode(explanation.at("/routes/0/groupKey").asText()));
+        member.await(OWN + "/receivers", "lastSuccess", "lastError", "pausedUntil");
+        member.set(
+                "entry", member.await(OWN + "/outbox?state=dead", "\"id\"").at("/0/id").asText());
+        member.get(
+                OWN + "/outbox/{entry}",
+                OWN + "/history",
+                OWN + "/history/alerts",
+                OWN + "/template/data?group={group}");
+        member.call(
+                "POST " + OWN + "/template/render?group={group}", "text/plain", "{{ .Status }}");
+        member.call("POST " + OWN + "/outbox/{entry}/retry");
+        member.call("POST " + OWN + "/outbox/retry");
+        member.call("POST " + OWN + "/receivers/test?name=rejecting");
+        member.call("POST " + OWN + "/receivers/accepting/test");
+        member.json("POST " + OWN + "/inbox", "{\"status\": \"firing\"}");
+        member.json(
+                "POST " + OWN + "/acks",
+                "{\"fingerprint\": \"{fingerprint}\", \"createdBy\": \"a\"}");
+        member.get(OWN + "/inbox", OWN + "/acks");
+        member.call("DELETE " + OWN + "/acks/{fingerprint}?by=a");
+    }
+
+    private void replay() {
+        JsonNode job =
+                member.json(
+                        "POST " + OWN + "/replay",
+                        "{\"from\": \"{earlier}\", \"to\": \"{now}\", \"compare\": true}");
+        member.set("replay", job.path("id").asText());
+        member.await(OWN + "/replay/{replay}", "\"report\"");
+        member.get(OWN + "/replay", OWN + "/replay/{replay}/report.html");
+    }
+
+    private void pages() {
+        member.get(
+                "/",
+                "/alerts",
+                "/alerts/{fingerprint}",
+                "/alerts/{fingerprint}/why",
+                "/silences",
+                "/silences/new",
+                "/silences/preview?filter=a=b",
+                "/silences/{silence}",
+                "/silences/{silence}/edit",
+                "/rules",
+                "/rules/ledger",
+                "/rules/replay",
+                "/rules/replay/{replay}",
+                "/history",
+                "/routes",
+                "/cluster",
+                "/members",
+                "/receivers",
+                "/receiver?name=accepting",
+                "/status",
+                "/graph",
+                "/assets/tocsin.css",
+                "/metrics",
+                "/-/healthy",
+                "/-/ready");
+        member.call("HEAD /-/healthy");
+        member.call("HEAD /-/ready");
+        member.form("POST /alerts/{fingerprint}/acknowledgement", "createdBy=a&duration=1h");
+        member.form("POST /alerts/{fingerprint}/acknowledgement/end", "createdBy=a");
+        String silence = "filter=alertname%3DMuted&duration=1h&createdBy=a&comment=b";
+        member.form("POST /silences/new", silence);
+        member.form("POST /silences/{silence}/edit", silence);
+        member.form("POST /silences/{silence}/expire", "");
+        member.form("POST /receiver?name=accepting", "name=accepting&do=test");
+        member.form("POST /rules/replay", "last=1m&night=22:00-06:00&zone=UTC");
+    }
+
+    private void errors() {
+        member.get(
+                "/api/v1/query?query=(",
+                "/api/v2/silence/invalid",
+                "/api/v2/alerts?filter=(",
+                OWN + "/outbox/unknown",
+                OWN + "/replay/unknown");
+        member.json("POST /api/v2/alerts", "[{}]");
+    }
+
+    private void removals() {
+        member.call("DELETE /api/v2/silence/{silence}");
+        member.call("DELETE " + OWN + "/replay/{replay}");
+        member.call("DELETE " + OWN + "/outbox/{entry}");
+        member.call("DELETE " + OWN + "/outbox?state=dead");
+        for (String method : List.of("POST", "PUT")) {
+            for (String action :
+                    List.of("snapshot", "delete_series?match[]=latency", "clean_tombstones")) {
+                member.call(method + " /api/v1/admin/tsdb/" + action);
+            }
+        }
+        member.call("POST /-/reload");
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,173 @@
+package tocsin.jepsen.release.surface;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import tocsin.jepsen.process.Http;
+import tocsin.jepsen.process.Waiting;
+import tocsin.ports.FreePort;
+import tocsin.server.Main;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// A member process, with a client that lists the status, media type and JSON fields of responses.
+final class ObservedMember implements AutoCloseable {
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
+    private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
+
+    /// Objects whose keys are data and not field names.
+    private static final Pattern FREE_FORM =
+            Pattern.compile(".*([lL]abels|[aA]nnotations|\\.metric|AndDay(\\.\\*)?|\\.failing)");
+
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Map<String, String> variables = new HashMap<>();
+    private final String address = "127.0.0.1:" + FreePort.find();
+    private final Path directory;
+    private final Listing responses;
+    private final Process process;
+
+    ObservedMember(Build build, Path directory, Listing responses, String... flags)
+            throws IOException {
+        this.directory = Files.createDirectories(directory);
+        this.responses = responses;
+        var arguments = new ArrayList<>(List.of(flags));
+        arguments.add("--web.listen-address=" + address);
+        process = build.start(directory, Main.class, arguments);
+    }
+
+    void awaitReady() throws IOException {
+        Waiting.until(
+                "the member is ready",
+                DEADLINE,
+                () ->
+                        !process.isAlive()
+                                || send("GET /-/ready", "", new byte[0]).statusCode() == 200);
+        assertThat(process.isAlive()).as("%s", log()).isTrue();
+    }
+
+    /// Gives `{name}` a value in later routes and bodies.
+    void set(String name, Object value) {
+        variables.put(name, value.toString());
+    }
+
+    void get(String... paths) {
+        for (String path : paths) {
+            call("GET " + path);
+        }
+    }
+
+    /// Repeats a GET until its response contains all the texts.
+    JsonNode await(String path, String... texts) {
+        var matched = new ArrayList<HttpResponse<String>>();
+        Waiting.until(
+                "GET " + path + " returns " + List.of(texts),
+                DEADLINE,
+                () -> {
+                    HttpResponse<String> response = send("GET " + path, "", new byte[0]);
+                    assertThat(response.body()).contains(texts);
+                    return matched.add(response);
+                });
+        return list("GET " + path, matched.getFirst());
+    }
+
+    JsonNode call(String route) {
+        return call(route, "", "");
+    }
+
+    JsonNode json(String route, String body) {
+        return call(route, "application/json", body);
+    }
+
+    void form(String route, String body) {
+        call(route, "application/x-www-form-urlencoded", body);
+    }
+
+    JsonNode call(String route, String type, String body) {
+        return list(route, send(route, type, expand(body).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    void protobuf(String route, byte[] body, String... headers) {
+        list(route, send(route, "application/x-protobuf", body, headers));
+    }
+
+    Listing metrics() throws IOException {
+        return MetricSurface.of(send("GET /metrics", "", new byte[0]).body(), log());
+    }
+
+    private String log() throws IOException {
+        return Files.readString(directory.resolve("log"));
+    }
+
+    private String expand(String text) {
+        return VARIABLE.matcher(text).replaceAll(match -> variables.get(match.group(1)));
+    }
+
+    private HttpResponse<String> send(String route, String type, byte[] body, String... headers) {
+        String[] parts = expand(route).split(" ", 2);
+        var request =
+                HttpRequest.newBuilder(URI.create("http://" + address + parts[1]))
+                        .timeout(DEADLINE)
+                        .header("Sec-Fetch-Site", "same-origin")
+                        .method(parts[0], HttpRequest.BodyPublishers.ofByteArray(body));
+        if (!type.isEmpty()) {
+            request.header("Content-Type", type);
+        }
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+    }
+
+    private JsonNode list(String route, HttpResponse<String> response) {
+        String type =
+                response.body().isEmpty()
+                        ? ""
+                        : response.headers()
+                                .firstValue("Content-Type")
+                                .orElse("")
+                                .replaceFirst(";.*", "");
+        responses.add(route, "status " + response.statusCode() + " " + type);
+        JsonNode json = Http.parse(type.equals("application/json") ? response.body() : "null");
+        listFields(responses, route, "$", json);
+        return json;
+    }
+
+    static void listFields(Listing listing, String section, String path, JsonNode node) {
+        if (!node.isNull() || !path.equals("$")) {
+            listing.add(section, path + " " + node.getNodeType().name().toLowerCase(Locale.ROOT));
+        }
+        if (node.isArray()) {
+            node.forEach(item -> listFields(listing, section, path + "[]", item));
+        }
+        boolean freeForm = node.isObject() && FREE_FORM.matcher(path).matches();
+        for (var field : node.properties()) {
+            listFields(
+                    listing,
+                    section,
+                    path + "." + (freeForm ? "*" : field.getKey()),
+                    field.getValue());
+        }
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+        client.close();
+    }
+}

@@ -1,0 +1,1 @@
+groups: [{name: invalid, rules: [{alert: Invalid, expr: "("}]}]

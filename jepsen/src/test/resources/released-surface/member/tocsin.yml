@@ -1,0 +1,13 @@
+rule_files: [rules.yml, invalid-rules.yml]
+evaluation: {interval: 1s, quarantine: true}
+alerting:
+  alertmanagers:
+    - static_configs: [{targets: ["RECEIVER"]}]
+    - static_configs: [{targets: ["RECEIVER"]}]
+      relabel_configs: [{action: drop}]
+storages:
+  - name: queried
+    query: {urls: ["http://RECEIVER/query"]}
+    write: {url: "http://RECEIVER/write"}
+  - name: read
+    read: {urls: ["http://RECEIVER/read"]}
