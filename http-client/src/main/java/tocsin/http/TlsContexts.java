@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -34,7 +35,15 @@ public final class TlsContexts {
     /// A context that trusts whom the settings say and shows their certificate.
     public static SSLContext of(Tls tls) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys(tls), trust(tls), null);
+        try {
+            context.init(keys(tls), trust(tls), null);
+        } catch (GeneralSecurityException e) {
+            // Callers distinguish a file that cannot be read from one with invalid contents.
+            if (e.getCause() instanceof FileSystemException) {
+                throw new SayableException(String.valueOf(e.getMessage()), e);
+            }
+            throw e;
+        }
         return context;
     }
 
@@ -45,8 +54,8 @@ public final class TlsContexts {
         }
         KeyStore store = emptyStore();
         Certificate[] chain =
-                certificates(tls.certificate().get().reveal()).toArray(Certificate[]::new);
-        store.setKeyEntry("client", PrivateKeys.of(tls.key().get().reveal()), NO_PASSWORD, chain);
+                Pem.of(tls.certificate().get()).certificates().toArray(Certificate[]::new);
+        store.setKeyEntry("client", Pem.of(tls.key().get()).privateKey(), NO_PASSWORD, chain);
         KeyManagerFactory factory =
                 KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, NO_PASSWORD);
@@ -63,7 +72,7 @@ public final class TlsContexts {
         }
         KeyStore store = emptyStore();
         int index = 0;
-        for (Certificate each : certificates(tls.ca().get().reveal())) {
+        for (Certificate each : certificates(Pem.of(tls.ca().get()).read())) {
             store.setCertificateEntry("ca" + index++, each);
         }
         if (index == 0) {

@@ -1,28 +1,16 @@
 package tocsin.http;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 
-/// What the files of a `tls_config` look like from outside, so that a change is noticed without
-/// reading them.
-record TlsFiles(List<String> looks) {
+/// The versions of the files of a `tls_config`, which show a change without reading them.
+
+record TlsFiles(List<String> versions) {
     static TlsFiles of(Tls tls) {
-        var looks = new ArrayList<String>();
-        for (Optional<Secret> each : List.of(tls.ca(), tls.certificate(), tls.key())) {
-            each.flatMap(Secret::file).ifPresent(file -> looks.add(look(file)));
-        }
-        return new TlsFiles(List.copyOf(looks));
-    }
-
-    private static String look(Path file) {
-        try {
-            return Files.getLastModifiedTime(file) + " " + Files.size(file);
-        } catch (IOException e) {
-            return "absent";
-        }
+        return new TlsFiles(
+                Stream.of(tls.ca(), tls.certificate(), tls.key())
+                        .flatMap(each -> each.flatMap(Secret::file).stream())
+                        .map(FileVersion::of)
+                        .toList());
     }
 }

@@ -1,7 +1,6 @@
 package tocsin.config.web;
 
 import tocsin.config.web.WebConfig.Tls;
-import tocsin.http.PrivateKeys;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +40,7 @@ public record ServerTls(Tls settings, List<String> looks, SSLContext context, In
         List<String> looks = looks(settings);
         try {
             List<X509Certificate> chain = settings.certificate().certificates();
-            PrivateKey key = PrivateKeys.of(settings.key().read());
+            PrivateKey key = settings.key().privateKey();
             requirePair(chain.getFirst().getPublicKey(), key);
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, NO_PASSWORD);
@@ -88,9 +87,9 @@ public record ServerTls(Tls settings, List<String> looks, SSLContext context, In
 
     private static List<String> looks(Tls settings) {
         return List.of(
-                settings.certificate().look(),
-                settings.key().look(),
-                settings.clientAuthorities().look());
+                settings.certificate().version(),
+                settings.key().version(),
+                settings.clientAuthorities().version());
     }
 
     /// Whether the same settings and files would be read again.

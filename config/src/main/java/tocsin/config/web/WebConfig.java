@@ -1,5 +1,7 @@
 package tocsin.config.web;
 
+import tocsin.http.Pem;
+
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -4,6 +4,7 @@ import tocsin.config.web.WebConfig.ClientAuth;
 import tocsin.config.web.WebConfig.RateLimit;
 import tocsin.config.web.WebConfig.Tls;
 import tocsin.duration.GoDuration;
+import tocsin.http.Pem;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;

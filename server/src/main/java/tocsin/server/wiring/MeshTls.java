@@ -4,8 +4,7 @@ import io.netty.handler.ssl.ClientAuth;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.config.web.Pem;
-import tocsin.http.PrivateKeys;
+import tocsin.http.Pem;
 import tocsin.mesh.wire.Certificates;
 import tocsin.mesh.wire.Certificates.Identity;
 import tocsin.mesh.wire.Certificates.Material;
@@ -158,7 +157,7 @@ final class MeshTls implements Certificates.Source {
                         clientCertificate,
                         clientKey,
                         serverAuthorities)) {
-            looks.add(pem.look());
+            looks.add(pem.version());
         }
         Read known = last.get();
         if (known != null && known.looks().equals(looks)) {
@@ -182,6 +181,6 @@ final class MeshTls implements Certificates.Source {
     }
 
     private static Identity identity(Pem certificate, Pem key) throws GeneralSecurityException {
-        return new Identity(certificate.certificates(), PrivateKeys.of(key.read()));
+        return new Identity(certificate.certificates(), key.privateKey());
     }
 }

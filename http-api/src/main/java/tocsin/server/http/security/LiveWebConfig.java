@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.config.web.FileVersion;
 import tocsin.config.web.LoadedWebConfig;
 import tocsin.config.web.ServerTls;
 import tocsin.config.web.WebConfig;
 import tocsin.config.web.WebConfigFile;
 import tocsin.config.web.WebConfigFile.BadFileException;
+import tocsin.http.FileVersion;
 import tocsin.server.http.Entrance;
 
 import java.nio.file.Path;

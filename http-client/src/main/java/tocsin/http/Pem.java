@@ -1,18 +1,18 @@
-package tocsin.config.web;
+package tocsin.http;
 
-import tocsin.http.TlsContexts;
 import tocsin.yaml.Fields;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 
-/// A PEM that is written in a configuration file, or stands in a file of its own, or is absent. A
-/// file is read anew at each use, so that it can be replaced.
+/// Certificates or a key for a TLS client or server: inline, in a file, or absent. A file is read
+/// on each use, so it can be replaced.
 public record Pem(Optional<String> text, Optional<Path> file) {
     private static final int MAX_BYTES = 4 * 1024 * 1024;
 
@@ -29,6 +29,13 @@ public record Pem(Optional<String> text, Optional<Path> file) {
             fields.problem(key, "at most one of " + key + " and " + key + "_file may be set");
         }
         return new Pem(text, file);
+    }
+
+    /// The PEM that a client's `tls_config` refers to.
+    static Pem of(Secret source) throws IOException {
+        return new Pem(
+                source.file().isPresent() ? Optional.empty() : Optional.of(source.reveal()),
+                source.file());
     }
 
     /// Whether there is one.
@@ -54,8 +61,15 @@ public record Pem(Optional<String> text, Optional<Path> file) {
         }
     }
 
-    /// What shows that the file was replaced.
-    public String look() {
+    /// The first private key in it.
+    ///
+    /// @throws GeneralSecurityException when it has no usable key
+    public PrivateKey privateKey() throws GeneralSecurityException {
+        return PrivateKeys.of(read());
+    }
+
+    /// A value that changes when the file is replaced.
+    public String version() {
         return file.map(FileVersion::of).orElse("");
     }
 

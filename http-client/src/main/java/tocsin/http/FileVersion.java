@@ -1,4 +1,4 @@
-package tocsin.config.web;
+package tocsin.http;
 
 import java.io.IOException;
 import java.nio.file.Files;
