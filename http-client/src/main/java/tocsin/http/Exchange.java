@@ -56,8 +56,17 @@ final class Exchange implements Response.Listener {
         }
     }
 
-    /// What is asked.
-    record Question(String method, URI url, byte[] body, List<HttpField> headers, Duration whole) {
+    /// A request.
+    ///
+    /// @param whole limits the whole exchange; zero for no limit
+    /// @param idle limits each wait for data
+    record Question(
+            String method,
+            URI url,
+            byte[] body,
+            List<HttpField> headers,
+            Duration whole,
+            Duration idle) {
         /// What identifies us in it: tokens that nobody wrote into the configuration, too.
         private List<String> logins() {
             var logins = new ArrayList<String>();
@@ -107,7 +116,7 @@ final class Exchange implements Response.Listener {
             throw new UnsendableException("the URL <redacted> cannot be used");
         }
         request.timeout(question.whole().toMillis(), TimeUnit.MILLISECONDS);
-        request.idleTimeout(question.whole().toMillis(), TimeUnit.MILLISECONDS);
+        request.idleTimeout(question.idle().toMillis(), TimeUnit.MILLISECONDS);
         request.headers(fields -> question.headers().forEach(fields::add));
         if (question.body().length > 0) {
             request.body(new BytesRequestContent(question.body()));

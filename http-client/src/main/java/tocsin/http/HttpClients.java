@@ -47,6 +47,9 @@ final class HttpClients {
     private static final int QUEUED_PER_DESTINATION = 50_000;
     private static final int SOCKS_PORT = 1080;
 
+    /// The limit of a Go server. It includes the URL, which can hold a long PromQL query.
+    private static final int MAX_REQUEST_HEADER_BYTES = 1 << 20;
+
     /// What Go's client reads too. Who took a message would be told it again and again for a slip
     /// in the head of the answer.
     private static final HttpCompliance ANSWERS =
@@ -82,6 +85,7 @@ final class HttpClients {
             var client = new HttpClient(transport(connector));
             client.setFollowRedirects(false);
             client.setUserAgentField(null);
+            client.setMaxRequestHeadersSize(MAX_REQUEST_HEADER_BYTES);
             client.setHttpCompliance(ANSWERS);
             client.setHttpCookieStore(new HttpCookieStore.Empty());
             client.setMaxConnectionsPerDestination(CONNECTIONS_PER_DESTINATION);
@@ -136,6 +140,11 @@ final class HttpClients {
         private NamedTls(Optional<String> name) {
             this.name = name;
         }
+
+        /// Verification is off only with `insecure_skip_verify`. Jetty's warning about it would
+        /// appear on the standard error of every command.
+        @Override
+        protected void checkEndPointIdentificationAlgorithm() {}
 
         @Override
         public SSLEngine newSSLEngine(String host, int port) {

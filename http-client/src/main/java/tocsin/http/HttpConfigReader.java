@@ -40,10 +40,21 @@ public final class HttpConfigReader {
                     "x-amz-content-sha256");
 
     private final Path folder;
+    private final boolean allowsBasicType;
 
     /// A reader; relative paths count from `folder`.
     public HttpConfigReader(Path folder) {
+        this(folder, false);
+    }
+
+    private HttpConfigReader(Path folder, boolean allowsBasicType) {
         this.folder = folder;
+        this.allowsBasicType = allowsBasicType;
+    }
+
+    /// A reader for `--http.config.file`, which also accepts `authorization.type: Basic`.
+    public static HttpConfigReader forCommandLine(Path folder) {
+        return new HttpConfigReader(folder, true);
     }
 
     /// Whether a header is the client's own, so that nobody may set it.
@@ -56,7 +67,8 @@ public final class HttpConfigReader {
         return owner.fields(key).map(this::read).orElse(otherwise);
     }
 
-    private HttpSettings read(Fields fields) {
+    /// Reads a mapping that holds only these settings.
+    public HttpSettings read(Fields fields) {
         HttpSettings settings = amongOthers(fields);
         fields.done("http_config");
         return settings;
@@ -117,7 +129,7 @@ public final class HttpConfigReader {
 
     private Authorization token(Fields fields) {
         String type = fields.text("type", "Bearer").strip();
-        if (type.toLowerCase(Locale.ROOT).equals("basic")) {
+        if (!allowsBasicType && type.toLowerCase(Locale.ROOT).equals("basic")) {
             fields.problem(
                     "type",
                     "authorization type cannot be set to \"basic\", use \"basic_auth\" instead");

@@ -86,7 +86,20 @@ public final class HttpSender {
     ///
     /// @throws IOException also when it is longer than the network's limit
     public Whole whole(Request request) throws IOException, InterruptedException {
-        Exchange.Raw raw = exchange(request);
+        return complete(exchange(request), secrets(request.url(), true));
+    }
+
+    /// Like [#whole], for a response of any duration from a URL whose path and query are not
+    /// secret. The timeout limits each wait for data, and not the whole exchange.
+    public Whole download(Request request) throws IOException, InterruptedException {
+        Duration idle =
+                request.timeout().isPositive()
+                        ? request.timeout()
+                        : network.rules().limits().whole();
+        return complete(exchange(request, Duration.ZERO, idle), secrets(request.url(), false));
+    }
+
+    private Whole complete(Exchange.Raw raw, Redaction redaction) throws IOException {
         IOException broken = raw.broken();
         if (broken != null) {
             throw broken;
@@ -102,19 +115,34 @@ public final class HttpSender {
                 raw.status(),
                 type == null ? "" : type,
                 later == null ? "" : later,
-                raw.status() < MULTIPLE_CHOICES ? raw.body() : withoutUs(raw, request.url()));
+                raw.status() < MULTIPLE_CHOICES
+                        ? raw.body()
+                        : redaction.of(raw.text()).getBytes(StandardCharsets.UTF_8));
     }
 
-    /// An error page may repeat what was asked, and by whom; it is shown to people. Words in the
-    /// address may be theirs, so that it is hidden only as a whole.
-    private byte[] withoutUs(Exchange.Raw raw, URI url) {
-        var ours = new ArrayList<Secret>(settings.secrets());
-        WebUrl.login(url)
-                .ifPresent(login -> ours.add(Secret.of(login.substring(login.indexOf(':') + 1))));
-        Stream.of(url.getRawQuery(), url.getRawPath())
-                .filter(Objects::nonNull)
-                .forEach(part -> ours.add(Secret.of(part)));
-        return new Redaction(ours).of(raw.text()).getBytes(StandardCharsets.UTF_8);
+    /// What to hide in an error page, which may repeat the request. The path and the query are
+    /// hidden only as a whole, because their words can also be ordinary text.
+    private Redaction secrets(URI url, boolean pathIsSecret) {
+        var secrets = new ArrayList<Secret>(settings.secrets());
+        var urls =
+                new ArrayList<>(
+                        ProxyRules.of(settings.proxy(), network.rules().environment()).all());
+        urls.add(url);
+        for (URI each : urls) {
+            WebUrl.login(each)
+                    .ifPresent(login -> {
+                        String password = login.substring(login.indexOf(':') + 1);
+                        secrets.add(Secret.of(password));
+                        secrets.add(Secret.of(HttpClients.decoded(password)));
+                        secrets.add(Secret.of(basic(HttpClients.decoded(login))));
+                    });
+        }
+        if (pathIsSecret) {
+            Stream.of(url.getRawQuery(), url.getRawPath())
+                    .filter(Objects::nonNull)
+                    .forEach(part -> secrets.add(Secret.of(part)));
+        }
+        return new Redaction(secrets);
     }
 
     /// Sends, and reads the answer.
@@ -124,13 +152,13 @@ public final class HttpSender {
 
     private Exchange.Raw exchange(Request request) throws IOException, InterruptedException {
         if (request.timeout().isPositive()) {
-            return exchange(request, request.timeout());
+            return exchange(request, request.timeout(), request.timeout());
         }
         Duration usual = network.rules().limits().whole();
         Duration whole = patience;
         long begun = System.nanoTime();
         try {
-            Exchange.Raw raw = exchange(request, whole);
+            Exchange.Raw raw = exchange(request, whole, whole);
             if (System.nanoTime() - begun < usual.toNanos()) {
                 patience = usual;
             }
@@ -143,7 +171,7 @@ public final class HttpSender {
         }
     }
 
-    private Exchange.Raw exchange(Request request, Duration whole)
+    private Exchange.Raw exchange(Request request, Duration whole, Duration idle)
             throws IOException, InterruptedException {
         URI url = checked(request.url());
         boolean known = true;
@@ -156,7 +184,8 @@ public final class HttpSender {
                                     WebUrl.withoutLogin(url),
                                     request.body(),
                                     headers(request, url, known),
-                                    whole),
+                                    whole,
+                                    idle),
                             network.rules().limits().answerBytes());
             Optional<URI> next = redirect(request, url, raw);
             if (next.isEmpty()) {

@@ -98,7 +98,7 @@ public final class Cli {
                 alias ? List.of(arguments).subList(1, arguments.length) : List.of(arguments);
         var globals = new Globals(streams);
         CommandLine line = commandLine(program, globals, defaults);
-        try {
+        try (globals) {
             var given = DefaultCommands.complete(helped(rest), line).toArray(String[]::new);
             if (given.length == 0) {
                 line.usage(streams.err());

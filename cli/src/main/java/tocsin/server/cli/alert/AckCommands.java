@@ -14,7 +14,7 @@ import tocsin.server.cli.command.Arguments;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
-import tocsin.server.cli.command.HttpCalls;
+import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Table;
 
@@ -120,8 +120,9 @@ public final class AckCommands {
 
         @Override
         public Integer call() {
-            String by = HttpCalls.query(List.of(Map.entry("by", author)));
-            alerts.forEach(each -> globals.own().delete(PATH + "/" + HttpCalls.encode(each) + by));
+            String by = QueryString.of(List.of(Map.entry("by", author)));
+            alerts.forEach(
+                    each -> globals.own().delete(PATH + "/" + QueryString.encode(each) + by));
             return 0;
         }
     }

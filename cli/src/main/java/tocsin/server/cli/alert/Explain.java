@@ -12,7 +12,7 @@ import tocsin.labels.MatcherText;
 import tocsin.server.cli.command.Arguments;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
-import tocsin.server.cli.command.HttpCalls;
+import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Output;
 import tocsin.server.cli.output.Table;
@@ -86,7 +86,7 @@ public final class Explain implements Callable<Integer> {
         var found = new LinkedHashSet<String>();
         globals.api().alerts(filters).forEach(each -> found.add(each.path("fingerprint").asText()));
         globals.own()
-                .get("/history/alerts" + HttpCalls.query(filters))
+                .get("/history/alerts" + QueryString.of(filters))
                 .forEach(each -> found.add(each.asText()));
         return found;
     }

@@ -3,7 +3,7 @@ package tocsin.server.cli.command;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 
-import tocsin.server.cli.command.HttpCalls.Answer;
+import tocsin.server.cli.command.ApiServer.Response;
 import tocsin.server.cli.output.Json;
 
 import java.util.List;
@@ -16,9 +16,9 @@ public final class AlertmanagerApi {
     private static final Map<Integer, String> WORDS =
             Map.of(400, "BadRequest", 404, "NotFound", 500, "InternalServerError");
 
-    private final HttpCalls http;
+    private final ApiServer http;
 
-    AlertmanagerApi(HttpCalls http) {
+    AlertmanagerApi(ApiServer http) {
         this.http = http;
     }
 
@@ -43,28 +43,28 @@ public final class AlertmanagerApi {
     }
 
     public JsonNode alerts(List<Entry<String, String>> query) {
-        Answer answer = http.get(BASE + "/alerts" + HttpCalls.query(query));
-        return json(required("GET /alerts", "getAlerts", answer));
+        Response response = http.get(BASE + "/alerts" + QueryString.of(query));
+        return json(required("GET /alerts", "getAlerts", response));
     }
 
     public void postAlerts(JsonNode alerts) {
-        Answer answer = http.postJson(BASE + "/alerts", alerts.toString());
-        required("POST /alerts", "postAlerts", answer);
+        Response response = http.postJson(BASE + "/alerts", alerts.toString());
+        required("POST /alerts", "postAlerts", response);
     }
 
     public JsonNode silences(List<Entry<String, String>> query) {
-        Answer answer = http.get(BASE + "/silences" + HttpCalls.query(query));
-        return json(required("GET /silences", "getSilences", answer));
+        Response response = http.get(BASE + "/silences" + QueryString.of(query));
+        return json(required("GET /silences", "getSilences", response));
     }
 
     public JsonNode silence(String id) {
-        Answer answer = http.get(BASE + "/silence/" + HttpCalls.encode(id));
-        return json(required("GET /silence/{silenceID}", "getSilence", answer));
+        Response response = http.get(BASE + "/silence/" + QueryString.encode(id));
+        return json(required("GET /silence/{silenceID}", "getSilence", response));
     }
 
     public void expire(String id) {
-        Answer answer = http.delete(BASE + "/silence/" + HttpCalls.encode(id));
-        required("DELETE /silence/{silenceID}", "deleteSilence", answer);
+        Response response = http.delete(BASE + "/silence/" + QueryString.encode(id));
+        required("DELETE /silence/{silenceID}", "deleteSilence", response);
     }
 
     /// Makes or changes a silence.
@@ -72,27 +72,28 @@ public final class AlertmanagerApi {
     /// @return its id
     /// @throws ApiError when the server refuses it
     public String postSilence(JsonNode silence) {
-        Answer answer = http.postJson(BASE + "/silences", silence.toString());
-        if (!answer.isSuccess()) {
-            throw new ApiError(answer.status(), error("POST /silences", "postSilences", answer));
+        Response response = http.postJson(BASE + "/silences", silence.toString());
+        if (!response.isSuccess()) {
+            throw new ApiError(
+                    response.status(), error("POST /silences", "postSilences", response));
         }
-        return json(answer.body()).path("silenceID").asText();
+        return json(response.body()).path("silenceID").asText();
     }
 
-    private static String required(String call, String operation, Answer answer) {
-        if (!answer.isSuccess()) {
-            throw new CommandException(error(call, operation, answer));
+    private static String required(String call, String operation, Response response) {
+        if (!response.isSuccess()) {
+            throw new CommandException(error(call, operation, response));
         }
-        return answer.body();
+        return response.body();
     }
 
-    private static String error(String call, String operation, Answer answer) {
-        String word = WORDS.get(answer.status());
-        String body = answer.body().strip();
+    private static String error(String call, String operation, Response response) {
+        String word = WORDS.get(response.status());
+        String body = response.body().strip();
         if (word == null) {
-            return "[%s][%d] %s default  %s".formatted(call, answer.status(), operation, body);
+            return "[%s][%d] %s default  %s".formatted(call, response.status(), operation, body);
         }
-        return "[%s][%d] %s%s %s".formatted(call, answer.status(), operation, word, body).strip();
+        return "[%s][%d] %s%s %s".formatted(call, response.status(), operation, word, body).strip();
     }
 
     private static JsonNode json(String body) {

@@ -14,13 +14,16 @@ import tocsin.server.cli.output.Output;
 import tocsin.version.Version;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 
 /// The flags of every verb; they may stand before or after it.
 @Command(
         mixinStandardHelpOptions = true,
         versionProvider = Globals.Versions.class,
         description = "View and modify the current state of alerts, silences and rules.")
-public final class Globals {
+public final class Globals implements AutoCloseable {
+    private final Map<String, ApiServer> servers = new HashMap<>();
     private final Streams streams;
 
     @Option(
@@ -53,13 +56,13 @@ public final class Globals {
             names = "--timeout",
             scope = ScopeType.INHERIT,
             defaultValue = "30s",
-            description = "For the whole command.")
+            description = "How long to wait for a connection, or for more of a response.")
     String timeout = "30s";
 
     @Option(
             names = "--http.config.file",
             scope = ScopeType.INHERIT,
-            description = "An http_config in YAML: authorization, TLS, proxy.")
+            description = "An http_config in YAML: authorization, OAuth 2, headers, TLS, proxy.")
     public @Nullable String httpConfigFile;
 
     @Option(
@@ -89,12 +92,24 @@ public final class Globals {
         return streams;
     }
 
+    /// The server at a URL. Its client starts on first use and serves the rest of the command.
+    public ApiServer server(String address) {
+        return servers.computeIfAbsent(
+                address, _ -> new ApiServer(address, httpConfigFile, timeLimit(), System.getenv()));
+    }
+
+    /// Stops the clients that the command started.
+    @Override
+    public void close() {
+        servers.values().forEach(ApiServer::close);
+    }
+
     /// A client of the server that the flags name, after the look at its version.
     public AlertmanagerApi api() {
         if (url == null || url.isEmpty()) {
             throw new CommandException("required flag --alertmanager.url not provided");
         }
-        var http = HttpCalls.to(url, httpConfigFile, timeLimit());
+        var http = server(url);
         var api = new AlertmanagerApi(http);
         if (versionCheck) {
             checkVersion(api);
@@ -107,7 +122,7 @@ public final class Globals {
         if (url == null || url.isEmpty()) {
             throw new CommandException("required flag --alertmanager.url not provided");
         }
-        return new TocsinApi(HttpCalls.to(url, httpConfigFile, timeLimit()));
+        return new TocsinApi(server(url));
     }
 
     /// Whether the answer is wanted as JSON.

@@ -3,16 +3,16 @@ package tocsin.server.cli.command;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 
-import tocsin.server.cli.command.HttpCalls.Answer;
+import tocsin.server.cli.command.ApiServer.Response;
 import tocsin.server.cli.output.Json;
 
 /// Tocsin's own API.
 public final class TocsinApi {
     private static final String BASE = "/api/tocsin/v1";
 
-    private final HttpCalls http;
+    private final ApiServer http;
 
-    TocsinApi(HttpCalls http) {
+    TocsinApi(ApiServer http) {
         this.http = http;
     }
 
@@ -32,23 +32,23 @@ public final class TocsinApi {
         return json(http.delete(BASE + path));
     }
 
-    private static JsonNode json(Answer answer) {
+    private static JsonNode json(Response response) {
         JsonNode node;
         try {
-            node = Json.MAPPER.readTree(answer.body());
+            node = Json.MAPPER.readTree(response.body());
         } catch (JsonProcessingException e) {
-            if (!answer.isSuccess()) {
-                throw refused(answer, answer.body().strip());
+            if (!response.isSuccess()) {
+                throw refused(response, response.body().strip());
             }
             throw new CommandException("the server's answer is no JSON: " + e.getOriginalMessage());
         }
-        if (!answer.isSuccess()) {
-            throw refused(answer, node.path("error").asText(answer.body().strip()));
+        if (!response.isSuccess()) {
+            throw refused(response, node.path("error").asText(response.body().strip()));
         }
         return node;
     }
 
-    private static CommandException refused(Answer answer, String why) {
-        return new CommandException("the server answered " + answer.status() + ": " + why);
+    private static CommandException refused(Response response, String why) {
+        return new CommandException("the server answered " + response.status() + ": " + why);
     }
 }

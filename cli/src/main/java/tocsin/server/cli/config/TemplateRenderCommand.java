@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
-import tocsin.server.cli.command.HttpCalls;
+import tocsin.server.cli.command.QueryString;
 import tocsin.template.TemplateException;
 import tocsin.template.TemplateRender;
 
@@ -76,9 +76,7 @@ public final class TemplateRenderCommand implements Callable<Integer> {
         }
         JsonNode facts =
                 globals.own()
-                        .get(
-                                "/template/data"
-                                        + HttpCalls.query(List.of(Map.entry("group", group))));
+                        .get("/template/data" + QueryString.of(List.of(Map.entry("group", group))));
         return TemplateRender.render(flags, facts.toString(), folder, InstantSource.system());
     }
 }

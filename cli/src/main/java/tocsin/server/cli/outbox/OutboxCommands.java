@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
-import tocsin.server.cli.command.HttpCalls;
+import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Table;
 
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class OutboxCommands {
             if (receiver != null) {
                 query.add(Map.entry("receiver", receiver));
             }
-            return HttpCalls.query(query);
+            return QueryString.of(query);
         }
     }
 
@@ -127,7 +127,7 @@ public final class OutboxCommands {
                 done = count(globals.own().post("/outbox/retry" + choice.query()));
             }
             for (String id : ids) {
-                done += count(globals.own().post("/outbox/" + HttpCalls.encode(id) + "/retry"));
+                done += count(globals.own().post("/outbox/" + QueryString.encode(id) + "/retry"));
             }
             globals.streams().out().print(done + " tried again\n");
             return 0;
@@ -159,7 +159,7 @@ public final class OutboxCommands {
                 done = count(globals.own().delete("/outbox" + choice.query()));
             }
             for (String id : ids) {
-                done += count(globals.own().delete("/outbox/" + HttpCalls.encode(id)));
+                done += count(globals.own().delete("/outbox/" + QueryString.encode(id)));
             }
             globals.streams().out().print(done + " dropped\n");
             return 0;

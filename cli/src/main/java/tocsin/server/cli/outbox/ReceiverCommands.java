@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
-import tocsin.server.cli.command.HttpCalls;
+import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Table;
 
 import java.util.concurrent.Callable;
@@ -82,7 +82,8 @@ public final class ReceiverCommands {
 
         @Override
         public Integer call() {
-            JsonNode tested = globals.own().post("/receivers/test?name=" + HttpCalls.encode(name));
+            JsonNode tested =
+                    globals.own().post("/receivers/test?name=" + QueryString.encode(name));
             if (tested.isEmpty()) {
                 globals.streams().out().print(name + " tells nobody, for it has no integrations\n");
             }

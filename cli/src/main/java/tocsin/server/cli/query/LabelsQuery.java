@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.server.cli.command.Globals;
-import tocsin.server.cli.command.HttpCalls;
+import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Output;
 
 import java.util.List;
@@ -38,7 +38,7 @@ public final class LabelsQuery extends PromQuery {
     public Integer call() {
         JsonNode data =
                 ask(
-                        "/api/v1/label/" + HttpCalls.encode(name) + "/values",
+                        "/api/v1/label/" + QueryString.encode(name) + "/values",
                         SeriesQuery.parameters(match, start, end));
         return print(
                 data,

@@ -6,10 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import tocsin.server.cli.command.ApiServer;
+import tocsin.server.cli.command.ApiServer.Response;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
-import tocsin.server.cli.command.HttpCalls;
-import tocsin.server.cli.command.HttpCalls.Answer;
+import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Json;
 
 import java.math.BigDecimal;
@@ -21,7 +22,7 @@ import java.util.Map.Entry;
 import java.util.concurrent.Callable;
 
 /// What the verbs that query a server of Prometheus's API share: the server, the form of the
-/// answer, and how its errors are told.
+/// response, and how its errors are told.
 public abstract class PromQuery implements Callable<Integer> {
     private static final BigDecimal MILLIS = BigDecimal.valueOf(1_000);
 
@@ -37,20 +38,20 @@ public abstract class PromQuery implements Callable<Integer> {
         this.globals = globals;
     }
 
-    /// The data of an answer that is a success.
+    /// The data of a response that is a success.
     final JsonNode ask(String path, List<Entry<String, String>> parameters) {
-        HttpCalls http = HttpCalls.to(server, globals.httpConfigFile, globals.timeLimit());
-        return data(http.get(path + HttpCalls.query(parameters)), globals);
+        ApiServer http = globals.server(server);
+        return data(http.get(path + QueryString.of(parameters)), globals);
     }
 
-    /// The data of an answer, when it is a success; its warnings go to standard error.
-    public static JsonNode data(Answer answer, Globals globals) {
-        JsonNode body = json(answer);
+    /// The data of a response, when it is a success; its warnings go to standard error.
+    public static JsonNode data(Response response, Globals globals) {
+        JsonNode body = json(response);
         if (!body.path("status").asText().equals("success")) {
             String why =
                     body.has("error")
                             ? body.path("errorType").asText() + ": " + body.path("error").asText()
-                            : "server answered " + answer.status();
+                            : "server answered " + response.status();
             throw new CommandException("query error: " + why);
         }
         for (JsonNode warning : body.path("warnings")) {
@@ -59,11 +60,11 @@ public abstract class PromQuery implements Callable<Integer> {
         return body.path("data");
     }
 
-    private static JsonNode json(Answer answer) {
+    private static JsonNode json(Response response) {
         try {
-            return Json.MAPPER.readTree(answer.body());
+            return Json.MAPPER.readTree(response.body());
         } catch (JsonProcessingException e) {
-            throw new CommandException("query error: server answered " + answer.status());
+            throw new CommandException("query error: server answered " + response.status());
         }
     }
 

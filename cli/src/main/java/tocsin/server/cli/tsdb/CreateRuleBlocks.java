@@ -14,10 +14,11 @@ import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
+import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
-import tocsin.server.cli.command.HttpCalls;
+import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.query.PromQuery;
 import tocsin.server.cli.rules.Features;
 import tocsin.server.cli.rules.RuleSyntax;
@@ -101,7 +102,7 @@ public final class CreateRuleBlocks implements Callable<Integer> {
             throw new CommandException("start time is not before end time");
         }
         List<Asked> rules = rules();
-        HttpCalls http = HttpCalls.to(url, globals.httpConfigFile, globals.timeLimit());
+        ApiServer http = globals.server(url);
         try {
             var blocks = new Backfill(output, told.teller(globals.streams().out(), output));
             long width = RANGE.toSeconds();
@@ -167,7 +168,7 @@ public final class CreateRuleBlocks implements Callable<Integer> {
         throw new CommandException("--eval-interval: must be above 0, got " + text);
     }
 
-    private void ask(HttpCalls http, Asked asked, Instant begin, Instant last, Backfill blocks)
+    private void ask(ApiServer http, Asked asked, Instant begin, Instant last, Backfill blocks)
             throws IOException {
         ParserOptions syntax = Features.parser(globals.features);
         String query = Printer.print(Parser.parse(asked.rule().expression(), syntax));
@@ -181,7 +182,7 @@ public final class CreateRuleBlocks implements Callable<Integer> {
                             Map.entry("start", seconds(at)),
                             Map.entry("end", seconds(until)),
                             Map.entry("step", DurationText.format(asked.every())));
-            String form = HttpCalls.query(parameters).substring(1);
+            String form = QueryString.of(parameters).substring(1);
             JsonNode data;
             try {
                 data = PromQuery.data(http.postForm("/api/v1/query_range", form), globals);

@@ -1,0 +1,143 @@
+package tocsin.server.cli.command;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.http.Destinations;
+import tocsin.http.HttpSender;
+import tocsin.http.HttpSettings;
+import tocsin.http.Network;
+import tocsin.http.Redaction;
+import tocsin.url.WebUrl;
+import tocsin.version.Version;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/// The server that a command calls: resolves paths against its URL, sends requests with an
+/// [HttpSender], and turns failures into command errors.
+public final class ApiServer implements AutoCloseable {
+    /// The user chose the address, so the server's restrictions on receivers do not apply.
+    private static final Destinations ANYWHERE = new Destinations(List.of(), List.of());
+
+    /// The largest array that a JVM allocates.
+    private static final int MAX_RESPONSE_BYTES = Integer.MAX_VALUE - 8;
+
+    private final String base;
+    private final Duration timeout;
+    private final Network network;
+    private final HttpSender sender;
+    private final Redaction redaction;
+
+    /// A response of any status. The body of an unsuccessful one has secrets removed.
+    public record Response(int status, String body) {
+        boolean isSuccess() {
+            return status / 100 == 2;
+        }
+    }
+
+    ApiServer(
+            String url,
+            @Nullable String configFile,
+            Duration timeout,
+            Map<String, String> environment) {
+        URI server = parse(url);
+        HttpSettings settings = ClientSettings.of(server, configFile);
+        this.base =
+                WebUrl.withoutLogin(server)
+                        .toString()
+                        .replaceAll("[?#].*", "")
+                        .replaceAll("/+$", "");
+        this.timeout = Duration.ofMillis(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
+        this.redaction = new Redaction(settings.secrets());
+        var limits = new Network.Limits(this.timeout, this.timeout, MAX_RESPONSE_BYTES);
+        this.network =
+                new Network(
+                        new Network.Rules(
+                                ANYWHERE,
+                                limits,
+                                "tocsin/" + Version.TOCSIN,
+                                environment,
+                                InstantSource.system()));
+        try {
+            this.sender = new HttpSender(settings, network);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(configFile + ": " + e.getMessage());
+        }
+    }
+
+    private static URI parse(String url) {
+        try {
+            return WebUrl.http(url);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("the server's address: " + e.getMessage());
+        }
+    }
+
+    /// Sends a `GET` request.
+    public Response get(String path) {
+        return send("Get", path, null, "");
+    }
+
+    Response delete(String path) {
+        return send("Delete", path, null, "");
+    }
+
+    Response postJson(String path, String body) {
+        return send("Post", path, "application/json", body);
+    }
+
+    /// Posts an encoded form.
+    public Response postForm(String path, String body) {
+        return send("Post", path, "application/x-www-form-urlencoded", body);
+    }
+
+    /// The method is spelled as in amtool's error messages.
+    private Response send(String method, String path, @Nullable String contentType, String body) {
+        var headers = new HashMap<>(Map.of("Accept", "application/json"));
+        if (contentType != null) {
+            headers.put("Content-Type", contentType);
+        }
+        String call = method + " \"" + base + path + "\": ";
+        try {
+            HttpSender.Whole response =
+                    sender.download(
+                            new HttpSender.Request(
+                                    method.toUpperCase(Locale.ROOT),
+                                    URI.create(base + path),
+                                    body.getBytes(StandardCharsets.UTF_8),
+                                    headers,
+                                    timeout));
+            return new Response(
+                    response.status(), new String(response.body(), StandardCharsets.UTF_8));
+        } catch (SocketTimeoutException _) {
+            throw new CommandException(call + "timed out; raise --timeout to wait longer");
+        } catch (EOFException _) {
+            throw new CommandException(call + "the server closed the connection");
+        } catch (IOException | IllegalArgumentException e) {
+            throw new CommandException(
+                    call + redaction.of(Objects.requireNonNullElse(e.getMessage(), e.toString())));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CommandException(call + "interrupted");
+        }
+    }
+
+    Destinations destinations() {
+        return network.destinations();
+    }
+
+    @Override
+    public void close() {
+        network.close();
+    }
+}
