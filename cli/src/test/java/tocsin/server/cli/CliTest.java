@@ -9,6 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.alert.AlertPool;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
@@ -76,6 +77,7 @@ class CliTest {
                                         matchers,
                                         parser::accepts,
                                         AlertBounds.NONE,
+                                        AlertPool.small(),
                                         new ApiMetrics(metrics)),
                                 new SilencesResource(alerting, matchers, parser::accepts),
                                 new SilenceResource(alerting),

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.config.web.Role;
 
-/// Who asks, once the entrance has let him in.
+/// The authenticated user of a request.
 ///
 /// @param name empty where nobody is asked for one
 public record Caller(String name, Role role) {
-    /// The request's attribute under which the entrance leaves it.
+    /// The request attribute in which [WebSecurity] stores the caller.
     public static final String ATTRIBUTE = "tocsin.caller";
 
     /// Whoever it is, where there are no users.

@@ -91,13 +91,7 @@ public final class ClientWatch implements AutoCloseable {
     ///
     /// @param gone called at most once, from a thread that must not be kept
     public Watching watch(HttpServletRequest request, Runnable gone) {
-        return watch(ServletContextRequest.getServletContextRequest(request), gone);
-    }
-
-    /// Watches the client of a request whose body was read.
-    ///
-    /// @param gone called at most once, from a thread that must not be kept
-    public Watching watch(Request jetty, Runnable gone) {
+        Request jetty = ServletContextRequest.getServletContextRequest(request);
         if (jetty.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
             return told(jetty, gone);
         }

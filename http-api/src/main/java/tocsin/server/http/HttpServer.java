@@ -33,13 +33,12 @@ public final class HttpServer implements AutoCloseable {
 
     /// Starts to listen and to answer, without encryption and to everybody.
     ///
-    /// @param resources JAX-RS resources, filters and providers, and [Shortcut]s and
-    ///   [FormShortcut]s past them
+    /// @param resources JAX-RS resources, filters and providers
     /// @throws Exception when an address cannot be had
     public static HttpServer start(
             HttpSettings settings, Collection<Object> resources, PrometheusRegistry metrics)
             throws Exception {
-        return start(settings, Entrance.OPEN, resources, metrics);
+        return start(settings, WebSecurity.OPEN, resources, metrics);
     }
 
     /// Starts to listen and to answer.
@@ -48,7 +47,7 @@ public final class HttpServer implements AutoCloseable {
     /// @throws Exception when an address cannot be had
     public static HttpServer start(
             HttpSettings settings,
-            Entrance entrance,
+            WebSecurity security,
             Collection<Object> resources,
             PrometheusRegistry metrics)
             throws Exception {
@@ -70,27 +69,10 @@ public final class HttpServer implements AutoCloseable {
         jersey.property(ServerProperties.LOCATION_HEADER_RELATIVE_URI_RESOLUTION_DISABLED, true);
         jersey.register(new Roles(metrics));
         jersey.register(new BodyLimits());
-        resources.stream()
-                .filter(each -> !(each instanceof Shortcut || each instanceof FormShortcut))
-                .forEach(jersey::register);
-        Server jetty =
-                new JettyFactory(
-                                settings,
-                                entrance,
-                                usable(resources, Shortcut.class, settings),
-                                usable(resources, FormShortcut.class, settings),
-                                metrics)
-                        .build(environment);
+        resources.forEach(jersey::register);
+        Server jetty = new JettyFactory(settings, security, metrics).build(environment);
         jetty.start();
         return new HttpServer(jetty);
-    }
-
-    /// A request that takes too long is given up on the long way, so with a timeout all go there.
-    private static <T> List<T> usable(
-            Collection<Object> resources, Class<T> shortcuts, HttpSettings settings) {
-        return settings.timeout().isPositive()
-                ? List.of()
-                : resources.stream().filter(shortcuts::isInstance).map(shortcuts::cast).toList();
     }
 
     private static void addFilters(

@@ -22,14 +22,13 @@ import org.eclipse.jetty.util.thread.VirtualThreadPool;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 
 /// Builds Dropwizard's server from our settings: one application, no admin port, no access log, no
 /// compression behind our back, virtual threads.
 final class JettyFactory extends AbstractServerFactory {
-    /// What may be held of posts that came in part: over a hundred large ones at a time.
-    private static final long UNREAD = 16L << 20;
+    /// Holds a typical batch of alerts, which then takes one read instead of several.
+    private static final DataSize INPUT_BUFFER = DataSize.kibibytes(32);
 
     private static final DataSize HEADERS = DataSize.kibibytes(64);
     private static final Duration IDLE = Duration.minutes(5);
@@ -38,27 +37,13 @@ final class JettyFactory extends AbstractServerFactory {
     private static final Duration DRAIN = Duration.seconds(5);
 
     private final HttpSettings settings;
-    private final Entrance entrance;
-    private final List<Shortcut> shortcuts;
-    private final List<FormShortcut> forms;
+    private final WebSecurity security;
     private final PrometheusRegistry registry;
-    private final LargeBuffers large =
-            new LargeBuffers(UNREAD, ShortConnection.USUAL, ShortConnection.LARGEST);
 
-    /// @param shortcuts past the application, behind the entrance
-    /// @param forms the same for questions
-    JettyFactory(
-            HttpSettings settings,
-            Entrance entrance,
-            List<Shortcut> shortcuts,
-            List<FormShortcut> forms,
-            PrometheusRegistry registry) {
+    JettyFactory(HttpSettings settings, WebSecurity security, PrometheusRegistry registry) {
         this.settings = settings;
-        this.entrance = entrance;
-        this.shortcuts = shortcuts;
-        this.forms = forms;
+        this.security = security;
         this.registry = registry;
-        large.register(registry);
         var log = new LogbackAccessRequestLogFactory();
         log.setAppenders(new ArrayList<>());
         setRequestLogFactory(log);
@@ -103,8 +88,8 @@ final class JettyFactory extends AbstractServerFactory {
                             .build(server, environment.metrics(), address.toString(), threads));
         }
         server.addBean(connections(server));
-        var door = new FrontDoor(settings.prefix(), past(application));
-        var clients = new AwaitedClients(mostAwaited(), registry, entrance.guard(door));
+        var door = new FrontDoor(settings.prefix(), application);
+        var clients = new SlowClientLimiter(maxSlowClients(), registry, security.guard(door));
         server.setHandler(addGracefulHandler(clients));
         return server;
     }
@@ -122,48 +107,36 @@ final class JettyFactory extends AbstractServerFactory {
 
     /// A connection may cost half a mebibyte before anybody knows whose it is: by a head of
     /// thousands of fields.
-    private static int mostConnections() {
+    private static int maxConnections() {
         long most = Math.max(LEAST_CONNECTIONS, Runtime.getRuntime().maxMemory() >> 20);
         return (int) Math.min(Integer.MAX_VALUE, most);
     }
 
-    /// Some of them are awaited on threads of Jetty's own, of which there are 1,024.
-    private static int mostAwaited() {
-        return Math.min(512, mostConnections());
+    /// Some blocked requests hold one of Jetty's 1,024 platform threads.
+    private static int maxSlowClients() {
+        return Math.min(512, maxConnections());
     }
 
     /// At the limit those that are idle are closed, and new ones wait.
     private static NetworkConnectionLimit connections(Server server) {
-        var limit = new NetworkConnectionLimit(mostConnections(), server);
+        var limit = new NetworkConnectionLimit(maxConnections(), server);
         limit.setEndPointIdleTimeout(CROWDED.toMilliseconds());
         return limit;
     }
 
-    private Handler past(Handler application) {
-        var questions = new FormShortcuts(settings.prefix(), forms, application);
-        return shortcuts.isEmpty()
-                ? questions
-                : new Shortcuts(settings.prefix(), shortcuts, registry, questions);
-    }
-
     private HttpConnectorFactory connector(InetSocketAddress address) {
         HttpConnectorFactory factory =
-                entrance.tls()
+                security.tls()
                         .<HttpConnectorFactory>map(
-                                tls -> new EncryptedConnector(tls, entrance.http2()))
-                        .orElseGet(this::plainConnector);
+                                tls -> new EncryptedConnector(tls, security.http2()))
+                        .orElseGet(HttpConnectorFactory::new);
         factory.setBindHost(address.getAddress().isAnyLocalAddress() ? null : host(address));
         factory.setPort(address.getPort());
         factory.setMaxRequestHeaderSize(HEADERS);
+        factory.setInputBufferSize(INPUT_BUFFER);
         factory.setIdleTimeout(IDLE);
         factory.setUriCompliance(UriCompliance.LEGACY);
         return factory;
-    }
-
-    private HttpConnectorFactory plainConnector() {
-        return entrance.isOpen() && !shortcuts.isEmpty()
-                ? new ShortConnector(settings.prefix(), shortcuts, large)
-                : new HttpConnectorFactory();
     }
 
     private static String host(InetSocketAddress address) {

@@ -33,7 +33,7 @@ final class RequestLimits implements Filter {
     private final Semaphore gets;
     private final Semaphore samples;
     private final Deadlines deadlines;
-    private final BodyRoom bodies;
+    private final BodyMemoryBudget bodies;
     private final Counter refused;
     private final Gauge inFlight;
 
@@ -42,7 +42,7 @@ final class RequestLimits implements Filter {
         this.gets = new Semaphore(concurrency);
         this.samples = new Semaphore(concurrency);
         this.deadlines = new Deadlines(timeout);
-        this.bodies = new BodyRoom(metrics);
+        this.bodies = new BodyMemoryBudget(metrics);
         this.refused =
                 Counter.builder()
                         .name("alertmanager_http_concurrency_limit_exceeded_total")
@@ -67,7 +67,7 @@ final class RequestLimits implements Filter {
         var http = (HttpServletRequest) request;
         String path = http.getRequestURI().substring(http.getContextPath().length());
         if (!http.getMethod().equals("GET") || UNLIMITED.contains(path) || path.startsWith("/-/")) {
-            try (BodyRoom.Metered metered = bodies.metered(http)) {
+            try (BodyMemoryBudget.Metered metered = bodies.metered(http, path)) {
                 deadlines.run(metered, (HttpServletResponse) response, chain);
             }
             return;

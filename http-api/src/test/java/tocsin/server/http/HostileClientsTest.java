@@ -26,8 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /// Clients that send too much, or nothing for long, do no harm to others.
@@ -50,36 +48,17 @@ class HostileClientsTest {
             return "" + fields.size();
         }
 
-        /// As it comes, the long way past the shortcut.
+        /// As a stream.
         @POST
-        @Path("alerts")
+        @Path("api/v2/alerts")
         public String alerts(InputStream body) throws IOException {
-            return "long way: " + body.readAllBytes().length;
-        }
-    }
-
-    private static final class Short implements Shortcut {
-        @Override
-        public String path() {
-            return "/alerts";
-        }
-
-        @Override
-        public CompletableFuture<Outcome> take(byte[] body, int from, int to) {
-            return CompletableFuture.completedFuture(new Taken());
-        }
-
-        @Override
-        public Map<String, String> headers(boolean crossOrigin) {
-            return Map.of();
+            return "" + body.readAllBytes().length;
         }
     }
 
     private static HttpServer server() throws Exception {
         return LoopbackServer.start(
-                "",
-                List.of(new Errors(List.of()), new Taking(), new Short()),
-                new PrometheusRegistry());
+                "", List.of(new Errors(List.of()), new Taking()), new PrometheusRegistry());
     }
 
     private static String post(HttpServer server, String path, String type, int length)
@@ -111,24 +90,30 @@ class HostileClientsTest {
     }
 
     @Test
-    void whoAnnouncesMuchAndSendsNothingHoldsUpNobody() throws Exception {
+    void stalledUploadsDoNotBlockOtherClients() throws Exception {
         var stalled = new ArrayList<Socket>();
-        try (var server = server()) {
-            assertThat(post(server, "/alerts", "application/json", 2)).isEqualTo("200 ");
+        var metrics = new PrometheusRegistry();
+        try (var server =
+                LoopbackServer.start("", List.of(new Errors(List.of()), new Taking()), metrics)) {
+            assertThat(post(server, "/api/v2/alerts", "application/json", 2)).isEqualTo("200 2");
             InetSocketAddress address = server.addresses().getFirst();
             for (int i = 0; i < 8; i++) {
                 var socket = new Socket(address.getAddress(), address.getPort());
                 stalled.add(socket);
                 String head =
-                        "POST /alerts HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                                + "X-Forwarded-For: 10.0.0.2\r\nContent-Length: 8387584\r\n\r\n[";
+                        "POST /api/v2/alerts HTTP/1.1\r\n"
+                            + "Host: x\r\n"
+                            + "Content-Type: application/json\r\n"
+                            + "X-Forwarded-For: 10.0.0.2\r\n"
+                            + "Content-Length: 8387584\r\n\r\n"
+                            + "[";
                 socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             }
-            String answer = "200 ";
-            while (answer.equals("200 ")) { // until all eight hold their room
-                answer = post(server, "/alerts", "application/json", 2);
+            await(() -> unread(metrics) == 8);
+            assertThat(post(server, "/api/v2/alerts", "application/json", 2)).isEqualTo("200 2");
+            for (Socket each : stalled) {
+                each.close();
             }
-            assertThat(answer).isEqualTo("200 long way: 2");
         } finally {
             for (Socket each : stalled) {
                 each.close();
@@ -144,23 +129,24 @@ class HostileClientsTest {
     }
 
     @Test
-    void halfPostsOfManyClientsTakeABoundedAmountOfMemory() throws Exception {
+    void partialBodiesAreCountedUntilTheirClientsDisconnect() throws Exception {
         var stalled = new ArrayList<Socket>();
         var metrics = new PrometheusRegistry();
-        var pages = List.<Object>of(new Errors(List.of()), new Taking(), new Short());
+        var pages = List.<Object>of(new Errors(List.of()), new Taking());
         try (var server = LoopbackServer.start("", pages, metrics)) {
             InetSocketAddress address = server.addresses().getFirst();
             String half =
-                    "POST /alerts HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                    "POST /api/v2/alerts HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
                             + "Content-Length: 100000\r\n\r\n"
                             + " ".repeat(50_000);
-            for (int i = 0; i < 160; i++) { // 128 of them fill the room
+            for (int i = 0; i < 160; i++) {
                 var socket = new Socket(address.getAddress(), address.getPort());
                 stalled.add(socket);
                 socket.getOutputStream().write(half.getBytes(StandardCharsets.US_ASCII));
             }
-            await(() -> unread(metrics) == 16 << 20);
-            assertThat(post(server, "/alerts", "application/json", 100_000)).isEqualTo("200 ");
+            await(() -> unread(metrics) == 160 * 50_000);
+            assertThat(post(server, "/api/v2/alerts", "application/json", 100_000))
+                    .isEqualTo("200 100000");
             for (Socket each : stalled) {
                 each.close();
             }

@@ -18,9 +18,9 @@ import tocsin.server.flags.HostPort;
 import tocsin.server.flags.Options;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ControlPages;
-import tocsin.server.http.Entrance;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
+import tocsin.server.http.WebSecurity;
 import tocsin.server.http.security.LiveWebConfig;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
@@ -87,8 +87,8 @@ public final class Assembly {
             throws StartException, InterruptedException {
         var registry = new PrometheusRegistry();
         var process = new ProcessMetrics(registry, Version.TOCSIN, Version.ALERTMANAGER);
-        Entrance entrance = entrance(options, registry);
-        String external = externalUrl(options, entrance.tls().isPresent());
+        WebSecurity security = security(options, registry);
+        String external = externalUrl(options, security.tls().isPresent());
         Network network = lifecycle.opened("network", new Network(networkRules()));
         var config = new ConfigPart(options, external, network, process);
         ConfigPart.Loaded first = config.accept(config.read());
@@ -107,19 +107,19 @@ public final class Assembly {
         LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
         Replays replays = lifecycle.opened("replays", new Replays());
         var reloading = new Reloading();
-        HttpRoutes.Settings told = told(options, config, registry, watch(lifecycle));
-        var doors =
+        HttpRoutes.Settings settings = routeSettings(options, config, registry, watch(lifecycle));
+        var routes =
                 new HttpRoutes(
                         registry, config, store, storages, mesh, pipeline, rules, elsewhere,
-                        replays, told);
-        List<Object> pages = pages(doors, external, new ControlPages(reloading, mesh::trouble));
+                        replays, settings);
+        List<Object> pages = pages(routes, external, new ControlPages(reloading, mesh::trouble));
         HttpServer http =
-                lifecycle.opened("http", listen(options.web(), entrance, pages, registry));
+                lifecycle.opened("http", listen(options.web(), security, pages, registry));
         SelfScraping scraping = scraping(store, registry, http, own.selfScrape());
         var assembly = new Assembly(scraping, config, storages, pipeline, rules, elsewhere, http);
         reloading.of = assembly;
         assembly.beginOnceSettled(options, mesh, lifecycle);
-        http.addresses().forEach(address -> announce(address, entrance));
+        http.addresses().forEach(address -> announce(address, security));
         OldGeneration.watch(storages.engine()::samplesHeld);
         return assembly;
     }
@@ -130,13 +130,13 @@ public final class Assembly {
         mesh.whenSettled(() -> begin(options), stopped::get);
     }
 
-    private static List<Object> pages(HttpRoutes doors, String external, ControlPages control) {
-        List<Object> pages = new ArrayList<>(doors.pages(external));
+    private static List<Object> pages(HttpRoutes routes, String external, ControlPages control) {
+        List<Object> pages = new ArrayList<>(routes.pages(external));
         pages.add(control);
         return pages;
     }
 
-    private static HttpRoutes.Settings told(
+    private static HttpRoutes.Settings routeSettings(
             Options options, ConfigPart config, PrometheusRegistry registry, ClientWatch clients) {
         var process =
                 new ProcessView(
@@ -221,10 +221,10 @@ public final class Assembly {
         }
     }
 
-    private static Entrance entrance(Options options, PrometheusRegistry registry)
+    private static WebSecurity security(Options options, PrometheusRegistry registry)
             throws StartException {
         if (options.web().configFile().isEmpty()) {
-            return Entrance.OPEN;
+            return WebSecurity.OPEN;
         }
         try {
             return LiveWebConfig.open(
@@ -264,11 +264,11 @@ public final class Assembly {
     }
 
     private static HttpServer listen(
-            Options.Web web, Entrance entrance, List<Object> pages, PrometheusRegistry metrics)
+            Options.Web web, WebSecurity security, List<Object> pages, PrometheusRegistry metrics)
             throws StartException {
         HttpSettings settings = settings(web);
         try {
-            return HttpServer.start(settings, entrance, pages, metrics);
+            return HttpServer.start(settings, security, pages, metrics);
         } catch (Exception e) {
             throw new StartException(
                     "cannot listen on "
@@ -285,15 +285,15 @@ public final class Assembly {
                 : new InetSocketAddress(address.host(), address.port());
     }
 
-    private static void announce(InetSocketAddress address, Entrance entrance) {
+    private static void announce(InetSocketAddress address, WebSecurity security) {
         String host =
                 address.getAddress().isAnyLocalAddress()
                         ? "[::]"
                         : new HostPort(address.getAddress().getHostAddress(), 0).host();
         LOG.atInfo().addKeyValue("address", host + ":" + address.getPort()).log("Listening on");
-        boolean encrypted = entrance.tls().isPresent();
+        boolean encrypted = security.tls().isPresent();
         LOG.atInfo()
-                .addKeyValue("http2", encrypted && entrance.http2())
+                .addKeyValue("http2", encrypted && security.http2())
                 .addKeyValue("address", host + ":" + address.getPort())
                 .log(encrypted ? "TLS is enabled." : "TLS is disabled.");
     }

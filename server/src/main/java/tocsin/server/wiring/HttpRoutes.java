@@ -8,7 +8,6 @@ import tocsin.promql.parse.Parser;
 import tocsin.rules.RuleGroupView;
 import tocsin.server.api.alertmanager.AlertBounds;
 import tocsin.server.api.alertmanager.AlertsResource;
-import tocsin.server.api.alertmanager.AlertsShortcut;
 import tocsin.server.api.alertmanager.ApiMetrics;
 import tocsin.server.api.alertmanager.Conventions;
 import tocsin.server.api.alertmanager.GroupsResource;
@@ -62,8 +61,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Everything that a member answers over HTTP, door by door: Alertmanager's API, Prometheus's,
-/// Tocsin's own, and the pages for people.
+/// All HTTP resources of a member: the Alertmanager, Prometheus and Tocsin APIs, and the web UI.
 record HttpRoutes(
         PrometheusRegistry registry,
         ConfigPart config,
@@ -76,12 +74,12 @@ record HttpRoutes(
         Replays replays,
         Settings settings) {
 
-    /// What the doors are told by flags and files.
+    /// Settings from flags and configuration files.
     ///
     /// @param adminApi whether samples may be deleted, and snapshots taken
     /// @param matchers how matchers are read
     /// @param otlp how metrics of OpenTelemetry become series, where they are taken
-    /// @param clients who notices that one hung up
+    /// @param clients detects disconnected clients
     record Settings(
             boolean adminApi,
             MatcherParser.Mode matchers,
@@ -126,7 +124,12 @@ record HttpRoutes(
         List<Object> pages = new ArrayList<>();
         pages.add(
                 new AlertsResource(
-                        alerting, matchers, parser::accepts, settings.bounds(), metrics));
+                        alerting,
+                        matchers,
+                        parser::accepts,
+                        settings.bounds(),
+                        pipeline.pipeline().pool(),
+                        metrics));
         pages.add(new GroupsResource(alerting, matchers));
         pages.add(new SilencesResource(alerting, matchers, parser::accepts));
         pages.add(new SilenceResource(alerting));
@@ -134,12 +137,6 @@ record HttpRoutes(
         pages.add(new ExplainResource(explaining));
         pages.add(new HistoryResource(explaining, matchers));
         pages.add(new StatusResource(alerting, mesh::view, matchers, Version.ALERTMANAGER));
-        // The short way knows no names but those of UTF-8.
-        if (settings.matchers() != MatcherParser.Mode.CLASSIC) {
-            pages.add(
-                    new AlertsShortcut(
-                            alerting, pipeline.pipeline().pool(), settings.bounds(), metrics));
-        }
         return pages;
     }
 
@@ -151,29 +148,24 @@ record HttpRoutes(
                         settings.clients(),
                         InstantSource.system());
         MessageRoom room = MessageRoom.ofHeap(registry);
-        List<Object> pages = new ArrayList<>(queries.shortcuts(storages::answersHere));
-        pages.add(queries);
-        pages.addAll(
-                List.of(
-                        new ParseResource(storages.queries()::parse),
-                        new SeriesResource(storages.source(), Parser::selector, store.metadata()),
-                        new ExemplarsResource(store.exemplars(), storages.queries()::parse),
-                        new RulesResource(rules::groups, Parser::selector),
-                        new WriteResource(store.remoteWrite(), room),
-                        new OtlpResource(
-                                settings.otlp().map(rules -> store.otlp(rules, registry)), room),
-                        new ReadResource(
-                                store.remoteRead(() -> config.own().externalLabels()), room),
-                        new AdminResource(
-                                settings.adminApi() ? Optional.of(store.admin()) : Optional.empty(),
-                                Parser::selector),
-                        new TargetsResource(alertmanagers::view),
-                        new FeaturesResource(
-                                storages.queries().language(),
-                                settings.adminApi(),
-                                settings.otlp().isPresent()),
-                        new PromStatusResource(settings.process(), store.store())));
-        return pages;
+        return List.of(
+                queries,
+                new ParseResource(storages.queries()::parse),
+                new SeriesResource(storages.source(), Parser::selector, store.metadata()),
+                new ExemplarsResource(store.exemplars(), storages.queries()::parse),
+                new RulesResource(rules::groups, Parser::selector),
+                new WriteResource(store.remoteWrite(), room),
+                new OtlpResource(settings.otlp().map(rules -> store.otlp(rules, registry)), room),
+                new ReadResource(store.remoteRead(() -> config.own().externalLabels()), room),
+                new AdminResource(
+                        settings.adminApi() ? Optional.of(store.admin()) : Optional.empty(),
+                        Parser::selector),
+                new TargetsResource(alertmanagers::view),
+                new FeaturesResource(
+                        storages.queries().language(),
+                        settings.adminApi(),
+                        settings.otlp().isPresent()),
+                new PromStatusResource(settings.process(), store.store()));
     }
 
     private RuleStand stand() {

@@ -1,7 +1,8 @@
 package tocsin.server.api.alertmanager;
 
 import tocsin.alert.Alert;
-import tocsin.labels.LabelNames;
+import tocsin.alert.AlertPool;
+import tocsin.alert.AlertPool.Description;
 import tocsin.labels.Labels;
 import tocsin.labels.Quoting;
 
@@ -11,129 +12,182 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Turns the body of `POST /alerts` into alerts: times that nobody gave are filled in, and what
-/// cannot be an alert is told while the others are taken all the same.
+/// Decodes the body of `POST /api/v2/alerts`. Missing times get their defaults, and an invalid
+/// alert does not prevent the others from being accepted.
 final class AlertPosts {
+    private static final String[] NO_PAIRS = {};
+
     private final Instant now;
-    private final Duration resolveTimeout;
+    private final Instant defaultEnd;
     private final Predicate<String> names;
     private final AlertBounds bounds;
+    private final AlertPool pool;
     private final List<Alert> alerts = new ArrayList<>();
     private final Refusals refusals = new Refusals();
 
     private AlertPosts(
-            Instant now, Duration resolveTimeout, Predicate<String> names, AlertBounds bounds) {
+            Instant now,
+            Duration resolveTimeout,
+            Predicate<String> names,
+            AlertBounds bounds,
+            AlertPool pool) {
         this.now = now;
-        this.resolveTimeout = resolveTimeout;
+        this.defaultEnd = now.plus(resolveTimeout);
         this.names = names;
         this.bounds = bounds;
+        this.pool = pool;
     }
 
-    /// What a body held.
-    ///
-    /// @param refusals why others were not taken
+    /// The valid alerts of a body, and the reasons for rejecting the others.
     record Posted(List<Alert> alerts, Refusals refusals) {}
 
     /// Reads a body.
     ///
-    /// @param names which names labels and annotations may have
-    /// @param bounds of one alert
-    /// @throws ApiException when it is no list of alerts; then nothing of it is taken
+    /// @param clock read once the whole body has arrived
+    /// @param names the valid names of labels and annotations
+    /// @throws ApiException if the body is not a list of alerts
     static Posted read(
             InputStream body,
-            Instant now,
+            InstantSource clock,
             Duration resolveTimeout,
             Predicate<String> names,
-            AlertBounds bounds)
+            AlertBounds bounds,
+            AlertPool pool)
             throws IOException {
-        var posts = new AlertPosts(now, resolveTimeout, names, bounds);
-        var read = new ArrayList<Post>();
+        List<Post> read;
         try (var reader = new BodyReader("alerts", body)) {
-            reader.all(() -> {
-                reader.list(
-                        "models.PostableAlerts", () -> read.add(Post.read(reader, read.size())));
-                return read;
-            });
+            read = reader.all(new Decoder(reader)::posts);
         }
+        var posts = new AlertPosts(clock.instant(), resolveTimeout, names, bounds, pool);
         for (int i = 0; i < read.size(); i++) {
-            posts.take(i, read.get(i));
+            posts.accept(i, read.get(i));
         }
         return new Posted(posts.alerts, posts.refusals);
     }
 
-    private void take(int index, Post post) {
-        Optional<String> problem = problem(post);
-        if (problem.isPresent()) {
-            refusals.invalid(problem.get());
+    private void accept(int index, Post post) {
+        Instant startsAt = post.startsAt.orElse(post.endsAt.orElse(now));
+        Instant endsAt = post.endsAt.orElse(defaultEnd);
+        if (endsAt.isBefore(startsAt)) {
+            refusals.invalid("start time must be before end time");
             return;
         }
-        Instant startsAt = post.startsAt.or(() -> post.endsAt).orElse(now);
-        Instant endsAt = post.endsAt.orElse(now.plus(resolveTimeout));
-        var alert =
-                new Alert(
-                        Labels.of(post.labels),
-                        Labels.of(post.annotations),
-                        startsAt,
-                        endsAt,
-                        now,
-                        post.generatorUrl,
-                        post.endsAt.isEmpty());
-        bounds.excess(alert)
-                .ifPresentOrElse(
-                        excess -> refusals.oversized(index, alert, excess),
-                        () -> alerts.add(alert));
+        Labels labels = labels(post.labels);
+        if (labels.isEmpty()) {
+            refusals.invalid("at least one label pair required");
+            return;
+        }
+        if (!checkNames("label set", post.labels) || !checkNames("annotations", post.annotations)) {
+            return;
+        }
+        Description known = pool.last(labels.fingerprintBits());
+        boolean timedOut = post.endsAt.isEmpty();
+        Description description =
+                known != null && isRefresh(known, labels, post) ? known : describe(labels, post);
+        var alert = new Alert(description, startsAt, endsAt, now, timedOut);
+        Optional<AlertBounds.Excess> excess = bounds.excess(alert);
+        if (excess.isPresent()) {
+            refusals.oversized(index, alert, excess.get());
+            return;
+        }
+        // Only accepted alerts enter the pool: nothing would remove a rejected one.
+        Description pooled = pool.keep(alert.labels(), alert.annotations(), alert.generatorUrl());
+        alerts.add(new Alert(pooled, startsAt, endsAt, now, timedOut));
     }
 
-    private Optional<String> problem(Post post) {
-        Instant endsAt = post.endsAt.orElse(now.plus(resolveTimeout));
-        if (post.startsAt.filter(endsAt::isBefore).isPresent()) {
-            return Optional.of("start time must be before end time");
+    private boolean checkNames(String kind, String[] pairs) {
+        for (int i = 0; i < pairs.length; i += 2) {
+            if (!names.test(pairs[i])) {
+                refusals.invalid("invalid " + kind + ": invalid name " + Quoting.quote(pairs[i]));
+                return false;
+            }
         }
-        if (post.labels.values().stream().allMatch(String::isEmpty)) {
-            return Optional.of("at least one label pair required");
-        }
-        return problem("label set", post.labels).or(() -> problem("annotations", post.annotations));
+        return true;
     }
 
-    private Optional<String> problem(String what, Map<String, String> pairs) {
-        for (var pair : pairs.entrySet()) {
-            if (!names.test(pair.getKey())) {
-                return Optional.of(
-                        "invalid " + what + ": invalid name " + Quoting.quote(pair.getKey()));
-            }
-            if (!pair.getValue().isEmpty() && !LabelNames.isUtf8(pair.getValue())) {
-                return Optional.of(
-                        "invalid " + what + ": invalid value " + Quoting.quote(pair.getValue()));
+    private static boolean isRefresh(Description known, Labels labels, Post post) {
+        return known.labels().equals(labels)
+                && known.generatorUrl().equals(post.generatorUrl)
+                && known.annotations().equals(labels(post.annotations));
+    }
+
+    /// Describes a new or changed alert, sharing strings with other alerts.
+    private Description describe(Labels labels, Post post) {
+        return new Description(
+                Labels.ofSorted(interned(labels), labels.fingerprintBits()),
+                Labels.ofSorted(interned(labels(post.annotations))),
+                pool.texts().of(post.generatorUrl));
+    }
+
+    /// Jackson has already interned the names.
+    private String[] interned(Labels labels) {
+        var pairs = new String[2 * labels.size()];
+        for (int i = 0; i < labels.size(); i++) {
+            pairs[2 * i] = labels.name(i);
+            pairs[2 * i + 1] = pool.texts().of(labels.value(i));
+        }
+        return pairs;
+    }
+
+    /// Prometheus sends labels sorted and without empty values, so they rarely need a copy.
+    private static Labels labels(String[] pairs) {
+        for (int i = 0; i < pairs.length; i += 2) {
+            if (pairs[i + 1].isEmpty()
+                    || (i > 0 && Labels.BYTE_ORDER.compare(pairs[i - 2], pairs[i]) >= 0)) {
+                return Labels.of(pairs);
             }
         }
-        return Optional.empty();
+        return Labels.ofSorted(pairs);
     }
 
     /// One alert as posted.
     private static final class Post {
-        private Map<String, String> labels = Map.of();
+        private String[] labels = NO_PAIRS;
         private boolean labelled;
-        private Map<String, String> annotations = Map.of();
+        private String[] annotations = NO_PAIRS;
         private Optional<Instant> startsAt = Optional.empty();
         private Optional<Instant> endsAt = Optional.empty();
         private String generatorUrl = "";
+    }
 
-        static Post read(BodyReader reader, int index) throws IOException {
-            var post = new Post();
+    /// Checks the structure of a body. Consecutive alerts usually come from one rule, so a time or
+    /// URL that repeats is parsed only once.
+    private static final class Decoder {
+        private final BodyReader reader;
+        private final TimeField startsAt = new TimeField();
+        private final TimeField endsAt = new TimeField();
+        private String lastUrl = "";
+
+        Decoder(BodyReader reader) {
+            this.reader = reader;
+        }
+
+        List<Post> posts() throws IOException {
+            var posts = new ArrayList<Post>();
+            reader.list("models.PostableAlerts", () -> posts.add(post(posts.size())));
+            return posts;
+        }
+
+        private Post post(int index) throws IOException {
             if (reader.isNull()) {
                 throw reader.required(Integer.toString(index));
             }
-            reader.object(key -> post.field(reader, key));
+            var post = new Post();
+            reader.object(key -> field(post, key));
             if (!post.labelled) {
                 throw reader.required(index + ".labels");
             }
-            if (!isUri(post.generatorUrl)) {
+            if (post.generatorUrl.equals(lastUrl)) {
+                post.generatorUrl = lastUrl;
+            } else if (isUri(post.generatorUrl)) {
+                lastUrl = post.generatorUrl;
+            } else {
                 throw ApiException.framework(
                         422,
                         601,
@@ -144,17 +198,16 @@ final class AlertPosts {
             return post;
         }
 
-        private boolean field(BodyReader reader, String key) throws IOException {
+        private boolean field(Post post, String key) throws IOException {
             switch (key) {
                 case "labels" -> {
-                    Optional<Map<String, String>> read = reader.texts();
-                    labelled = read.isPresent();
-                    labels = read.orElse(Map.of());
+                    post.labelled = !reader.isNull();
+                    post.labels = reader.pairs();
                 }
-                case "annotations" -> annotations = reader.texts().orElse(Map.of());
-                case "startsat" -> startsAt = reader.time();
-                case "endsat" -> endsAt = reader.time();
-                case "generatorurl" -> generatorUrl = reader.text().orElse("");
+                case "annotations" -> post.annotations = reader.pairs();
+                case "startsat" -> post.startsAt = startsAt.read(reader);
+                case "endsat" -> post.endsAt = endsAt.read(reader);
+                case "generatorurl" -> post.generatorUrl = reader.text().orElse("");
                 default -> {
                     return false;
                 }
@@ -163,7 +216,22 @@ final class AlertPosts {
         }
     }
 
-    static boolean isUri(String text) {
+    /// Reads a time, and remembers the last one.
+    private static final class TimeField {
+        private Optional<String> text = Optional.empty();
+        private Optional<Instant> time = Optional.empty();
+
+        Optional<Instant> read(BodyReader reader) throws IOException {
+            Optional<String> next = reader.text();
+            if (!next.equals(text)) {
+                time = next.flatMap(reader::parseTime);
+                text = next;
+            }
+            return time;
+        }
+    }
+
+    private static boolean isUri(String text) {
         if (text.isEmpty() || text.startsWith("/") || isPlainUrl(text)) {
             return true;
         }

@@ -8,6 +8,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.alert.Alert;
+import tocsin.alert.AlertPool;
 import tocsin.labels.Matcher;
 
 import java.io.IOException;
@@ -23,6 +24,7 @@ public final class AlertsResource {
     private final Function<String, Matcher> matchers;
     private final Predicate<String> names;
     private final AlertBounds bounds;
+    private final AlertPool pool;
     private final ApiMetrics metrics;
 
     /// Alerts of this pipeline.
@@ -30,16 +32,19 @@ public final class AlertsResource {
     /// @param matchers reads one matcher, and throws IllegalArgumentException
     /// @param names which names posted labels may have
     /// @param bounds of one alert
+    /// @param pool shares labels and annotations with the alerts already stored
     public AlertsResource(
             Alerting alerting,
             Function<String, Matcher> matchers,
             Predicate<String> names,
             AlertBounds bounds,
+            AlertPool pool,
             ApiMetrics metrics) {
         this.alerting = alerting;
         this.matchers = matchers;
         this.names = names;
         this.bounds = bounds;
+        this.pool = pool;
         this.metrics = metrics;
     }
 
@@ -50,13 +55,13 @@ public final class AlertsResource {
         return AlertWriter.alerts(alerting.alerts(filters.alerts()));
     }
 
-    /// Takes alerts. Those that cannot be are told of, and the others are taken all the same. Want
-    /// of room is a 400 too: of any other status the clients made from Alertmanager's description
-    /// of its API, such as amtool, show no words.
+    /// Stores the valid alerts and reports the others. Exceeding an alert limit is also a 400,
+    /// because generated clients such as amtool show no message for other statuses.
     @POST
     public Response post(InputStream body) throws IOException, InterruptedException {
         var posted =
-                AlertPosts.read(body, alerting.now(), alerting.resolveTimeout(), names, bounds);
+                AlertPosts.read(
+                        body, alerting::now, alerting.resolveTimeout(), names, bounds, pool);
         List<Alert> alerts = posted.alerts();
         metrics.received(alerts, alerting.now());
         metrics.refused(posted.refusals());

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 
 import tocsin.server.http.BoundedInput;
 
@@ -13,7 +14,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,6 +26,8 @@ import java.util.Optional;
 final class BodyReader implements AutoCloseable {
     private static final JsonFactory JSON =
             JsonFactory.builder()
+                    // The default pool is per thread, and every request has a new virtual thread.
+                    .recyclerPool(JsonRecyclerPools.sharedBoundedPool())
                     .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
                     .streamReadConstraints(
                             StreamReadConstraints.builder()
@@ -35,6 +40,7 @@ final class BodyReader implements AutoCloseable {
 
     private final String name;
     private final JsonParser parser;
+    private String[] pairs = new String[32];
 
     /// Reads `body`; `name` is what messages call it.
     BodyReader(String name, InputStream body) throws IOException {
@@ -60,7 +66,7 @@ final class BodyReader implements AutoCloseable {
             }
             return value;
         } catch (JsonProcessingException e) {
-            throw malformed(GoJson.words(e));
+            throw malformed(JsonErrors.words(e));
         } catch (BoundedInput.TooLong e) {
             throw ApiException.framework(413, 413, String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -89,8 +95,7 @@ final class BodyReader implements AutoCloseable {
     /// Reads the fields of an object.
     void object(Field field) throws IOException {
         expect(JsonToken.START_OBJECT, "object");
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-            String key = parser.currentName();
+        for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
             parser.nextToken();
             if (!field.read(lowerCase(key))) {
                 parser.skipChildren();
@@ -99,7 +104,14 @@ final class BodyReader implements AutoCloseable {
     }
 
     private static String lowerCase(String key) {
-        return key.toLowerCase(java.util.Locale.ROOT);
+        // These keys occur in every alert; constants save a copy and a hash for each.
+        return switch (key) {
+            case "labels", "annotations" -> key;
+            case "startsAt" -> "startsat";
+            case "endsAt" -> "endsat";
+            case "generatorURL" -> "generatorurl";
+            default -> key.toLowerCase(Locale.ROOT);
+        };
     }
 
     boolean isNull() {
@@ -142,11 +154,14 @@ final class BodyReader implements AutoCloseable {
     }
 
     Optional<Instant> time() throws IOException {
-        Optional<String> text = text();
+        return text().flatMap(this::parseTime);
+    }
+
+    Optional<Instant> parseTime(String text) {
         try {
-            return text.flatMap(Timestamps::parse);
+            return Timestamps.parse(text);
         } catch (DateTimeException _) {
-            throw malformed("parsing time \"" + text.orElse("") + "\": expected RFC 3339");
+            throw malformed("parsing time \"" + text + "\": expected RFC 3339");
         }
     }
 
@@ -155,14 +170,30 @@ final class BodyReader implements AutoCloseable {
         if (isNull()) {
             return Optional.empty();
         }
-        expect(JsonToken.START_OBJECT, "object");
+        String[] read = pairs();
         var values = new LinkedHashMap<String, String>();
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-            String key = parser.currentName();
-            parser.nextToken();
-            values.put(key, text().orElse(""));
+        for (int i = 0; i < read.length; i += 2) {
+            values.put(read[i], read[i + 1]);
         }
         return Optional.of(values);
+    }
+
+    /// The keys and string values of an object, alternating, in the order sent; none for `null`.
+    String[] pairs() throws IOException {
+        if (isNull()) {
+            return new String[0];
+        }
+        expect(JsonToken.START_OBJECT, "object");
+        int size = 0;
+        for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+            if (size == pairs.length) {
+                pairs = Arrays.copyOf(pairs, 2 * size);
+            }
+            String value = parser.nextTextValue();
+            pairs[size++] = key;
+            pairs[size++] = value == null ? text().orElse("") : wellFormed(value);
+        }
+        return Arrays.copyOf(pairs, size);
     }
 
     private void expect(JsonToken token, String what) {

@@ -55,7 +55,7 @@ final class Parameters {
         return parameters;
     }
 
-    static Parameters of(byte[] body) {
+    private static Parameters of(byte[] body) {
         var parameters = new Parameters();
         for (String pair : new String(body, StandardCharsets.UTF_8).split("&", -1)) {
             int equals = pair.indexOf('=');

@@ -8,8 +8,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
-import org.eclipse.jetty.server.Request;
-
 import tocsin.config.web.Role;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Pretty;
@@ -21,7 +19,6 @@ import tocsin.promql.eval.Result;
 import tocsin.promql.parse.ParseException;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ClientWatch.Watching;
-import tocsin.server.http.FormShortcut;
 import tocsin.server.http.Needs;
 
 import java.io.IOException;
@@ -30,8 +27,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// Queries: `/query`, `/query_range`, `/format_query`.
@@ -62,54 +57,11 @@ public final class QueryResource {
         this.clock = clock;
     }
 
-    /// Who asked, and may hang up.
-    private interface Client {
-        Watching watch(Runnable gone);
-    }
-
-    /// Answers a form.
-    private interface Form {
-        Response answer(Parameters parameters, Client client);
-    }
-
-    /// The short ways of queries that are posted.
-    ///
-    /// @param here whether they are answered here, and not handed on
-    public List<FormShortcut> shortcuts(BooleanSupplier here) {
-        return List.of(
-                shortcut("/api/v1/query", here, this::query),
-                shortcut("/api/v1/query_range", here, this::range));
-    }
-
-    private FormShortcut shortcut(String path, BooleanSupplier here, Form resource) {
-        return new FormShortcut() {
-            @Override
-            public String path() {
-                return path;
-            }
-
-            @Override
-            public boolean isOpen() {
-                return here.getAsBoolean();
-            }
-
-            @Override
-            public Response answer(byte[] form, Request client) {
-                try {
-                    Parameters parameters = Parameters.of(form);
-                    return resource.answer(parameters, gone -> clients.watch(client, gone));
-                } catch (PromException e) {
-                    return e.getResponse();
-                }
-            }
-        };
-    }
-
     /// A query at an instant.
     @GET
     @Path("query")
     public Response query(@Context UriInfo uri, @Context HttpServletRequest client) {
-        return query(Parameters.of(uri), gone -> clients.watch(client, gone));
+        return query(Parameters.of(uri), client);
     }
 
     /// The same, with the parameters in a form.
@@ -119,10 +71,10 @@ public final class QueryResource {
     public Response query(
             @Context UriInfo uri, @Context HttpServletRequest client, InputStream form)
             throws IOException {
-        return query(Parameters.of(uri, form), gone -> clients.watch(client, gone));
+        return query(Parameters.of(uri, form), client);
     }
 
-    private Response query(Parameters parameters, Client client) {
+    private Response query(Parameters parameters, HttpServletRequest client) {
         int limit = parameters.limit();
         Instant at = parameters.time("time").orElseGet(clock::instant);
         String query = parameters.text("query");
@@ -137,7 +89,7 @@ public final class QueryResource {
     @GET
     @Path("query_range")
     public Response range(@Context UriInfo uri, @Context HttpServletRequest client) {
-        return range(Parameters.of(uri), gone -> clients.watch(client, gone));
+        return range(Parameters.of(uri), client);
     }
 
     /// The same, with the parameters in a form.
@@ -147,10 +99,10 @@ public final class QueryResource {
     public Response range(
             @Context UriInfo uri, @Context HttpServletRequest client, InputStream form)
             throws IOException {
-        return range(Parameters.of(uri, form), gone -> clients.watch(client, gone));
+        return range(Parameters.of(uri, form), client);
     }
 
-    private Response range(Parameters parameters, Client client) {
+    private Response range(Parameters parameters, HttpServletRequest client) {
         int limit = parameters.limit();
         long start = parameters.requiredTime("start").toEpochMilli();
         long end = parameters.requiredTime("end").toEpochMilli();
@@ -186,12 +138,13 @@ public final class QueryResource {
         Result run(Wishes wishes);
     }
 
-    private Response answer(Parameters parameters, int limit, Client client, Asked asked) {
+    private Response answer(
+            Parameters parameters, int limit, HttpServletRequest client, Asked asked) {
         long began = System.nanoTime();
         var cancellation = new Cancellation();
         Wishes wishes = wishes(parameters, cancellation);
         Result result;
-        try (Watching _ = client.watch(cancellation::cancel)) {
+        try (Watching _ = clients.watch(client, cancellation::cancel)) {
             result = run(asked, wishes);
         }
         Duration took = Duration.ofNanos(System.nanoTime() - began);

@@ -14,7 +14,7 @@ import tocsin.config.web.WebConfig;
 import tocsin.config.web.WebConfigFile;
 import tocsin.config.web.WebConfigFile.BadFileException;
 import tocsin.http.FileVersion;
-import tocsin.server.http.Entrance;
+import tocsin.server.http.WebSecurity;
 
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -27,7 +27,7 @@ import java.util.random.RandomGenerator;
 ///
 /// A file that turns bad is told in the log and by a metric, and what was good before stands.
 /// Upstream answers 500 to everybody instead; an alert manager had better go on.
-public final class LiveWebConfig implements Entrance {
+public final class LiveWebConfig implements WebSecurity {
     private static final Logger LOG = LoggerFactory.getLogger(LiveWebConfig.class);
 
     private final Path file;

@@ -57,9 +57,13 @@ class ApiV2Test {
                         List.of(
                                 new Errors(List.of(conventions)),
                                 conventions,
-                                new AlertsShortcut(alerting, new AlertPool(), BOUNDS, received),
                                 new AlertsResource(
-                                        alerting, MATCHERS, LabelNames::isUtf8, BOUNDS, received),
+                                        alerting,
+                                        MATCHERS,
+                                        LabelNames::isUtf8,
+                                        BOUNDS,
+                                        AlertPool.small(),
+                                        received),
                                 new GroupsResource(alerting, MATCHERS),
                                 new SilencesResource(alerting, MATCHERS, LabelNames::isUtf8),
                                 new SilenceResource(alerting),

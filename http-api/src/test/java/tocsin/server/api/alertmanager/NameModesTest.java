@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.alert.AlertPool;
 import tocsin.labels.MatcherParser;
 
 import java.io.ByteArrayInputStream;
@@ -27,7 +28,12 @@ class NameModesTest {
 
     private static AlertPosts.Posted alerts(MatcherParser parser, String text) throws IOException {
         return AlertPosts.read(
-                body(text), NOW, Duration.ofMinutes(5), parser::accepts, AlertBounds.NONE);
+                body(text),
+                () -> NOW,
+                Duration.ofMinutes(5),
+                parser::accepts,
+                AlertBounds.NONE,
+                AlertPool.small());
     }
 
     private static Alerting.PostedSilence silence(MatcherParser parser, String name)

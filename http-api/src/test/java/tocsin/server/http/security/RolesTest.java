@@ -23,7 +23,6 @@ import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
 import tocsin.server.http.Needs;
-import tocsin.server.http.Shortcut;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -32,15 +31,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// What users of each role may do, over real sockets.
 class RolesTest {
@@ -51,7 +47,7 @@ class RolesTest {
     private static final String ROLES = "roles: {vera: viewer, eddy: editor, ada: admin}\n";
 
     @TempDir private java.nio.file.Path folder;
-    private final Short shortcut = new Short();
+    private final Posts posts = new Posts();
     private HttpServer server;
 
     @AfterEach
@@ -83,33 +79,15 @@ class RolesTest {
         }
     }
 
-    /// The long way of the shortcut.
+    /// Records posted bodies.
     @Path("/post")
-    public static final class Long {
-        /// Takes.
+    public static final class Posts {
+        private final List<String> bodies = new CopyOnWriteArrayList<>();
+
         @POST
-        public String take() {
-            return "taken the long way";
-        }
-    }
-
-    private static final class Short implements Shortcut {
-        private final List<String> bodies = new ArrayList<>();
-
-        @Override
-        public String path() {
-            return "/post";
-        }
-
-        @Override
-        public CompletableFuture<Outcome> take(byte[] bytes, int from, int to) {
-            bodies.add(new String(bytes, from, to - from, StandardCharsets.UTF_8));
-            return CompletableFuture.completedFuture(new Shortcut.Taken());
-        }
-
-        @Override
-        public Map<String, String> headers(boolean isForeign) {
-            return Map.of();
+        public String post(String body) {
+            bodies.add(body);
+            return "accepted";
         }
     }
 
@@ -126,7 +104,7 @@ class RolesTest {
                                 Files.writeString(folder.resolve("web.yml"), config),
                                 new Random(1),
                                 metrics),
-                        List.of(new Errors(List.of()), new Thing(), new Long(), shortcut),
+                        List.of(new Errors(List.of()), new Thing(), posts),
                         metrics);
     }
 
@@ -185,12 +163,12 @@ class RolesTest {
     }
 
     @Test
-    void theShortWayIsNoWayPast() throws Exception {
+    void aForbiddenPostDoesNotReachTheResource() throws Exception {
         start(USERS + ROLES);
         assertThat(ask("POST", "/post", "vera").statusCode()).isEqualTo(403);
-        assertThat(shortcut.bodies).isEmpty();
+        assertThat(posts.bodies).isEmpty();
         assertThat(ask("POST", "/post", "eddy").statusCode()).isEqualTo(200);
-        assertThat(shortcut.bodies).containsExactly("[]");
+        assertThat(posts.bodies).containsExactly("[]");
     }
 
     @Test

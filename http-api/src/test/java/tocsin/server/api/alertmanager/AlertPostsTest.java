@@ -1,6 +1,10 @@
 package tocsin.server.api.alertmanager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,11 +20,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-final class QuickPostsTest {
+final class AlertPostsTest {
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05.678Z");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final List<String> TEXTS =
@@ -47,35 +52,75 @@ final class QuickPostsTest {
 
     private final AlertPool pool = new AlertPool();
 
-    private Optional<List<Alert>> quick(String body) {
-        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        return QuickPosts.read(bytes, 0, bytes.length, pool, NOW, TIMEOUT);
+    private AlertPosts.Posted read(byte[] body, AlertBounds bounds) throws IOException {
+        return AlertPosts.read(
+                new ByteArrayInputStream(body),
+                () -> NOW,
+                TIMEOUT,
+                LabelNames::isUtf8,
+                bounds,
+                pool);
     }
 
-    private static List<Alert> slow(String body) throws IOException {
-        var in = new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8));
-        AlertPosts.Posted posted =
-                AlertPosts.read(in, NOW, TIMEOUT, LabelNames::isUtf8, AlertBounds.NONE);
-        assertThat(posted.refusals().lines()).as(body).isEmpty();
-        return posted.alerts();
+    private List<Alert> read(String body) throws IOException {
+        return read(body.getBytes(StandardCharsets.UTF_8), AlertBounds.NONE).alerts();
     }
 
-    /// Whatever is understood means the same as on the long way; twice, as the second time finds
-    /// everything in the pool.
+    /// Each body is read twice, because the second read finds its alerts in the pool.
     @Test
-    void whatIsUnderstoodMeansTheSameAsOnTheLongWay() throws IOException {
-        int understood = 0;
-        for (int seed = 0; seed < 20_000; seed++) {
-            String body = body(new Random(seed));
-            for (int i = 0; i < 2; i++) {
-                Optional<List<Alert>> quick = quick(body);
-                if (quick.isPresent()) {
-                    understood++;
-                    assertThat(quick.get()).as(body).isEqualTo(slow(body));
-                }
+    void decodesTheSameAlertsAsATreeModel() throws IOException {
+        var mapper = new ObjectMapper();
+        var random = new Random(1);
+        int accepted = 0;
+        for (int i = 0; i < 5_000; i++) {
+            String body = body(random);
+            List<Alert> alerts;
+            try {
+                alerts = read(body);
+            } catch (ApiException e) {
+                assertThat(e.getResponse().getStatus()).as(body).isIn(400, 422);
+                continue;
             }
+            var expected = new ArrayList<Alert>();
+            mapper.readTree(body).forEach(node -> expected(node).ifPresent(expected::add));
+            assertThat(alerts).as(body).isEqualTo(expected).isEqualTo(read(body));
+            accepted += alerts.size();
         }
-        assertThat(understood).isGreaterThan(5_000);
+        assertThat(accepted).isGreaterThan(500);
+    }
+
+    private static Optional<Alert> expected(JsonNode node) {
+        Labels labels = labels(node.path("labels"));
+        Optional<Instant> end = time(node.path("endsAt"));
+        Instant startsAt = time(node.path("startsAt")).orElse(end.orElse(NOW));
+        Instant endsAt = end.orElse(NOW.plus(TIMEOUT));
+        boolean validNames =
+                List.of("labels", "annotations").stream()
+                        .flatMap(field -> node.path(field).propertyStream())
+                        .allMatch(pair -> LabelNames.isUtf8(pair.getKey()));
+        if (!validNames || labels.isEmpty() || endsAt.isBefore(startsAt)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Alert(
+                        labels,
+                        labels(node.path("annotations")),
+                        startsAt,
+                        endsAt,
+                        NOW,
+                        node.path("generatorURL").asText(),
+                        end.isEmpty()));
+    }
+
+    private static Optional<Instant> time(JsonNode node) {
+        return Optional.ofNullable(node.textValue()).flatMap(Timestamps::parse);
+    }
+
+    private static Labels labels(JsonNode node) {
+        var pairs = new HashMap<String, String>();
+        node.forEachEntry(
+                (name, value) -> pairs.put(name, value.asText("").replaceAll("\\p{Cs}", "\ufffd")));
+        return Labels.of(pairs);
     }
 
     private static String body(Random random) {
@@ -133,23 +178,22 @@ final class QuickPostsTest {
     }
 
     @Test
-    void halfAPairOfSurrogatesIsWhatGoMakesOfIt() throws IOException {
+    void replacesLoneSurrogates() throws IOException {
         String body = "[{\"labels\":{\"a\":\"x\\ud83dy\\ud83d\\udd14\"}}]";
-        assertThat(quick(body)).isEmpty();
-        assertThat(slow(body).getFirst().labels())
+        assertThat(read(body).getFirst().labels())
                 .isEqualTo(Labels.of("a", "x\ufffdy\uD83D\uDD14"));
     }
 
     @Test
-    void whatWasSentBeforeIsNotMadeAgain() {
+    void aRefreshSharesTheStoredDescription() throws IOException {
         String body =
                 """
                 [{"annotations":{"summary":"gr\\u00fcn \\u0026 hot"},
                  "endsAt":"2026-01-02T04:00:00Z","labels":{"alertname":"A","job":"n"},
                  "generatorURL":"http://prom/\\u0026x"}]
                 """;
-        Alert first = quick(body).orElseThrow().getFirst();
-        Alert second = quick(body).orElseThrow().getFirst();
+        Alert first = read(body).getFirst();
+        Alert second = read(body).getFirst();
         assertThat(first.annotations().get("summary")).isEqualTo("grün & hot");
         assertThat(second.labels()).isSameAs(first.labels());
         assertThat(second.annotations()).isSameAs(first.annotations());
@@ -157,21 +201,30 @@ final class QuickPostsTest {
     }
 
     @Test
-    void aNameThatIsThereTwiceIsNotTakenForTwoNames() {
-        quick("[{\"labels\":{\"a\":\"x\",\"b\":\"y\"}}]");
-        Optional<List<Alert>> twice = quick("[{\"labels\":{\"a\":\"x\",\"a\":\"x\"}}]");
-        assertThat(twice.orElseThrow().getFirst().labels().size()).isEqualTo(1);
+    void aDuplicateNameCountsOnce() throws IOException {
+        read("[{\"labels\":{\"a\":\"x\",\"b\":\"y\"}}]");
+        List<Alert> twice = read("[{\"labels\":{\"a\":\"x\",\"a\":\"x\"}}]");
+        assertThat(twice.getFirst().labels().size()).isEqualTo(1);
     }
 
     @Test
-    void bytesThatAreNoUtf8GoTheLongWay() {
+    void rejectsInvalidUtf8() {
         byte[] bytes = "[{\"labels\":{\"a\":\"x?\"}}]".getBytes(StandardCharsets.ISO_8859_1);
         for (int bad : new int[] {0x80, 0xc0, 0xc3, 0xed, 0xf5, 0xff}) {
             for (int i = 0; i < bytes.length; i++) {
                 byte[] broken = bytes.clone();
                 broken[i] = (byte) bad;
-                assertThat(QuickPosts.read(broken, 0, broken.length, pool, NOW, TIMEOUT)).isEmpty();
+                assertThatThrownBy(() -> read(broken, AlertBounds.NONE))
+                        .as("%x at %d", bad, i)
+                        .isInstanceOf(ApiException.class);
             }
         }
+    }
+
+    @Test
+    void aRejectedAlertIsNotPooled() throws IOException {
+        byte[] body = "[{\"labels\":{\"a\":\"long\"}}]".getBytes(StandardCharsets.UTF_8);
+        assertThat(read(body, new AlertBounds(0, 0, 3, 0)).refusals().count()).isOne();
+        assertThat(pool.last(Labels.of("a", "long").fingerprintBits())).isNull();
     }
 }

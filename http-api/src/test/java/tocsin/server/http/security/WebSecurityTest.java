@@ -41,7 +41,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /// Requests over real sockets to a server behind a web configuration.
-class EntranceTest {
+class WebSecurityTest {
     private static final String HASH = hash("wonder");
     private static final String OTHER_HASH = hash("tea");
 

@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 
 /// What is wrong with a body, in the words of upstream's decoder: people search for them. What it
 /// has no words for is told in ours, without the parser's remarks on its own settings.
-final class GoJson {
+final class JsonErrors {
     private static final Pattern TOKEN = Pattern.compile("Unrecognized token '(.)");
     private static final Pattern CHARACTER = Pattern.compile("Unexpected character \\('(.)' ");
     private static final Pattern SOURCE = Pattern.compile(" ?\\(?(start marker )?at \\[Source.*$");
 
-    private GoJson() {}
+    private JsonErrors() {}
 
     static String words(JsonProcessingException e) {
         if (e instanceof JsonEOFException) {

@@ -23,7 +23,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /// Two requests may wait for their clients here.
-class AwaitedClientsTest {
+class SlowClientLimiterTest {
     /// More than a connection holds of its own.
     private static final int LARGE = 64 << 20;
 
@@ -49,7 +49,7 @@ class AwaitedClientsTest {
     void start() throws Exception {
         connector.setHost("127.0.0.1");
         server.addConnector(connector);
-        server.setHandler(new AwaitedClients(2, metrics, new Pages()));
+        server.setHandler(new SlowClientLimiter(2, metrics, new Pages()));
         server.start();
     }
 

@@ -37,9 +37,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.zip.GZIPInputStream;
 
-/// A posted query is answered by the short way as by the long one, which a request with anything in
-/// its URL takes.
-final class QueryWaysTest {
+/// A query gets the same response from a form as from the URL, with and without compression.
+final class QueryResourceTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final int SERIES = 400;
 
@@ -53,7 +52,6 @@ final class QueryWaysTest {
                     "query=" + encoded("sum(("),
                     "query=m&time=never",
                     "query=m&limit=-1",
-                    "query=%zz",
                     "nothing=1",
                     "query=m&start=%d&end=%d&step=1"
                             .formatted(NOW.getEpochSecond() - 300, NOW.getEpochSecond()),
@@ -107,18 +105,20 @@ final class QueryWaysTest {
     }
 
     @Test
-    void bothWaysGiveTheSameAnswer(@TempDir Path folder) throws Exception {
+    void formAndUrlParametersGiveTheSameResponse(@TempDir Path folder) throws Exception {
         var metrics = new PrometheusRegistry();
         try (LocalStore store = LocalStore.open(StoreSettings.of(folder), metrics, new Random(1));
                 ClientWatch clients = ClientWatch.open();
                 HttpServer server = server(store, clients, metrics)) {
             fill(store);
+            assertThat(ask(server, "query", "query=m", false).statusCode()).isEqualTo(200);
+            assertThat(ask(server, "query", "query=%zz", false).statusCode()).isEqualTo(400);
             for (String form : FORMS) {
                 for (String path : List.of("query", "query_range")) {
                     for (boolean packed : new boolean[] {false, true}) {
                         assertThat(shown(ask(server, path, form, packed)))
                                 .as("%s by %s, packed: %s", form, path, packed)
-                                .isEqualTo(shown(ask(server, path + "?x=1", form, packed)));
+                                .isEqualTo(shown(ask(server, path + "?" + form, "", packed)));
                     }
                 }
             }
@@ -133,8 +133,7 @@ final class QueryWaysTest {
                 new QueryResource(
                         engine, text -> Parser.parse(text, options.parser()), clients, () -> NOW);
         var conventions = new PromConventions();
-        List<Object> resources = new ArrayList<>(queries.shortcuts(() -> true));
-        resources.addAll(List.of(new Errors(List.of(conventions)), conventions, queries));
+        List<Object> resources = List.of(new Errors(List.of(conventions)), conventions, queries);
         return LoopbackServer.start("", resources, metrics);
     }
 }

@@ -8,92 +8,74 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Response;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.server.http.ControlPages.ReloadException;
-
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-class ShortConnectionTest {
-    private final Way way = new Way();
-    private HttpServer server;
+/// Keep-alive, pipelining and fragmented requests on one HTTP/1.1 connection.
+class PersistentConnectionTest {
+    private static final Posts posts = new Posts();
+    private static HttpServer server;
     private Socket socket;
 
-    /// Takes what begins with "now" at once and "later" after a while; not what begins with "no".
-    private static final class Way implements Shortcut {
-        private final ConcurrentLinkedQueue<String> taken = new ConcurrentLinkedQueue<>();
+    /// Records bodies. Their first word selects the response.
+    @Path("/post")
+    public static final class Posts {
+        private final ConcurrentLinkedQueue<String> bodies = new ConcurrentLinkedQueue<>();
 
-        @Override
-        public String path() {
-            return "/post";
-        }
-
-        @Override
-        public CompletableFuture<Outcome> take(byte[] bytes, int from, int to) {
-            String body = new String(bytes, from, to - from, UTF_8);
-            if (body.startsWith("now")) {
-                taken.add(body);
-                return CompletableFuture.completedFuture(new Taken());
-            } else if (body.startsWith("later")) {
-                return CompletableFuture.supplyAsync(() -> {
-                    taken.add(body);
-                    return new TakenInPart("\"" + body.length() + "\"\n");
-                });
-            } else if (body.startsWith("broken")) {
-                return CompletableFuture.failedFuture(new IllegalStateException("planted"));
+        @POST
+        public Response post(InputStream in) throws IOException {
+            String body = new String(in.readAllBytes(), UTF_8);
+            if (body.startsWith("broken")) {
+                throw new IllegalStateException("planted");
             }
-            return CompletableFuture.completedFuture(new NotTaken());
-        }
-
-        @Override
-        public Map<String, String> headers(boolean isForeign) {
-            return Map.of("Vary", "Origin");
+            bodies.add(body);
+            return body.startsWith("wrong")
+                    ? Response.status(400).entity("\"" + body.length() + "\"\n").build()
+                    : Response.ok().build();
         }
     }
 
-    /// The long way.
-    @Path("/post")
-    public static final class Long {
-        /// Tells how much came.
-        @POST
-        public String post(InputStream body) throws IOException {
-            return "long " + body.readAllBytes().length;
-        }
+    @BeforeAll
+    static void start() throws Exception {
+        server =
+                LoopbackServer.start(
+                        "/x",
+                        List.of(new Errors(List.of()), posts, new ControlPages(() -> {})),
+                        new PrometheusRegistry());
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
     }
 
     @BeforeEach
-    void start() throws Exception {
-        var settings =
-                new HttpSettings(
-                        List.of(new InetSocketAddress("127.0.0.1", 0)), "/x", 8, Duration.ZERO);
-        var pages =
-                new ControlPages(() -> {
-                    throw new ReloadException("no");
-                });
-        server =
-                HttpServer.start(
-                        settings, List.of(way, new Long(), pages), new PrometheusRegistry());
-        socket = new Socket("127.0.0.1", server.addresses().getFirst().getPort());
+    void connect() throws IOException {
+        posts.bodies.clear();
+        socket =
+                new Socket(
+                        server.addresses().getFirst().getAddress(),
+                        server.addresses().getFirst().getPort());
         socket.setSoTimeout(10_000);
+        socket.setTcpNoDelay(true);
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void disconnect() throws IOException {
         socket.close();
-        server.close();
     }
 
     private static String post(String body, String... fields) {
@@ -127,25 +109,25 @@ class ShortConnectionTest {
     @Test
     void requestsAreAnsweredOneAfterTheOtherOnOneConnection() throws IOException {
         for (int i = 0; i < 100; i++) {
-            send(post("now " + i));
+            send(post("yes " + i));
             assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
         }
-        assertThat(way.taken).hasSize(100).startsWith("now 0", "now 1");
+        assertThat(posts.bodies).hasSize(100).startsWith("yes 0", "yes 1");
     }
 
     @Test
     void requestsThatComeTogetherAreAnsweredInOrder() throws IOException {
-        send(post("now a") + post("later b") + post("now c") + post("later dd"));
+        send(post("yes a") + post("wrong b") + post("yes c") + post("wrong dd"));
         assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
         assertThat(answer()).isEqualTo("HTTP/1.1 400 Bad Request|\"7\"\n");
         assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
         assertThat(answer()).isEqualTo("HTTP/1.1 400 Bad Request|\"8\"\n");
-        assertThat(way.taken).containsExactly("now a", "later b", "now c", "later dd");
+        assertThat(posts.bodies).containsExactly("yes a", "wrong b", "yes c", "wrong dd");
     }
 
     @Test
     void aRequestMayComeInPieces() throws Exception {
-        String request = post("now in pieces");
+        String request = post("yes in pieces");
         for (int cut = 1; cut < request.length(); cut += 7) {
             send(request.substring(0, cut));
             Thread.yield();
@@ -156,22 +138,22 @@ class ShortConnectionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 5_000, 20_000, 130_000, 1_000_000})
-    void whatIsLongIsTakenToo(int length) throws IOException {
-        String body = "now" + "x".repeat(length);
+    void largeBodiesArriveWhole(int length) throws IOException {
+        String body = "yes" + "x".repeat(length);
         for (int i = 0; i < 3; i++) {
             send(post(body));
             assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
         }
-        assertThat(way.taken).containsExactly(body, body, body);
+        assertThat(posts.bodies).containsExactly(body, body, body);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 5_000, 20_000, 100_000})
-    void whatTheShortcutDoesNotTakeGoesTheLongWayWhole(int length) throws IOException {
-        send(post("now first"));
+    void aRejectedBodyDoesNotAffectTheNextRequest(int length) throws IOException {
+        send(post("yes first"));
         assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
-        send(post("no" + "x".repeat(length)) + post("now after"));
-        assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|long " + (2 + length));
+        send(post("wrong" + "x".repeat(length)) + post("yes after"));
+        assertThat(answer()).isEqualTo("HTTP/1.1 400 Bad Request|\"" + (5 + length) + "\"\n");
         assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
         send(post("broken"));
         assertThat(answer()).startsWith("HTTP/1.1 500");
@@ -185,30 +167,30 @@ class ShortConnectionTest {
                 "Accept: */*\r\n",
                 "accept-ENCODING: gzip\r\n"
             })
-    void fieldsChangeTheWayAndNotTheAnswer(String field) throws IOException {
-        send(post("now", field) + post("now"));
+    void extraHeadersDoNotChangeTheResponse(String field) throws IOException {
+        send(post("yes", field) + post("yes"));
         assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
         assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
     }
 
     @Test
-    void whatIsNoRequestIsRefusedByTheServer() throws IOException {
+    void aRequestWithoutHostIsRejected() throws IOException {
         send(
                 "POST /x/post HTTP/1.1\r\n"
                         + "Content-Type: application/json\r\n"
                         + "Content-Length: 3\r\n\r\n"
-                        + "now");
+                        + "yes");
         assertThat(answer()).startsWith("HTTP/1.1 400");
-        assertThat(way.taken).isEmpty();
+        assertThat(posts.bodies).isEmpty();
     }
 
     @Test
     void otherPagesAreServedOnTheSameConnection() throws IOException {
-        send(post("now"));
+        send(post("yes"));
         assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
         send("GET /x/-/healthy HTTP/1.1\r\nHost: here\r\n\r\n");
         assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|OK");
-        send(post("now"));
+        send(post("yes"));
         assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
     }
 }

@@ -21,29 +21,26 @@ import java.util.SequencedSet;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Bounds how many requests may wait for their client at once, to send on or to take more of the
-/// answer: a connection with HTTP/2 has room for hundreds that do neither. Beyond the limit, the
-/// one whose client has kept still longest is given up, and told to come again. So a client that
-/// keeps requests open on purpose takes room from itself, and others, who send and take at once,
-/// notice nothing.
-final class AwaitedClients extends Handler.Wrapper {
-    private static final Logger LOG = LoggerFactory.getLogger(AwaitedClients.class);
+/// Limits the requests that are blocked on their client, either reading the body or writing the
+/// response. One HTTP/2 connection can hold hundreds of them. Over the limit, the request that has
+/// been blocked longest fails with 503, so responsive clients are not affected.
+final class SlowClientLimiter extends Handler.Wrapper {
+    private static final Logger LOG = LoggerFactory.getLogger(SlowClientLimiter.class);
 
-    private final int most;
+    private final int limit;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /// Whose client has kept still longest is the first.
+    /// Longest blocked first.
     private final SequencedSet<Request> waiting = new LinkedHashSet<>();
 
-    AwaitedClients(int most, PrometheusRegistry metrics, Handler inner) {
+    SlowClientLimiter(int limit, PrometheusRegistry metrics, Handler inner) {
         super(inner);
-        this.most = most;
+        this.limit = limit;
         GaugeWithCallback.builder()
                 .name("tocsin_http_awaited_clients")
                 .help(
-                        "Requests that wait for their client to send or to take more; beyond the"
-                                + " limit, one for each MiB of heap and 512 at the most, the"
-                                + " longest are given up.")
+                        "Requests blocked on their client. Over the limit (one per MiB of heap, at"
+                            + " most 512) the longest blocked is aborted.")
                 .callback(callback -> callback.call(count()))
                 .register(metrics);
     }
@@ -51,9 +48,9 @@ final class AwaitedClients extends Handler.Wrapper {
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
         return super.handle(
-                new Sending(request),
-                new Taking(request, response),
-                Callback.from(() -> goesOn(request), callback));
+                new TrackedRequest(request),
+                new TrackedResponse(request, response),
+                Callback.from(() -> unblocked(request), callback));
     }
 
     private int count() {
@@ -65,23 +62,23 @@ final class AwaitedClients extends Handler.Wrapper {
         }
     }
 
-    private void waits(Request request) {
+    private void blocked(Request request) {
         Request longest = null;
         lock.lock();
         try {
             waiting.addLast(request);
-            if (waiting.size() > most) {
+            if (waiting.size() > limit) {
                 longest = waiting.removeFirst();
             }
         } finally {
             lock.unlock();
         }
         if (longest != null) {
-            giveUp(longest);
+            abort(longest);
         }
     }
 
-    private void goesOn(Request request) {
+    private void unblocked(Request request) {
         lock.lock();
         try {
             waiting.remove(request);
@@ -91,25 +88,24 @@ final class AwaitedClients extends Handler.Wrapper {
     }
 
     /// Not on this thread, which may hold locks of its own request.
-    private void giveUp(Request request) {
+    private void abort(Request request) {
         getServer()
                 .getThreadPool()
                 .execute(() -> {
                     try {
-                        request.fail(new KeptStill());
+                        request.fail(new SlowClientException());
                     } catch (RuntimeException e) {
-                        LOG.debug("a request ended just before it was given up", e);
+                        LOG.debug("a request ended just before it was aborted", e);
                     }
                 });
     }
 
-    /// The server and the application both understand it as a 503, and the log as a client that has
-    /// gone.
-    private static final class KeptStill extends RejectedExecutionException
+    /// Jetty and [Errors] both map this to 503. Its cause keeps it out of the error log.
+    private static final class SlowClientException extends RejectedExecutionException
             implements HttpException {
         private static final long serialVersionUID = 1;
 
-        KeptStill() {
+        SlowClientException() {
             super("too many requests wait for their clients", new EofException());
         }
 
@@ -124,36 +120,36 @@ final class AwaitedClients extends Handler.Wrapper {
         }
     }
 
-    private final class Sending extends Request.Wrapper {
-        Sending(Request request) {
+    private final class TrackedRequest extends Request.Wrapper {
+        TrackedRequest(Request request) {
             super(request);
         }
 
         @Override
         public void demand(Runnable whenAvailable) {
-            waits(getWrapped());
+            blocked(getWrapped());
             super.demand(
                     Invocable.from(
                             Invocable.getInvocationType(whenAvailable),
                             () -> {
-                                goesOn(getWrapped());
+                                unblocked(getWrapped());
                                 whenAvailable.run();
                             }));
         }
     }
 
-    private final class Taking extends Response.Wrapper {
+    private final class TrackedResponse extends Response.Wrapper {
         private final Request client;
 
-        Taking(Request request, Response response) {
+        TrackedResponse(Request request, Response response) {
             super(request, response);
             client = request;
         }
 
         @Override
         public void write(boolean last, @Nullable ByteBuffer content, Callback callback) {
-            waits(client);
-            super.write(last, content, Callback.from(() -> goesOn(client), callback));
+            blocked(client);
+            super.write(last, content, Callback.from(() -> unblocked(client), callback));
         }
     }
 }
