@@ -1,5 +1,8 @@
 package tocsin.server.http;
 
+import com.codahale.metrics.health.HealthCheck;
+import com.codahale.metrics.health.HealthCheckRegistry;
+
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HEAD;
 import jakarta.ws.rs.POST;
@@ -10,28 +13,25 @@ import tocsin.config.web.Role;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/// The pages that operators' tools ask: alive, ready, reload.
+/// The liveness, readiness and reload endpoints.
 @Path("/-")
 public final class ControlPages {
     private final Reloading reloading;
-    private final Supplier<Optional<String>> trouble;
+    private final HealthCheckRegistry readiness;
 
-    /// Pages that reload by `reloading`, of a server that is always ready.
+    /// The endpoints of a server that is always ready.
     public ControlPages(Reloading reloading) {
-        this(reloading, Optional::empty);
+        this(reloading, new HealthCheckRegistry());
     }
 
-    /// Pages that reload by `reloading`.
-    ///
-    /// @param trouble why clients had better go elsewhere, if so
-    public ControlPages(Reloading reloading, Supplier<Optional<String>> trouble) {
+    /// The endpoints of a server that is ready while all checks in `readiness` pass.
+    public ControlPages(Reloading reloading, HealthCheckRegistry readiness) {
         this.reloading = reloading;
-        this.trouble = trouble;
+        this.readiness = readiness;
     }
 
-    /// Loads the configuration anew.
+    /// Reloads the configuration.
     @FunctionalInterface
     public interface Reloading {
         /// Blocks until the new configuration runs.
@@ -68,9 +68,8 @@ public final class ControlPages {
     @GET
     @Path("ready")
     public Response ready() {
-        return trouble.get()
-                .map(why ->
-                        ErrorShape.plain(503, "writes are not durable: " + why + "\n", List.of()))
+        return failure()
+                .map(result -> ErrorShape.plain(503, result.getMessage() + "\n", List.of()))
                 .orElseGet(() -> ok("OK"));
     }
 
@@ -78,10 +77,10 @@ public final class ControlPages {
     @HEAD
     @Path("ready")
     public Response readyHead() {
-        return trouble.get().isPresent() ? Response.status(503).build() : ok("");
+        return failure().isPresent() ? Response.status(503).build() : ok("");
     }
 
-    /// Loads the configuration anew and waits for it.
+    /// Reloads the configuration and waits for the result.
     @POST
     @Path("reload")
     @Needs(Role.ADMIN)
@@ -97,5 +96,11 @@ public final class ControlPages {
 
     private static Response ok(String body) {
         return Response.ok(body, "text/plain; charset=utf-8").build();
+    }
+
+    private Optional<HealthCheck.Result> failure() {
+        return readiness.runHealthChecks().values().stream()
+                .filter(result -> !result.isHealthy())
+                .findFirst();
     }
 }

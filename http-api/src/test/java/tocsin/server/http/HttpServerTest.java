@@ -2,6 +2,8 @@ package tocsin.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.codahale.metrics.health.HealthCheckRegistry;
+
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.Test;
@@ -17,6 +19,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 class HttpServerTest {
     private static HttpServer server(String prefix, int gets) throws Exception {
@@ -130,6 +134,26 @@ class HttpServerTest {
                             "Limit of concurrent GET requests reached (0), try again later.\n\n");
             assertThat(send(server, "GET", "/api/v1/series").statusCode()).isEqualTo(503);
             assertThat(send(server, "HEAD", "/api/v2/status").statusCode()).isNotEqualTo(503);
+        }
+    }
+
+    @Test
+    void aDiskErrorFailsReadinessButNotLiveness() throws Exception {
+        var error = new AtomicReference<>(Optional.of("disk 100% full"));
+        var checks = new HealthCheckRegistry();
+        checks.register("durability", new DurabilityCheck(error::get));
+        try (var server =
+                LoopbackServer.start(
+                        "",
+                        List.of(new ControlPages(() -> {}, checks)),
+                        new PrometheusRegistry())) {
+            HttpResponse<String> ready = send(server, "GET", "/-/ready");
+            assertThat(ready.statusCode()).isEqualTo(503);
+            assertThat(ready.body()).isEqualTo("writes are not durable: disk 100% full\n");
+            assertThat(send(server, "HEAD", "/-/ready").statusCode()).isEqualTo(503);
+            assertThat(send(server, "GET", "/-/healthy").body()).isEqualTo("OK");
+            error.set(Optional.empty());
+            assertThat(send(server, "GET", "/-/ready").body()).isEqualTo("OK");
         }
     }
 }

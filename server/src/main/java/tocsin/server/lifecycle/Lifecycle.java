@@ -1,30 +1,40 @@
 package tocsin.server.lifecycle;
 
+import io.dropwizard.lifecycle.JettyManaged;
+import io.dropwizard.lifecycle.Managed;
+
+import org.eclipse.jetty.util.component.ContainerLifeCycle;
+import org.eclipse.jetty.util.component.LifeCycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A stack of closes: what was opened last is closed first. Whatever is opened is handed to
-/// `opened` on the same line, so that a start that fails half-way leaves nothing behind.
+/// Holds a member's components as Dropwizard managed objects, which stop in reverse order.
+///
+/// The container is separate from the HTTP server's and runs from the start. Components open before
+/// the server exists, and must also be closed when start-up fails before that point.
 public final class Lifecycle implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
 
-    private final ArrayDeque<Step> steps = new ArrayDeque<>();
+    private final ContainerLifeCycle container = new ContainerLifeCycle();
 
-    /// Notes a part to close, and returns it.
+    /// An empty, running lifecycle.
+    public Lifecycle() {
+        LifeCycle.start(container);
+    }
+
+    /// Registers a component that is already open, and returns it.
     public <T extends AutoCloseable> T opened(String name, T part) {
-        steps.push(new Step(name, part));
+        container.addManaged(new JettyManaged(new Step(name, part)));
         return part;
     }
 
-    /// The open parts of a kind, those of parts with a lifecycle of their own among them, in the
-    /// order opened.
+    /// The components of a type in the order opened, including those of nested lifecycles.
     public <T> List<T> open(Class<T> kind) {
-        return steps.reversed().stream()
-                .map(Step::part)
+        return container.getBeans(JettyManaged.class).stream()
+                .map(managed -> ((Step) managed.getManaged()).part())
                 .flatMap(part ->
                         part instanceof Lifecycle inner
                                 ? inner.open(kind).stream()
@@ -32,28 +42,26 @@ public final class Lifecycle implements AutoCloseable {
                 .toList();
     }
 
-    /// Closes everything, in reverse. All closes are tried; those that fail are told together.
+    /// Closes every component once, even if some fail. The first failure is the cause of the
+    /// exception, and carries the others as suppressed.
     @Override
     public void close() {
-        IllegalStateException failures = null;
-        while (!steps.isEmpty()) {
-            Step step = steps.pop();
-            try {
-                step.part.close();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (Exception e) {
-                LOG.atError().addKeyValue("step", step.name).log("teardown step failed", e);
-                if (failures == null) {
-                    failures = new IllegalStateException("not everything closed");
-                }
-                failures.addSuppressed(e);
-            }
-        }
-        if (failures != null) {
-            throw failures;
+        if (container.isRunning()) {
+            LifeCycle.stop(container);
         }
     }
 
-    private record Step(String name, AutoCloseable part) {}
+    private record Step(String name, AutoCloseable part) implements Managed {
+        @Override
+        public void stop() throws Exception {
+            try {
+                part.close();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (Exception e) {
+                LOG.atError().addKeyValue("step", name).log("teardown step failed", e);
+                throw e;
+            }
+        }
+    }
 }

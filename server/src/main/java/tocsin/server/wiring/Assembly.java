@@ -1,5 +1,6 @@
 package tocsin.server.wiring;
 
+import com.codahale.metrics.health.HealthCheckRegistry;
 import com.google.common.base.Throwables;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -18,6 +19,7 @@ import tocsin.server.flags.HostPort;
 import tocsin.server.flags.Options;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ControlPages;
+import tocsin.server.http.DurabilityCheck;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
 import tocsin.server.http.WebSecurity;
@@ -82,7 +84,7 @@ public final class Assembly {
         this.http = http;
     }
 
-    /// Opens a member; what was opened is on the stack of `lifecycle`, also when this fails.
+    /// Opens a member; its components are registered with `lifecycle`, even if this fails.
     public static Assembly open(Options options, Lifecycle lifecycle)
             throws StartException, InterruptedException {
         var registry = new PrometheusRegistry();
@@ -112,7 +114,9 @@ public final class Assembly {
                 new HttpRoutes(
                         registry, config, store, storages, mesh, pipeline, rules, elsewhere,
                         replays, settings);
-        List<Object> pages = pages(routes, external, new ControlPages(reloading, mesh::trouble));
+        var readiness = new HealthCheckRegistry();
+        readiness.register("durability", new DurabilityCheck(mesh::trouble));
+        List<Object> pages = pages(routes, external, new ControlPages(reloading, readiness));
         HttpServer http =
                 lifecycle.opened("http", listen(options.web(), security, pages, registry));
         SelfScraping scraping = scraping(store, registry, http, own.selfScrape());

@@ -43,11 +43,19 @@ class LifecycleTest {
                 () -> {
                     throw new IllegalStateException("b is stuck");
                 });
-        assertThatThrownBy(lifecycle::close)
-                .satisfies(thrown ->
-                        assertThat(thrown.getSuppressed())
-                                .extracting(Throwable::getMessage)
-                                .containsExactly("b is stuck"));
+        assertThatThrownBy(lifecycle::close).hasRootCauseMessage("b is stuck");
+        lifecycle.close();
         assertThat(closed).containsExactly("a");
+    }
+
+    @Test
+    void aNestedLifecycleClosesAtItsOwnPosition() {
+        try (var outer = new Lifecycle()) {
+            outer.opened("a", () -> closed.add("a"));
+            Lifecycle inner = outer.opened("inner", new Lifecycle());
+            outer.opened("c", () -> closed.add("c"));
+            inner.opened("b", () -> closed.add("b"));
+        }
+        assertThat(closed).containsExactly("c", "b", "a");
     }
 }
