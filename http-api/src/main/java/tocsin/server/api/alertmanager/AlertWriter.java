@@ -1,12 +1,13 @@
 package tocsin.server.api.alertmanager;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import com.fasterxml.jackson.core.JsonGenerator;
 
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 
 import tocsin.alert.Alert;
+import tocsin.json.GoJson;
 import tocsin.labels.Labels;
 import tocsin.server.api.alertmanager.Alerting.AlertView;
 import tocsin.server.api.alertmanager.Alerting.GroupView;
@@ -14,37 +15,15 @@ import tocsin.server.api.alertmanager.Alerting.Status;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.HexFormat;
 import java.util.List;
 
-/// Writes lists of alerts and groups while they are found: a hundred thousand alerts need no tree,
-/// and nobody waits for the last before the first is sent.
+/// Streams lists of alerts and groups as the pipeline produces them.
 final class AlertWriter {
-    private static final byte[] ANNOTATIONS = bytes("{'annotations':");
-    private static final byte[] ENDS_AT = bytes(",'endsAt':");
-    private static final byte[] FINGERPRINT = bytes(",'fingerprint':'");
-    private static final byte[] RECEIVERS = bytes("','receivers':[");
-    private static final byte[] STARTS_AT = bytes("],'startsAt':");
-    private static final byte[] INHIBITED_BY = bytes(",'status':{'inhibitedBy':[");
-    private static final byte[] MUTED_BY = bytes("],'mutedBy':[");
-    private static final byte[] SILENCED_BY = bytes("],'silencedBy':[");
-    private static final byte[] STATE = bytes("],'state':");
-    private static final byte[] UPDATED_AT = bytes("},'updatedAt':");
-    private static final byte[] GENERATOR_URL = bytes(",'generatorURL':");
-    private static final byte[] LABELS = bytes(",'labels':");
-    private static final byte[] NAME = bytes("{'name':");
-    private static final byte[] ALERTS = bytes("{'alerts':[");
-    private static final byte[] GROUP_LABELS = bytes("],'labels':");
-    private static final byte[] RECEIVER = bytes(",'receiver':");
-    private static final byte[] ROUTE_LABELS = bytes(",'routeLabels':");
+    private final JsonGenerator json;
 
-    private final JsonBytes json;
-
-    private AlertWriter(JsonBytes json) {
+    private AlertWriter(JsonGenerator json) {
         this.json = json;
-    }
-
-    private static byte[] bytes(String text) {
-        return text.replace('\'', '"').getBytes(US_ASCII);
     }
 
     static Response alerts(Parts<AlertView> alerts) {
@@ -63,118 +42,92 @@ final class AlertWriter {
 
     private static <T> Response answer(Parts<T> items, Each<T> each) {
         StreamingOutput stream =
-                out -> {
-                    var json = new JsonBytes(out);
-                    try {
-                        new AlertWriter(json).all(items, each);
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                        throw (IOException) new InterruptedIOException("stopped").initCause(e);
-                    }
-                    json.raw('\n');
-                    json.flush();
-                };
+                out ->
+                        GoJson.ALERTMANAGER.write(
+                                out, json -> new AlertWriter(json).all(items, each));
         return Response.ok(stream, MediaType.APPLICATION_JSON_TYPE).build();
     }
 
-    private <T> void all(Parts<T> items, Each<T> each) throws IOException, InterruptedException {
-        json.raw('[');
-        boolean isFirst = true;
-        for (List<T> part = items.next(); !part.isEmpty(); part = items.next()) {
-            for (T item : part) {
-                separate(isFirst);
-                each.write(this, item);
-                isFirst = false;
+    private <T> void all(Parts<T> items, Each<T> each) throws IOException {
+        json.writeStartArray();
+        try {
+            for (List<T> part = items.next(); !part.isEmpty(); part = items.next()) {
+                for (T item : part) {
+                    each.write(this, item);
+                }
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw (IOException) new InterruptedIOException("stopped").initCause(e);
         }
-        json.raw(']');
-    }
-
-    private void separate(boolean isFirst) throws IOException {
-        if (!isFirst) {
-            json.raw(',');
-        }
+        json.writeEndArray();
+        json.writeRaw('\n');
     }
 
     private void alert(AlertView view) throws IOException {
         Alert alert = view.alert();
-        json.raw(ANNOTATIONS);
-        labels(alert.annotations());
-        json.raw(ENDS_AT);
-        json.time(alert.endsAt());
-        json.raw(FINGERPRINT);
-        json.hex(alert.labels().fingerprintBits());
-        json.raw(RECEIVERS);
-        receivers(view.receivers());
-        json.raw(STARTS_AT);
-        json.time(alert.startsAt());
+        json.writeStartObject();
+        labels("annotations", alert.annotations());
+        json.writeStringField("endsAt", Timestamps.format(alert.endsAt()));
+        json.writeStringField(
+                "fingerprint", HexFormat.of().toHexDigits(alert.labels().fingerprintBits()));
+        json.writeArrayFieldStart("receivers");
+        for (String name : view.receivers()) {
+            receiver(name);
+        }
+        json.writeEndArray();
+        json.writeStringField("startsAt", Timestamps.format(alert.startsAt()));
         status(view.status());
-        json.raw(UPDATED_AT);
-        json.time(alert.updatedAt());
+        json.writeStringField("updatedAt", Timestamps.format(alert.updatedAt()));
         if (!alert.generatorUrl().isEmpty()) {
-            json.raw(GENERATOR_URL);
-            json.string(alert.generatorUrl());
+            json.writeStringField("generatorURL", alert.generatorUrl());
         }
-        json.raw(LABELS);
-        labels(alert.labels());
-        json.raw('}');
+        labels("labels", alert.labels());
+        json.writeEndObject();
     }
 
-    private void receivers(List<String> names) throws IOException {
-        for (int i = 0; i < names.size(); i++) {
-            separate(i == 0);
-            named(names.get(i));
-        }
-    }
-
-    private void named(String name) throws IOException {
-        json.raw(NAME);
-        json.string(name);
-        json.raw('}');
+    private void receiver(String name) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("name", name);
+        json.writeEndObject();
     }
 
     private void status(Status status) throws IOException {
-        json.raw(INHIBITED_BY);
-        texts(status.inhibitedBy());
-        json.raw(MUTED_BY);
-        texts(status.mutedBy());
-        json.raw(SILENCED_BY);
-        texts(status.silencedBy());
-        json.raw(STATE);
-        json.string(status.state());
+        json.writeObjectFieldStart("status");
+        strings("inhibitedBy", status.inhibitedBy());
+        strings("mutedBy", status.mutedBy());
+        strings("silencedBy", status.silencedBy());
+        json.writeStringField("state", status.state());
+        json.writeEndObject();
     }
 
-    private void texts(List<String> texts) throws IOException {
-        for (int i = 0; i < texts.size(); i++) {
-            separate(i == 0);
-            json.string(texts.get(i));
+    private void strings(String field, List<String> values) throws IOException {
+        json.writeArrayFieldStart(field);
+        for (String value : values) {
+            json.writeString(value);
         }
+        json.writeEndArray();
     }
 
-    private void labels(Labels labels) throws IOException {
-        json.raw('{');
+    private void labels(String field, Labels labels) throws IOException {
+        json.writeObjectFieldStart(field);
         for (int i = 0; i < labels.size(); i++) {
-            separate(i == 0);
-            json.string(labels.name(i));
-            json.raw(':');
-            json.string(labels.value(i));
+            json.writeStringField(labels.name(i), labels.value(i));
         }
-        json.raw('}');
+        json.writeEndObject();
     }
 
     private void group(GroupView group) throws IOException {
-        json.raw(ALERTS);
-        List<AlertView> alerts = group.alerts();
-        for (int i = 0; i < alerts.size(); i++) {
-            separate(i == 0);
-            alert(alerts.get(i));
+        json.writeStartObject();
+        json.writeArrayFieldStart("alerts");
+        for (AlertView alert : group.alerts()) {
+            alert(alert);
         }
-        json.raw(GROUP_LABELS);
-        labels(group.labels());
-        json.raw(RECEIVER);
-        named(group.receiver());
-        json.raw(ROUTE_LABELS);
-        labels(group.routeLabels());
-        json.raw('}');
+        json.writeEndArray();
+        labels("labels", group.labels());
+        json.writeFieldName("receiver");
+        receiver(group.receiver());
+        labels("routeLabels", group.routeLabels());
+        json.writeEndObject();
     }
 }

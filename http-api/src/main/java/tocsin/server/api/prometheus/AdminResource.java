@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -105,7 +106,7 @@ public final class AdminResource {
         boolean skips = skip.matches("1|t|T|TRUE|true|True");
         var name = new String[1];
         done(() -> name[0] = tsdb.snapshot(!skips));
-        return Envelope.data(json -> json.raw('{').key("name", true).text(name[0]).raw('}'));
+        return Envelope.data(json -> JsonTree.write(json, Map.of("name", name[0])));
     }
 
     /// The same.

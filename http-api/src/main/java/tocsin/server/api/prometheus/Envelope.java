@@ -1,11 +1,15 @@
 package tocsin.server.api.prometheus;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 
+import tocsin.json.GoJson;
+
+import java.io.IOException;
 import java.util.List;
-import java.util.function.Consumer;
 
 /// The envelope around every answer: `{"status":"success","data":…}`.
 final class Envelope {
@@ -14,59 +18,64 @@ final class Envelope {
     private Envelope() {}
 
     /// Success.
-    static Response data(Consumer<JsonOut> data) {
+    static Response data(GoJson.Content data) {
         return data(data, List.of(), List.of());
     }
 
     /// Success with notes for the user.
-    static Response data(Consumer<JsonOut> data, List<String> warnings, List<String> infos) {
-        StreamingOutput stream =
-                out -> {
-                    var json = new JsonOut(out);
-                    json.raw("{\"status\":\"success\",\"data\":");
-                    data.accept(json);
+    static Response data(GoJson.Content data, List<String> warnings, List<String> infos) {
+        return response(
+                200,
+                json -> {
+                    json.writeStartObject();
+                    json.writeStringField("status", "success");
+                    json.writeFieldName("data");
+                    data.write(json);
                     notes(json, "warnings", warnings);
                     notes(json, "infos", infos);
-                    json.raw('}');
-                    json.flush();
-                };
-        return Response.ok(stream, MediaType.APPLICATION_JSON_TYPE).build();
+                    json.writeEndObject();
+                });
     }
 
-    private static void notes(JsonOut json, String name, List<String> notes) {
+    private static void notes(JsonGenerator json, String name, List<String> notes)
+            throws IOException {
         if (notes.isEmpty()) {
             return;
         }
-        json.key(name, false).raw('[');
+        json.writeArrayFieldStart(name);
         for (int i = 0; i < Math.min(MAX_NOTES, notes.size()); i++) {
-            json.raw(i == 0 ? "" : ",").text(notes.get(i));
+            json.writeString(notes.get(i));
         }
         if (notes.size() > MAX_NOTES) {
-            json.raw(',').text(notes.size() - MAX_NOTES + " more " + name + " omitted");
+            json.writeString(notes.size() - MAX_NOTES + " more " + name + " omitted");
         }
-        json.raw(']');
+        json.writeEndArray();
     }
 
     /// A failure.
     static Response error(int status, String type, String message) {
-        StreamingOutput stream =
-                out -> {
-                    var json = new JsonOut(out);
-                    json.raw("{\"status\":\"error\",\"errorType\":").text(type);
-                    json.key("error", false).text(message).raw('}');
-                    json.flush();
-                };
+        return response(
+                status,
+                json -> {
+                    json.writeStartObject();
+                    json.writeStringField("status", "error");
+                    json.writeStringField("errorType", type);
+                    json.writeStringField("error", message);
+                    json.writeEndObject();
+                });
+    }
+
+    private static Response response(int status, GoJson.Content content) {
+        StreamingOutput stream = out -> GoJson.PROMETHEUS.write(out, content);
         return Response.status(status).type(MediaType.APPLICATION_JSON_TYPE).entity(stream).build();
     }
 
     /// A list of strings.
-    static void texts(JsonOut json, Iterable<String> texts) {
-        json.raw('[');
-        boolean first = true;
+    static void texts(JsonGenerator json, Iterable<String> texts) throws IOException {
+        json.writeStartArray();
         for (String text : texts) {
-            json.raw(first ? "" : ",").text(text);
-            first = false;
+            json.writeString(text);
         }
-        json.raw(']');
+        json.writeEndArray();
     }
 }

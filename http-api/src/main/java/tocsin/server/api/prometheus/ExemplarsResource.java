@@ -1,5 +1,7 @@
 package tocsin.server.api.prometheus;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -70,25 +72,29 @@ public final class ExemplarsResource {
         }
         List<OfSeries> found = source.find(selections, from, to);
         return Envelope.data(json -> {
-            json.raw('[');
-            for (int i = 0; i < found.size(); i++) {
-                json.raw(i == 0 ? "" : ",").raw("{\"seriesLabels\":");
-                RuleWriter.labels(json, found.get(i).series());
-                json.raw(",\"exemplars\":[");
-                exemplars(json, found.get(i).exemplars());
-                json.raw("]}");
+            json.writeStartArray();
+            for (OfSeries series : found) {
+                json.writeStartObject();
+                json.writeFieldName("seriesLabels");
+                RuleWriter.labels(json, series.series());
+                json.writeArrayFieldStart("exemplars");
+                exemplars(json, series.exemplars());
+                json.writeEndArray();
+                json.writeEndObject();
             }
-            json.raw(']');
+            json.writeEndArray();
         });
     }
 
-    private static void exemplars(JsonOut json, List<Exemplar> exemplars) {
-        for (int i = 0; i < exemplars.size(); i++) {
-            Exemplar each = exemplars.get(i);
-            json.raw(i == 0 ? "{" : ",{").key("labels", true);
+    private static void exemplars(JsonGenerator json, List<Exemplar> exemplars) throws IOException {
+        for (Exemplar each : exemplars) {
+            json.writeStartObject();
+            json.writeFieldName("labels");
             RuleWriter.labels(json, each.labels());
-            json.raw(",\"value\":\"").raw(Numbers.sample(each.value()));
-            json.raw("\",\"timestamp\":").raw(Numbers.time(each.timestampMillis())).raw('}');
+            json.writeStringField("value", Numbers.sample(each.value()));
+            json.writeFieldName("timestamp");
+            json.writeNumber(Numbers.time(each.timestampMillis()));
+            json.writeEndObject();
         }
     }
 }

@@ -1,7 +1,10 @@
 package tocsin.server.api.prometheus;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
@@ -10,33 +13,28 @@ import java.util.Map;
 final class JsonTree {
     private JsonTree() {}
 
-    static void write(JsonOut json, @Nullable Object value) {
+    static void write(JsonGenerator json, @Nullable Object value) throws IOException {
         switch (value) {
-            case null -> json.raw("null");
-            case String text -> json.text(text);
-            case Boolean truth -> json.raw(truth.toString());
-            case Integer number -> json.number(number);
-            case Long number -> json.number(number);
-            case Double number -> json.raw(Numbers.json(number));
+            case null -> json.writeNull();
+            case String text -> json.writeString(text);
+            case Boolean truth -> json.writeBoolean(truth);
+            case Integer number -> json.writeNumber(number);
+            case Long number -> json.writeNumber(number);
+            case Double number -> json.writeNumber(Numbers.json(number));
             case Map<?, ?> map -> {
-                json.raw('{');
-                boolean first = true;
+                json.writeStartObject();
                 for (var entry : map.entrySet()) {
-                    json.key(String.valueOf(entry.getKey()), first);
+                    json.writeFieldName(String.valueOf(entry.getKey()));
                     write(json, entry.getValue());
-                    first = false;
                 }
-                json.raw('}');
+                json.writeEndObject();
             }
             case List<?> list -> {
-                json.raw('[');
-                boolean first = true;
+                json.writeStartArray();
                 for (Object each : list) {
-                    json.raw(first ? "" : ",");
                     write(json, each);
-                    first = false;
                 }
-                json.raw(']');
+                json.writeEndArray();
             }
             default -> throw new IllegalArgumentException("no JSON: " + value.getClass());
         }

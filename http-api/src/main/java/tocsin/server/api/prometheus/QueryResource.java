@@ -161,13 +161,14 @@ public final class QueryResource {
         boolean stats = !parameters.text("stats").isEmpty();
         return Envelope.data(
                 json -> {
+                    json.writeStartObject();
                     try (Engine.Holding _ = engine.holding(value)) {
-                        ResultWriter.begin(json, value);
+                        ResultWriter.result(json, value);
                     }
                     if (stats) {
                         ResultWriter.stats(json, result.stats(), took);
                     }
-                    json.raw('}');
+                    json.writeEndObject();
                 },
                 warnings,
                 result.infos());
@@ -214,6 +215,6 @@ public final class QueryResource {
             throw PromException.parameter("query", String.valueOf(e.getMessage()));
         }
         String text = Pretty.print(expr);
-        return Envelope.data(json -> json.text(text));
+        return Envelope.data(json -> json.writeString(text));
     }
 }

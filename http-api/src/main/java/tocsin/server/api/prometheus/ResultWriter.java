@@ -1,10 +1,13 @@
 package tocsin.server.api.prometheus;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+
 import tocsin.promql.eval.Points;
 import tocsin.promql.eval.Result;
 import tocsin.promql.histogram.BucketView;
 import tocsin.promql.value.FloatHistogram;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -27,109 +30,114 @@ final class ResultWriter {
         };
     }
 
-    /// The type and the value; the object is not closed.
-    static void begin(JsonOut json, Result.Value value) {
-        json.raw("{\"resultType\":\"");
+    /// Writes the fields `resultType` and `result`.
+    static void result(JsonGenerator json, Result.Value value) throws IOException {
         switch (value) {
             case Result.Value.Scalar(long at, double number) -> {
-                json.raw("scalar\",\"result\":[").raw(Numbers.time(at)).raw(",\"");
-                json.raw(Numbers.plain(number)).raw("\"]");
+                type(json, "scalar");
+                point(json, at, Numbers.plain(number));
             }
             case Result.Value.Text(long at, String text) -> {
-                json.raw("string\",\"result\":[").raw(Numbers.time(at)).raw(',');
-                json.text(text).raw(']');
+                type(json, "string");
+                point(json, at, text);
             }
-            case Result.Value.Vector(var samples) -> vector(json.raw("vector"), samples);
-            case Result.Value.Matrix(var series) -> matrix(json.raw("matrix"), series);
+            case Result.Value.Vector(var samples) -> vector(json, samples);
+            case Result.Value.Matrix(var series) -> matrix(json, series);
         }
     }
 
-    private static void vector(JsonOut json, List<Result.Sample> samples) {
-        json.raw("\",\"result\":[");
-        boolean first = true;
+    private static void type(JsonGenerator json, String type) throws IOException {
+        json.writeStringField("resultType", type);
+        json.writeFieldName("result");
+    }
+
+    private static void vector(JsonGenerator json, List<Result.Sample> samples) throws IOException {
+        type(json, "vector");
+        json.writeStartArray();
         for (Result.Sample sample : samples) {
-            json.raw(first ? "{\"metric\":" : ",{\"metric\":");
+            json.writeStartObject();
+            json.writeFieldName("metric");
             RuleWriter.labels(json, sample.labels());
             FloatHistogram histogram = sample.histogram();
             if (histogram == null) {
-                json.raw(",\"value\":");
-                number(json, sample.timestampMillis(), sample.value());
+                json.writeFieldName("value");
+                point(json, sample.timestampMillis(), Numbers.sample(sample.value()));
             } else {
-                json.raw(",\"histogram\":");
+                json.writeFieldName("histogram");
                 histogram(json, sample.timestampMillis(), histogram);
             }
-            json.raw('}');
-            first = false;
+            json.writeEndObject();
         }
-        json.raw(']');
+        json.writeEndArray();
     }
 
-    private static void matrix(JsonOut json, List<Result.Series> all) {
-        json.raw("\",\"result\":[");
-        boolean first = true;
-        var times = new TimesText();
+    private static void matrix(JsonGenerator json, List<Result.Series> all) throws IOException {
+        type(json, "matrix");
+        json.writeStartArray();
+        var floats = new SampleArrayWriter(json);
         for (Result.Series series : all) {
-            json.raw(first ? "{\"metric\":" : ",{\"metric\":");
+            json.writeStartObject();
+            json.writeFieldName("metric");
             RuleWriter.labels(json, series.labels());
-            floats(json, series.points(), times);
+            floats.write(series.points());
             histograms(json, series.points());
-            json.raw('}');
-            first = false;
+            json.writeEndObject();
         }
-        json.raw(']');
+        json.writeEndArray();
     }
 
-    private static void floats(JsonOut json, Points points, TimesText times) {
-        times.of(points);
-        boolean first = true;
-        for (int i = 0; i < points.size(); i++) {
-            if (points.histogram(i) == null) {
-                json.raw(first ? ",\"values\":[" : ",");
-                times.write(json, i);
-                json.sample(points.value(i)).raw("\"]");
-                first = false;
-            }
-        }
-        if (!first) {
-            json.raw(']');
-        }
-    }
-
-    private static void histograms(JsonOut json, Points points) {
-        boolean first = true;
+    private static void histograms(JsonGenerator json, Points points) throws IOException {
+        boolean started = false;
         for (int i = 0; points.mayHoldHistograms() && i < points.size(); i++) {
             FloatHistogram histogram = points.histogram(i);
             if (histogram != null) {
-                json.raw(first ? ",\"histograms\":[" : ",");
+                if (!started) {
+                    json.writeArrayFieldStart("histograms");
+                    started = true;
+                }
                 histogram(json, points.timestampMillis(i), histogram);
-                first = false;
             }
         }
-        if (!first) {
-            json.raw(']');
+        if (started) {
+            json.writeEndArray();
         }
     }
 
-    private static void number(JsonOut json, long at, double value) {
-        json.raw('[').raw(Numbers.time(at)).raw(",\"").sample(value).raw("\"]");
+    private static void point(JsonGenerator json, long at, String value) throws IOException {
+        json.writeStartArray();
+        json.writeNumber(Numbers.time(at));
+        json.writeString(value);
+        json.writeEndArray();
     }
 
-    private static void histogram(JsonOut json, long at, FloatHistogram histogram) {
-        json.raw('[').raw(Numbers.time(at)).raw(",{\"count\":\"");
-        json.raw(Numbers.sample(histogram.count())).raw("\",\"sum\":\"");
-        json.raw(Numbers.sample(histogram.sum())).raw('"');
-        boolean first = true;
+    private static void histogram(JsonGenerator json, long at, FloatHistogram histogram)
+            throws IOException {
+        json.writeStartArray();
+        json.writeNumber(Numbers.time(at));
+        json.writeStartObject();
+        json.writeStringField("count", Numbers.sample(histogram.count()));
+        json.writeStringField("sum", Numbers.sample(histogram.sum()));
+        boolean started = false;
         for (BucketView bucket : BucketView.of(histogram)) {
             if (bucket.count() == 0) {
                 continue;
             }
-            json.raw(first ? ",\"buckets\":[[" : ",[").number(rule(bucket));
-            json.raw(",\"").raw(Numbers.sample(bucket.lower()));
-            json.raw("\",\"").raw(Numbers.sample(bucket.upper()));
-            json.raw("\",\"").raw(Numbers.sample(bucket.count())).raw("\"]");
-            first = false;
+            if (!started) {
+                json.writeArrayFieldStart("buckets");
+                started = true;
+            }
+            json.writeStartArray();
+            json.writeNumber(rule(bucket));
+            json.writeString(Numbers.sample(bucket.lower()));
+            json.writeString(Numbers.sample(bucket.upper()));
+            json.writeString(Numbers.sample(bucket.count()));
+            json.writeEndArray();
         }
-        json.raw(first ? "}]" : "]}]");
+        if (started) {
+            json.writeEndArray();
+        }
+        json.writeEndObject();
+        json.writeEndArray();
     }
 
     /// 0: open left, 1: open right, 2: open both, 3: closed both.
@@ -141,10 +149,15 @@ final class ResultWriter {
     }
 
     /// What the query cost.
-    static void stats(JsonOut json, Result.Stats stats, Duration took) {
-        json.raw(",\"stats\":{\"timings\":{\"execTotalTime\":");
-        json.raw(Numbers.json(took.toNanos() / 1e9)).raw("},\"samples\":{");
-        json.key("totalQueryableSamples", true).number(stats.queryableSamples());
-        json.key("peakSamples", false).number(stats.peakSamples()).raw("}}");
+    static void stats(JsonGenerator json, Result.Stats stats, Duration took) throws IOException {
+        json.writeObjectFieldStart("stats");
+        json.writeObjectFieldStart("timings");
+        RuleWriter.seconds(json, "execTotalTime", took);
+        json.writeEndObject();
+        json.writeObjectFieldStart("samples");
+        json.writeNumberField("totalQueryableSamples", stats.queryableSamples());
+        json.writeNumberField("peakSamples", stats.peakSamples());
+        json.writeEndObject();
+        json.writeEndObject();
     }
 }

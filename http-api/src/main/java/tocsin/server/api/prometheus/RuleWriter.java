@@ -1,5 +1,8 @@
 package tocsin.server.api.prometheus;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+
+import tocsin.json.GoJson;
 import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
 import tocsin.rules.RuleAlert;
@@ -7,6 +10,7 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,114 +23,117 @@ final class RuleWriter {
 
     private RuleWriter() {}
 
-    static void group(JsonOut json, RuleGroupView group, boolean withoutAlerts) {
-        json.raw('{');
-        json.key("name", true).text(group.spec().name());
-        json.key("file", false).text(group.spec().file());
-        json.key("rules", false).raw('[');
-        boolean first = true;
+    static void group(JsonGenerator json, RuleGroupView group, boolean withoutAlerts)
+            throws IOException {
+        json.writeStartObject();
+        json.writeStringField("name", group.spec().name());
+        json.writeStringField("file", group.spec().file());
+        json.writeArrayFieldStart("rules");
         for (RuleView rule : group.rules()) {
-            json.raw(first ? "{" : ",{");
+            json.writeStartObject();
             switch (rule.spec()) {
                 case RuleSpec.Alerting spec -> alerting(json, rule, spec, withoutAlerts);
                 case RuleSpec.Recording spec -> recording(json, rule, spec);
             }
-            json.raw('}');
-            first = false;
+            json.writeEndObject();
         }
-        json.raw(']');
-        json.key("interval", false).raw(seconds(group.interval()));
-        json.key("limit", false).number(group.spec().limit());
-        json.key("evaluationTime", false).raw(seconds(group.lastDuration()));
-        json.key("lastEvaluation", false).text(time(group.lastEvaluation()));
-        json.raw('}');
+        json.writeEndArray();
+        seconds(json, "interval", group.interval());
+        json.writeNumberField("limit", group.spec().limit());
+        seconds(json, "evaluationTime", group.lastDuration());
+        json.writeStringField("lastEvaluation", time(group.lastEvaluation()));
+        json.writeEndObject();
     }
 
     private static void alerting(
-            JsonOut json, RuleView rule, RuleSpec.Alerting spec, boolean withoutAlerts) {
-        json.key("state", true).text(rule.state());
-        json.key("name", false).text(spec.name());
-        json.key("query", false).text(rule.query());
-        json.key("duration", false).raw(seconds(spec.holdFor()));
-        json.key("keepFiringFor", false).raw(seconds(spec.keepFiringFor()));
-        json.key("labels", false);
+            JsonGenerator json, RuleView rule, RuleSpec.Alerting spec, boolean withoutAlerts)
+            throws IOException {
+        json.writeStringField("state", rule.state());
+        json.writeStringField("name", spec.name());
+        json.writeStringField("query", rule.query());
+        seconds(json, "duration", spec.holdFor());
+        seconds(json, "keepFiringFor", spec.keepFiringFor());
+        json.writeFieldName("labels");
         texts(json, spec.labels());
-        json.key("annotations", false);
+        json.writeFieldName("annotations");
         texts(json, spec.annotations());
-        json.key("alerts", false);
+        json.writeFieldName("alerts");
         if (withoutAlerts) {
-            json.raw("null");
+            json.writeNull();
         } else {
             alerts(json, rule.alerts());
         }
         end(json, rule, "alerting");
     }
 
-    private static void recording(JsonOut json, RuleView rule, RuleSpec.Recording spec) {
-        json.key("name", true).text(spec.name());
-        json.key("query", false).text(rule.query());
-        json.key("labels", false);
+    private static void recording(JsonGenerator json, RuleView rule, RuleSpec.Recording spec)
+            throws IOException {
+        json.writeStringField("name", spec.name());
+        json.writeStringField("query", rule.query());
+        json.writeFieldName("labels");
         texts(json, spec.labels());
         end(json, rule, "recording");
     }
 
-    private static void end(JsonOut json, RuleView rule, String type) {
-        json.key("health", false).text(rule.health());
+    private static void end(JsonGenerator json, RuleView rule, String type) throws IOException {
+        json.writeStringField("health", rule.health());
         if (!rule.lastError().isEmpty()) {
-            json.key("lastError", false).text(rule.lastError());
+            json.writeStringField("lastError", rule.lastError());
         }
-        json.key("evaluationTime", false).raw(seconds(rule.lastDuration()));
-        json.key("lastEvaluation", false).text(time(rule.lastEvaluation()));
-        json.key("type", false).text(type);
+        seconds(json, "evaluationTime", rule.lastDuration());
+        json.writeStringField("lastEvaluation", time(rule.lastEvaluation()));
+        json.writeStringField("type", type);
     }
 
-    static void alerts(JsonOut json, List<RuleAlert> alerts) {
-        json.raw('[');
-        boolean first = true;
+    static void alerts(JsonGenerator json, List<RuleAlert> alerts) throws IOException {
+        json.writeStartArray();
         for (RuleAlert alert : alerts) {
-            json.raw(first ? "{" : ",{");
-            json.key("labels", true);
+            json.writeStartObject();
+            json.writeFieldName("labels");
             labels(json, alert.labels());
-            json.key("annotations", false);
+            json.writeFieldName("annotations");
             labels(json, alert.annotations());
-            alert.state().ifPresent(state -> state(json, state));
-            json.key("value", false).text(Numbers.exponent(alert.value()));
-            json.raw('}');
-            first = false;
+            if (alert.state().isPresent()) {
+                state(json, alert.state().get());
+            }
+            json.writeStringField("value", Numbers.exponent(alert.value()));
+            json.writeEndObject();
         }
-        json.raw(']');
+        json.writeEndArray();
     }
 
-    private static void state(JsonOut json, AlertState state) {
+    private static void state(JsonGenerator json, AlertState state) throws IOException {
         String word =
                 switch (state) {
                     case AlertState.Pending _ -> "pending";
                     case AlertState.Firing _ -> "firing";
                     case AlertState.Resolved _ -> "inactive";
                 };
-        json.key("state", false).text(word);
-        json.key("activeAt", false).text(state.activeAt().toString());
-        if (state instanceof AlertState.Firing firing) {
-            firing.keptSince()
-                    .ifPresent(since -> json.key("keepFiringSince", false).text(since.toString()));
+        json.writeStringField("state", word);
+        json.writeStringField("activeAt", state.activeAt().toString());
+        if (state instanceof AlertState.Firing firing && firing.keptSince().isPresent()) {
+            json.writeStringField("keepFiringSince", firing.keptSince().get().toString());
         }
     }
 
     /// A label set as an object.
-    static void labels(JsonOut json, Labels labels) {
-        json.raw('{');
+    static void labels(JsonGenerator json, Labels labels) throws IOException {
+        GoJson.PROMETHEUS_LABELS.applyTo(json);
+        json.writeStartObject();
         for (int i = 0; i < labels.size(); i++) {
-            json.raw(i == 0 ? "" : ",").label(labels.name(i)).raw(':').label(labels.value(i));
+            json.writeStringField(labels.name(i), labels.value(i));
         }
-        json.raw('}');
+        json.writeEndObject();
+        GoJson.PROMETHEUS.applyTo(json);
     }
 
-    private static void texts(JsonOut json, Map<String, String> texts) {
+    private static void texts(JsonGenerator json, Map<String, String> texts) throws IOException {
         labels(json, Labels.of(texts));
     }
 
-    private static String seconds(Duration duration) {
-        return Numbers.json(duration.toNanos() / 1e9);
+    static void seconds(JsonGenerator json, String field, Duration duration) throws IOException {
+        json.writeFieldName(field);
+        json.writeNumber(Numbers.json(duration.toNanos() / 1e9));
     }
 
     private static String time(Optional<Instant> instant) {

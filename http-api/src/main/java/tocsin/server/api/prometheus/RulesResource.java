@@ -51,18 +51,16 @@ public final class RulesResource {
                         .toList();
         GroupPage page = GroupPage.of(groups, parameters);
         return Envelope.data(json -> {
-            json.raw("{\"groups\":[");
-            boolean first = true;
+            json.writeStartObject();
+            json.writeArrayFieldStart("groups");
             for (RuleGroupView group : page.groups()) {
-                json.raw(first ? "" : ",");
                 RuleWriter.group(json, group, withoutAlerts);
-                first = false;
             }
-            json.raw(']');
+            json.writeEndArray();
             if (!page.nextToken().isEmpty()) {
-                json.key("groupNextToken", false).text(page.nextToken());
+                json.writeStringField("groupNextToken", page.nextToken());
             }
-            json.raw('}');
+            json.writeEndObject();
         });
     }
 
@@ -118,9 +116,10 @@ public final class RulesResource {
             }
         }
         return Envelope.data(json -> {
-            json.raw("{\"alerts\":");
+            json.writeStartObject();
+            json.writeFieldName("alerts");
             RuleWriter.alerts(json, alerts);
-            json.raw('}');
+            json.writeEndObject();
         });
     }
 }

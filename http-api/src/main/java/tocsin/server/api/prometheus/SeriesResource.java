@@ -1,5 +1,7 @@
 package tocsin.server.api.prometheus;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -77,14 +79,11 @@ public final class SeriesResource {
                 found,
                 parameters.limit(),
                 (json, all) -> {
-                    json.raw('[');
-                    boolean first = true;
+                    json.writeStartArray();
                     for (Labels labels : all) {
-                        json.raw(first ? "" : ",");
                         RuleWriter.labels(json, labels);
-                        first = false;
                     }
-                    json.raw(']');
+                    json.writeEndArray();
                 });
     }
 
@@ -174,16 +173,17 @@ public final class SeriesResource {
         int each = count(parameters, "limit_per_metric");
         String metric = parameters.text("metric");
         return Envelope.data(json -> {
-            json.raw('{');
+            json.writeStartObject();
             int written = 0;
             for (var entry : metadata.all().entrySet()) {
                 boolean wanted = metric.isEmpty() || metric.equals(entry.getKey());
                 if (wanted && (limit < 0 || written < limit)) {
-                    json.key(entry.getKey(), written++ == 0);
+                    written++;
+                    json.writeFieldName(entry.getKey());
                     descriptions(json, entry.getValue(), each);
                 }
             }
-            json.raw('}');
+            json.writeEndObject();
         });
     }
 
@@ -200,15 +200,18 @@ public final class SeriesResource {
         }
     }
 
-    private static void descriptions(JsonOut json, List<MetadataSource.Description> all, int most) {
-        json.raw('[');
+    private static void descriptions(
+            JsonGenerator json, List<MetadataSource.Description> all, int most) throws IOException {
+        json.writeStartArray();
         int end = most <= 0 ? all.size() : Math.min(most, all.size());
         for (int i = 0; i < end; i++) {
-            json.raw(i == 0 ? "{" : ",{").key("type", true).text(all.get(i).type());
-            json.key("unit", false).text(all.get(i).unit());
-            json.key("help", false).text(all.get(i).help()).raw('}');
+            json.writeStartObject();
+            json.writeStringField("type", all.get(i).type());
+            json.writeStringField("unit", all.get(i).unit());
+            json.writeStringField("help", all.get(i).help());
+            json.writeEndObject();
         }
-        json.raw(']');
+        json.writeEndArray();
     }
 
     /// Series that have samples in the range, as far as the ends of their chunks tell. Upstream is
@@ -265,7 +268,7 @@ public final class SeriesResource {
 
     /// Writes all of a collection.
     private interface Writing<T> {
-        void write(JsonOut json, Collection<T> all);
+        void write(JsonGenerator json, Collection<T> all) throws IOException;
     }
 
     private static <T> Response limited(Collection<T> found, int limit, Writing<T> writing) {

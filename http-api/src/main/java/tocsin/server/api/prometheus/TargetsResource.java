@@ -37,12 +37,16 @@ public final class TargetsResource {
         String state = Parameters.of(uri).text("state").toLowerCase(java.util.Locale.ROOT);
         boolean active = state.isEmpty() || state.equals("any") || state.equals("active");
         boolean dropped = state.isEmpty() || state.equals("any") || state.equals("dropped");
-        return Envelope.data(json ->
-                json.raw("{\"activeTargets\":")
-                        .raw(active ? "[]" : "null")
-                        .raw(",\"droppedTargets\":[],\"droppedTargetCounts\":")
-                        .raw(dropped ? "{}" : "null")
-                        .raw('}'));
+        return Envelope.data(json -> {
+            json.writeStartObject();
+            json.writeFieldName("activeTargets");
+            JsonTree.write(json, active ? List.of() : null);
+            json.writeArrayFieldStart("droppedTargets");
+            json.writeEndArray();
+            json.writeFieldName("droppedTargetCounts");
+            JsonTree.write(json, dropped ? Map.of() : null);
+            json.writeEndObject();
+        });
     }
 
     /// What targets said of their metrics.

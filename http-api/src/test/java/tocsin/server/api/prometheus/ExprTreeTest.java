@@ -4,23 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.json.GoJson;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 class ExprTreeTest {
-    private static String tree(String query) {
+    private static String tree(String query) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        var json = new JsonOut(bytes);
-        JsonTree.write(json, ExprTree.of(Parser.parse(query, ParserOptions.ALL)));
-        json.flush();
+        GoJson.PROMETHEUS.write(
+                bytes,
+                json -> JsonTree.write(json, ExprTree.of(Parser.parse(query, ParserOptions.ALL))));
         return bytes.toString(StandardCharsets.UTF_8).replace('"', '\'');
     }
 
     @Test
-    void aSelectorHasItsNameItsMatchersAndItsTime() {
+    void aSelectorHasItsNameItsMatchersAndItsTime() throws IOException {
         assertThat(tree("up{job!='a'} offset -1m @ 1.5"))
                 .isEqualTo(
                         "{'anchored':false,'matchers':[{'name':'job','type':'!=','value':'a'},"
@@ -33,7 +35,7 @@ class ExprTreeTest {
     }
 
     @Test
-    void aComputedDurationStandsAsATree() {
+    void aComputedDurationStandsAsATree() throws IOException {
         assertThat(tree("rate(up[(step() + 1m)])"))
                 .contains(
                         "'range':0,'rangeExpr':{'lhs':{'lhs':null,'op':'step','rhs':null,"
@@ -43,7 +45,7 @@ class ExprTreeTest {
     }
 
     @Test
-    void matchingIsThereForVectorsOnly() {
+    void matchingIsThereForVectorsOnly() throws IOException {
         assertThat(tree("a / on(job) group_left(team) b"))
                 .contains(
                         "'matching':{'card':'many-to-one','fillValues':{'lhs':null,'rhs':null},"
@@ -53,7 +55,7 @@ class ExprTreeTest {
     }
 
     @Test
-    void callsAndAggregationsTellTheirSignature() {
+    void callsAndAggregationsTellTheirSignature() throws IOException {
         assertThat(tree("topk without(job) (3, round(-(a), 0.1))"))
                 .isEqualTo(
                         "{'expr':{'args':[{'expr':{'expr':"
@@ -67,7 +69,7 @@ class ExprTreeTest {
     }
 
     @Test
-    void aSubqueryAndTextsAreTold() {
+    void aSubqueryAndTextsAreTold() throws IOException {
         assertThat(tree("max_over_time(a[1h:5m])"))
                 .contains("'range':3600000", "'step':300000", "'stepExpr':null", "'subquery'");
         assertThat(tree("'x'")).isEqualTo("{'type':'stringLiteral','val':'x'}");

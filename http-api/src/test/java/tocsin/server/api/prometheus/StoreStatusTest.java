@@ -4,24 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.json.GoJson;
 import tocsin.labels.Labels;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 class StoreStatusTest {
     @Test
-    void theLargestComeFirstAndNamesBreakTies() {
+    void theLargestComeFirstAndNamesBreakTies() throws IOException {
         var status = new StoreStatus();
         status.add(Labels.of("__name__", "up", "job", "a"));
         status.add(Labels.of("__name__", "up", "job", "bb"));
         status.add(Labels.of("__name__", "down", "job", "a"));
 
         var bytes = new ByteArrayOutputStream();
-        var json = new JsonOut(bytes);
-        JsonTree.write(json, status.tree(Map.of("chunkCount", 7L), 2));
-        json.flush();
+        GoJson.PROMETHEUS.write(
+                bytes, json -> JsonTree.write(json, status.tree(Map.of("chunkCount", 7L), 2)));
 
         assertThat(bytes.toString(StandardCharsets.UTF_8).replace('"', '\''))
                 .isEqualTo(

@@ -4,18 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.json.GoJson;
 import tocsin.promql.eval.Points;
 import tocsin.promql.eval.Result.Point;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/// What is written by the short ways is what the long ones write.
-final class JsonOutTest {
+final class SampleArrayWriterTest {
     private static final double[] ODD = {
         0.0,
         -0.0,
@@ -46,18 +49,45 @@ final class JsonOutTest {
         Double.NEGATIVE_INFINITY
     };
 
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final JsonOut json = new JsonOut(out);
+    /// Writes each series twice, so that the second uses the cached timestamps.
+    private static void assertWritten(List<List<Point>> all) throws IOException {
+        var out = new ByteArrayOutputStream();
+        var expected = new ArrayList<String>();
+        GoJson.PROMETHEUS.write(
+                out,
+                json -> {
+                    var writer = new SampleArrayWriter(json);
+                    json.writeStartArray();
+                    for (List<Point> series : all) {
+                        Points points = Points.of(series);
+                        for (int i = 0; i < 2; i++) {
+                            json.writeStartObject();
+                            writer.write(points);
+                            json.writeEndObject();
+                            expected.add(expected(series));
+                        }
+                    }
+                    json.writeEndArray();
+                });
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .isEqualTo("[" + String.join(",", expected) + "]");
+    }
 
-    private String written() {
-        json.flush();
-        return out.toString(StandardCharsets.UTF_8);
+    private static String expected(List<Point> series) {
+        return series.stream()
+                .map(point ->
+                        "["
+                                + Numbers.time(point.timestampMillis())
+                                + ",\""
+                                + Numbers.sample(point.value())
+                                + "\"]")
+                .collect(Collectors.joining(",", "{\"values\":[", "]}"));
     }
 
     @Test
-    void valuesAreWrittenAsNumbersWritesThem() {
+    void valuesAreWrittenAsNumbersWritesThem() throws IOException {
         var random = new Random(9);
-        var wanted = new StringBuilder();
+        var points = new ArrayList<Point>();
         for (int i = 0; i < 20_000; i++) {
             double value =
                     switch (random.nextInt(4)) {
@@ -66,11 +96,9 @@ final class JsonOutTest {
                         case 2 -> random.nextLong() / Math.pow(10, random.nextInt(20));
                         default -> Math.rint(random.nextLong() / Math.pow(10, random.nextInt(20)));
                     };
-            json.sample(value).raw(i % 100 == 0 ? "; and a longer text between them" : ";");
-            wanted.append(Numbers.sample(value))
-                    .append(i % 100 == 0 ? "; and a longer text between them" : ";");
+            points.add(new Point(i, value, null));
         }
-        assertThat(written()).isEqualTo(wanted.toString());
+        assertWritten(List.of(points));
     }
 
     @Test
@@ -92,23 +120,16 @@ final class JsonOutTest {
     }
 
     @Test
-    void timesThatAreSharedAreWrittenOnceAndRightly() {
-        var wanted = new StringBuilder();
-        var times = new TimesText();
+    void eachSeriesHasItsOwnTimestamps() throws IOException {
+        var all = new ArrayList<List<Point>>();
         for (int series = 0; series < 50; series++) {
             long start = series % 3 == 0 ? -1_000 : 1_767_225_600_000L + series;
             List<Point> points =
                     LongStream.range(0, 40)
                             .mapToObj(i -> new Point(start + 77 * i, i, null))
                             .toList();
-            times.of(Points.of(points));
-            for (int i = 0; i < points.size(); i++) {
-                times.write(json, i);
-                wanted.append('[')
-                        .append(Numbers.time(points.get(i).timestampMillis()))
-                        .append(",\"");
-            }
+            all.add(points);
         }
-        assertThat(written()).isEqualTo(wanted.toString());
+        assertWritten(all);
     }
 }

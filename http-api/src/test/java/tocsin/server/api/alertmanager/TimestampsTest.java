@@ -1,0 +1,24 @@
+package tocsin.server.api.alertmanager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.time.Instant;
+
+class TimestampsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "2026-01-02T03:04:05.678Z, 2026-01-02T03:04:05.678Z",
+        "1969-12-31T23:59:59.999999999Z, 1969-12-31T23:59:59.999Z",
+        "0001-01-01T00:00:00Z, 0001-01-01T00:00:00.000Z",
+        "0000-02-29T00:00:00.010Z, 0000-02-29T00:00:00.010Z",
+        "9999-12-31T23:59:59Z, 9999-12-31T23:59:59.000Z",
+        "+12345-01-01T00:00:00Z, 12345-01-01T00:00:00.000Z",
+        "-0001-01-01T00:00:00Z, -1-01-01T00:00:00.000Z"
+    })
+    void formatsUtcWithMilliseconds(Instant time, String expected) {
+        assertThat(Timestamps.format(time)).isEqualTo(expected);
+    }
+}
