@@ -14,7 +14,18 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>cluster-mesh</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId></dependency>
-    <dependency><groupId>io.dropwizard</groupId><artifactId>dropwizard-core</artifactId></dependency>
+    <!-- Dropwizard's command line, YAML configuration, JMX reporter and setuid support are not used. -->
+    <dependency>
+      <groupId>io.dropwizard</groupId><artifactId>dropwizard-core</artifactId>
+      <exclusions>
+        <exclusion><groupId>net.sourceforge.argparse4j</groupId><artifactId>argparse4j</artifactId></exclusion>
+        <exclusion><groupId>io.dropwizard</groupId><artifactId>dropwizard-configuration</artifactId></exclusion>
+        <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-text</artifactId></exclusion>
+        <exclusion><groupId>org.slf4j</groupId><artifactId>jcl-over-slf4j</artifactId></exclusion>
+        <exclusion><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-jmx</artifactId></exclusion>
+        <exclusion><groupId>net.java.dev.jna</groupId><artifactId>jna-jpms</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>org.eclipse.jetty.http2</groupId><artifactId>jetty-http2-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-java-server</artifactId><scope>runtime</scope></dependency>

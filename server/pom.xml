@@ -23,6 +23,12 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>web-ui</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>cli</artifactId></dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId><artifactId>guava</artifactId>
+      <exclusions>
+        <exclusion><groupId>com.google.guava</groupId><artifactId>listenablefuture</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId></dependency>
@@ -32,6 +38,26 @@
 
   <build>
     <plugins>
+      <!-- Every jar in lib/ is on the class path, so jars of an earlier build must go, with the AOT cache made from them. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>clean-lib</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes><include>lib/*.jar</include><include>tocsin.aot</include></includes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The distribution is a class path: this module's jar beside lib/, which suits the AOT cache. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -11,9 +11,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// What Atomix's line drags in and a mesh has no use for does not ship, and is not missed: these
-/// tests run on the distribution's class path and what testing adds to it, so what is absent here
-/// is absent there, and members form, replicate and claim without it (`MainJobIT`).
+/// Unused transitive dependencies are not shipped. The test class path contains the whole
+/// distribution, so a library that is absent here is absent there. `MainJobIT` runs a cluster
+/// without them.
 class DistributionTest {
     private static final List<String> CLASS_PATH =
             Arrays.asList(
@@ -59,5 +59,33 @@ class DistributionTest {
                 .allMatch(name ->
                         name.matches("zeebe-(atomix-cluster|atomix-utils|util)-[0-9.]+\\.jar"))
                 .hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HdrHistogram",
+                "LatencyUtils",
+                "agrona",
+                "argparse4j",
+                "commons-text",
+                "dropwizard-configuration",
+                "jcl-over-slf4j",
+                "jna-jpms",
+                "listenablefuture",
+                "metrics-jmx",
+                "micrometer-observation",
+                "netty-codec",
+                "netty-codec-compression",
+                "netty-codec-dns",
+                "netty-codec-marshalling",
+                "netty-codec-protobuf",
+                "netty-resolver-dns",
+                "netty-transport-classes-epoll"
+            })
+    void unusedLibraryIsExcluded(String artifact) {
+        assertThat(CLASS_PATH)
+                .map(entry -> new File(entry).getName())
+                .noneMatch(name -> name.matches(artifact + "-[0-9].*"));
     }
 }
