@@ -19,8 +19,8 @@ import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Which role each endpoint needs that is not a `GET` for everybody who may look. Whoever adds one
-/// writes it down here.
+/// Lists the role of every Jersey endpoint that is not a `GET` for viewers. `AlertPostHandlerTest`
+/// covers `POST /api/v2/alerts`.
 class EndpointRolesTest {
     private static final String NEEDED =
             """
@@ -54,7 +54,6 @@ class EndpointRolesTest {
             POST /api/v1/read viewer
             POST /api/v1/series viewer
             POST /api/v1/write editor
-            POST /api/v2/alerts editor
             POST /api/v2/silences editor
             POST /receiver editor
             POST /rules/replay editor

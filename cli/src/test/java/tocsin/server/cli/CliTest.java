@@ -14,6 +14,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.server.api.alertmanager.AlertBounds;
+import tocsin.server.api.alertmanager.AlertPostHandler;
 import tocsin.server.api.alertmanager.AlertsResource;
 import tocsin.server.api.alertmanager.ApiMetrics;
 import tocsin.server.api.alertmanager.ClusterStatus;
@@ -72,9 +73,9 @@ class CliTest {
                         List.of(
                                 new Errors(List.of(conventions)),
                                 conventions,
-                                new AlertsResource(
+                                new AlertsResource(alerting, matchers),
+                                new AlertPostHandler(
                                         alerting,
-                                        matchers,
                                         parser::accepts,
                                         AlertBounds.NONE,
                                         AlertPool.small(),

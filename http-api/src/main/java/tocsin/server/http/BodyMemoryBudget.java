@@ -9,6 +9,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.concurrent.RejectedExecutionException;
 
 /// Limits the body bytes of all requests in progress to an eighth of the heap. Bytes are charged as
@@ -16,7 +17,6 @@ import java.util.concurrent.RejectedExecutionException;
 ///
 /// Posted alerts draw on a reserve first, so that a flood of samples or queries cannot block them.
 final class BodyMemoryBudget {
-    private static final String ALERTS_PATH = "/api/v2/alerts";
     private static final long MIN_SHARED_BYTES = 32L << 20;
     private static final long RESERVE_BYTES = 64L << 20;
     private static final long MAX_RESERVE_BYTES_PER_REQUEST = 8L << 20;
@@ -36,39 +36,41 @@ final class BodyMemoryBudget {
                 metrics,
                 "tocsin_http_body_bytes",
                 "Body bytes of requests in progress. At the limit, an eighth of the heap, requests"
-                    + " get 503.");
+                        + " get 503.");
         reserve.register(
                 metrics,
                 "tocsin_http_shortcut_body_bytes",
                 "Body bytes of alert posts in progress. Beyond their reserve of 64 MiB they count"
-                    + " in tocsin_http_body_bytes.");
+                        + " in tocsin_http_body_bytes.");
         incomplete =
                 Gauge.builder()
                         .name("tocsin_http_unread_post_bytes")
                         .help(
                                 "Bytes received of request bodies that have not been read to the"
-                                    + " end.")
+                                        + " end.")
                         .withoutExemplars()
                         .register(metrics);
     }
 
-    /// Charges a request's body to the budget.
-    ///
-    /// @param path the request's path below the route prefix
-    Metered metered(HttpServletRequest request, String path) {
-        return new Metered(request, path.equals(ALERTS_PATH) ? MAX_RESERVE_BYTES_PER_REQUEST : 0);
+    /// An account that draws on the shared budget only.
+    Account account() {
+        return new Account(0);
     }
 
-    /// A request whose body is charged to the budget until it is closed.
-    final class Metered extends HttpServletRequestWrapper implements AutoCloseable {
+    /// An account that draws on the reserve first.
+    Account priorityAccount() {
+        return new Account(MAX_RESERVE_BYTES_PER_REQUEST);
+    }
+
+    /// The bytes charged for one request. Closing it releases them.
+    final class Account implements AutoCloseable {
         private final long maxReserveBytes;
         private int sharedPieces;
         private int reservePieces;
         private long read;
         private long incompleteBytes;
 
-        private Metered(HttpServletRequest request, long maxReserveBytes) {
-            super(request);
+        private Account(long maxReserveBytes) {
             this.maxReserveBytes = maxReserveBytes;
         }
 
@@ -103,9 +105,32 @@ final class BodyMemoryBudget {
             incompleteBytes = 0;
         }
 
-        @Override
-        public ServletInputStream getInputStream() throws IOException {
-            ServletInputStream body = super.getInputStream();
+        HttpServletRequest metered(HttpServletRequest request) {
+            return new HttpServletRequestWrapper(request) {
+                @Override
+                public ServletInputStream getInputStream() throws IOException {
+                    return servletStream(super.getInputStream());
+                }
+            };
+        }
+
+        InputStream metered(InputStream body) {
+            return new InputStream() {
+                @Override
+                public int read() throws IOException {
+                    int octet = body.read();
+                    count(octet < 0 ? -1 : 1);
+                    return octet;
+                }
+
+                @Override
+                public int read(byte[] into, int from, int length) throws IOException {
+                    return count(body.read(into, from, length));
+                }
+            };
+        }
+
+        private ServletInputStream servletStream(ServletInputStream body) {
             return new ServletInputStream() {
                 @Override
                 public boolean isFinished() {

@@ -5,9 +5,12 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -23,47 +26,74 @@ final class Deadlines {
 
     void run(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (!timeout.isPositive()) {
-            chain.doFilter(request, response);
-            return;
-        }
-        Thread server = Thread.currentThread();
-        var over = new AtomicBoolean();
-        var interrupted = new AtomicBoolean();
-        var alarm = CompletableFuture.delayedExecutor(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        alarm.execute(() -> {
-            if (over.compareAndSet(false, true)) {
-                server.interrupt();
-                interrupted.set(true);
-            }
-        });
-        try {
+        Deadline deadline = start();
+        try (deadline) {
             chain.doFilter(request, response);
         } finally {
-            boolean inTime = over.compareAndSet(false, true);
-            if (!inTime) {
-                awaitInterrupt(interrupted);
-                giveUp(response);
+            if (deadline.isExceeded()) {
+                sendTimeout(response);
             }
         }
     }
 
-    /// The alarm has won, so that the interrupt has come or is about to: it must not reach the next
-    /// request of this thread.
-    private static void awaitInterrupt(AtomicBoolean interrupted) {
-        while (!interrupted.get()) {
-            Thread.onSpinWait();
+    /// Starts the timeout of the current thread's request.
+    Deadline start() {
+        var deadline = new Deadline();
+        if (timeout.isPositive()) {
+            deadline.timer =
+                    ForkJoinPool.commonPool()
+                            .schedule(deadline::expire, timeout.toNanos(), TimeUnit.NANOSECONDS);
         }
-        Thread.interrupted();
+        return deadline;
     }
 
-    private void giveUp(HttpServletResponse response) throws IOException {
+    /// The body of the response to a request that timed out.
+    String message() {
+        return "Exceeded configured timeout of " + timeout + ".\n";
+    }
+
+    /// Interrupts one thread, unless that thread closes it first.
+    static final class Deadline implements AutoCloseable {
+        private final Thread thread = Thread.currentThread();
+        private final AtomicBoolean decided = new AtomicBoolean();
+        private volatile boolean exceeded;
+        private @Nullable Future<?> timer;
+
+        private void expire() {
+            if (decided.compareAndSet(false, true)) {
+                thread.interrupt();
+                exceeded = true;
+            }
+        }
+
+        boolean isExceeded() {
+            return exceeded;
+        }
+
+        @Override
+        public void close() {
+            if (timer == null) {
+                return;
+            }
+            if (decided.compareAndSet(false, true)) {
+                timer.cancel(false);
+                return;
+            }
+            // The interrupt must not reach this thread's next request.
+            while (!exceeded) {
+                Thread.onSpinWait();
+            }
+            Thread.interrupted();
+        }
+    }
+
+    private void sendTimeout(HttpServletResponse response) throws IOException {
         if (response.isCommitted()) {
             return;
         }
         response.reset();
         response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
         response.setContentType("text/plain; charset=utf-8");
-        response.getWriter().write("Exceeded configured timeout of " + timeout + ".\n");
+        response.getWriter().write(message());
     }
 }

@@ -47,20 +47,25 @@ public final class Errors implements ExceptionMapper<Throwable> {
     @Override
     public Response toResponse(Throwable thrown) {
         String path = "/" + uri.getPath().replaceFirst("^/", "");
+        String type = headers.getHeaderString(HttpHeaders.CONTENT_TYPE);
+        return toResponse(thrown, new FailedRequest(shape(path), path, request.getMethod(), type));
+    }
+
+    static Response toResponse(Throwable thrown, FailedRequest failed) {
         if (thrown instanceof WebApplicationException web) {
             Response response = web.getResponse();
             return response.hasEntity() || response.getStatus() < 400
                     ? response
-                    : answer(path, response.getStatus(), allowed(response));
+                    : failed.answer(response.getStatus(), allowed(response));
         }
         if (thrown instanceof RoleException) {
-            return shape(path).forbidden(String.valueOf(thrown.getMessage()));
+            return failed.shape().forbidden(String.valueOf(thrown.getMessage()));
         }
         if (isCausedBy(thrown, BoundedInput.TooLong.class)) {
-            return answer(path, 413, List.of());
+            return failed.answer(413, List.of());
         }
         if (isCausedBy(thrown, RejectedExecutionException.class)) {
-            return Response.fromResponse(answer(path, 503, List.of()))
+            return Response.fromResponse(failed.answer(503, List.of()))
                     .header(HttpHeaders.RETRY_AFTER, "1")
                     .build();
         }
@@ -73,21 +78,19 @@ public final class Errors implements ExceptionMapper<Throwable> {
                     .build();
         }
         if (!isCausedBy(thrown, EOFException.class)) {
-            LOG.atError().addKeyValue("path", path).log("a request failed", thrown);
+            LOG.atError().addKeyValue("path", failed.path()).log("a request failed", thrown);
         }
-        return answer(path, 500, List.of());
+        return failed.answer(500, List.of());
     }
 
-    private Response answer(String path, int status, List<String> allowed) {
-        String type = headers.getHeaderString(HttpHeaders.CONTENT_TYPE);
-        return shape(path)
-                .answer(
-                        new ErrorShape.Problem(
-                                status,
-                                path,
-                                request.getMethod(),
-                                type == null ? "" : type,
-                                allowed));
+    /// What an error response needs to know about its request.
+    record FailedRequest(
+            ErrorShape shape, String path, String method, @Nullable String contentType) {
+        private Response answer(int status, List<String> allowed) {
+            return shape.answer(
+                    new ErrorShape.Problem(
+                            status, path, method, contentType == null ? "" : contentType, allowed));
+        }
     }
 
     private ErrorShape shape(String path) {

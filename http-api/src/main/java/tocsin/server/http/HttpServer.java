@@ -17,6 +17,7 @@ import org.glassfish.jersey.CommonProperties;
 import org.glassfish.jersey.server.ServerProperties;
 
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -33,7 +34,7 @@ public final class HttpServer implements AutoCloseable {
 
     /// Starts to listen and to answer, without encryption and to everybody.
     ///
-    /// @param resources JAX-RS resources, filters and providers
+    /// @param resources JAX-RS resources, filters and providers, and [FastPathHandler]s
     /// @throws Exception when an address cannot be had
     public static HttpServer start(
             HttpSettings settings, Collection<Object> resources, PrometheusRegistry metrics)
@@ -43,7 +44,7 @@ public final class HttpServer implements AutoCloseable {
 
     /// Starts to listen and to answer.
     ///
-    /// @param resources JAX-RS resources, filters and providers
+    /// @param resources JAX-RS resources, filters and providers, and [FastPathHandler]s
     /// @throws Exception when an address cannot be had
     public static HttpServer start(
             HttpSettings settings,
@@ -60,28 +61,34 @@ public final class HttpServer implements AutoCloseable {
                         HttpServer.class.getClassLoader(),
                         new HealthCheckRegistry(),
                         new Configuration());
-        addFilters(environment, settings, metrics);
+        var roles = new Roles(metrics);
+        var deadlines = new Deadlines(settings.timeout());
+        var bodies = new BodyMemoryBudget(metrics);
+        var limits = new RequestLimits(settings.getConcurrency(), deadlines, bodies, metrics);
+        environment
+                .servlets()
+                .addFilter("limits", limits)
+                .addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST), false, "/*");
         var jersey = environment.jersey();
         jersey.property(ServerProperties.WADL_FEATURE_DISABLE, true);
         jersey.property(CommonProperties.FEATURE_AUTO_DISCOVERY_DISABLE, true);
         jersey.property(CommonProperties.METAINF_SERVICES_LOOKUP_DISABLE, true);
         jersey.property(ServerProperties.RESPONSE_SET_STATUS_OVER_SEND_ERROR, true);
         jersey.property(ServerProperties.LOCATION_HEADER_RELATIVE_URI_RESOLUTION_DISABLED, true);
-        jersey.register(new Roles(metrics));
+        jersey.register(roles);
         jersey.register(new BodyLimits());
-        resources.forEach(jersey::register);
-        Server jetty = new JettyFactory(settings, security, metrics).build(environment);
+        var handlers = new ArrayList<FastPathHandler>();
+        for (Object resource : resources) {
+            if (resource instanceof FastPathHandler handler) {
+                handlers.add(handler);
+            } else {
+                jersey.register(resource);
+            }
+        }
+        var router = new FastPathRouter(settings.prefix(), handlers, roles, deadlines, bodies);
+        Server jetty = new JettyFactory(settings, security, router, metrics).build(environment);
         jetty.start();
         return new HttpServer(jetty);
-    }
-
-    private static void addFilters(
-            Environment environment, HttpSettings settings, PrometheusRegistry metrics) {
-        var limits = new RequestLimits(settings.getConcurrency(), settings.timeout(), metrics);
-        environment
-                .servlets()
-                .addFilter("limits", limits)
-                .addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST), false, "/*");
     }
 
     /// The addresses really listened on.

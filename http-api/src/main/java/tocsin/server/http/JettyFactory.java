@@ -38,11 +38,17 @@ final class JettyFactory extends AbstractServerFactory {
 
     private final HttpSettings settings;
     private final WebSecurity security;
+    private final FastPathRouter router;
     private final PrometheusRegistry registry;
 
-    JettyFactory(HttpSettings settings, WebSecurity security, PrometheusRegistry registry) {
+    JettyFactory(
+            HttpSettings settings,
+            WebSecurity security,
+            FastPathRouter router,
+            PrometheusRegistry registry) {
         this.settings = settings;
         this.security = security;
+        this.router = router;
         this.registry = registry;
         var log = new LogbackAccessRequestLogFactory();
         log.setAppenders(new ArrayList<>());
@@ -88,7 +94,8 @@ final class JettyFactory extends AbstractServerFactory {
                             .build(server, environment.metrics(), address.toString(), threads));
         }
         server.addBean(connections(server));
-        var door = new FrontDoor(settings.prefix(), application);
+        router.setHandler(application);
+        var door = new FrontDoor(settings.prefix(), router);
         var clients = new SlowClientLimiter(maxSlowClients(), registry, security.guard(door));
         server.setHandler(addGracefulHandler(clients));
         return server;

@@ -13,7 +13,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 
@@ -37,12 +36,16 @@ final class RequestLimits implements Filter {
     private final Counter refused;
     private final Gauge inFlight;
 
-    RequestLimits(int concurrency, Duration timeout, PrometheusRegistry metrics) {
+    RequestLimits(
+            int concurrency,
+            Deadlines deadlines,
+            BodyMemoryBudget bodies,
+            PrometheusRegistry metrics) {
         this.concurrency = concurrency;
         this.gets = new Semaphore(concurrency);
         this.samples = new Semaphore(concurrency);
-        this.deadlines = new Deadlines(timeout);
-        this.bodies = new BodyMemoryBudget(metrics);
+        this.deadlines = deadlines;
+        this.bodies = bodies;
         this.refused =
                 Counter.builder()
                         .name("alertmanager_http_concurrency_limit_exceeded_total")
@@ -67,8 +70,8 @@ final class RequestLimits implements Filter {
         var http = (HttpServletRequest) request;
         String path = http.getRequestURI().substring(http.getContextPath().length());
         if (!http.getMethod().equals("GET") || UNLIMITED.contains(path) || path.startsWith("/-/")) {
-            try (BodyMemoryBudget.Metered metered = bodies.metered(http, path)) {
-                deadlines.run(metered, (HttpServletResponse) response, chain);
+            try (var account = bodies.account()) {
+                deadlines.run(account.metered(http), (HttpServletResponse) response, chain);
             }
             return;
         }

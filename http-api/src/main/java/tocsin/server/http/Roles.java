@@ -52,6 +52,14 @@ public final class Roles implements DynamicFeature {
         return reads ? Role.VIEWER : Role.EDITOR;
     }
 
+    /// Throws [RoleException] unless the caller has the role.
+    void require(Caller caller, Role needed) {
+        if (!caller.role().includes(needed)) {
+            forbidden.labelValues(needed.word()).inc();
+            throw new RoleException(caller, needed);
+        }
+    }
+
     private final class Gate implements ContainerRequestFilter {
         private final Role needed;
 
@@ -63,10 +71,7 @@ public final class Roles implements DynamicFeature {
         public void filter(ContainerRequestContext request) {
             Caller caller = Caller.of(request.getProperty(Caller.ATTRIBUTE));
             caller.leaveIn(request.getHeaders());
-            if (!caller.role().includes(needed)) {
-                forbidden.labelValues(needed.word()).inc();
-                throw new RoleException(caller, needed);
-            }
+            require(caller, needed);
         }
     }
 }

@@ -8,14 +8,10 @@ import static tocsin.server.http.SharedRoom.PIECE;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 
-import jakarta.servlet.ReadListener;
-import jakarta.servlet.ServletInputStream;
-import jakarta.servlet.http.HttpServletRequest;
-
 import org.junit.jupiter.api.Test;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.util.concurrent.RejectedExecutionException;
 
 class BodyMemoryBudgetTest {
@@ -25,8 +21,8 @@ class BodyMemoryBudgetTest {
 
     @Test
     void alertsAreReadWhenOtherRequestsHaveUsedUpTheBudget() throws IOException {
-        try (var samples = request("/api/v1/write");
-                var alerts = request("/api/v2/alerts")) {
+        try (var samples = budget.account();
+                var alerts = budget.priorityAccount()) {
             read(samples, 2);
             assertThatThrownBy(() -> read(samples, 1))
                     .isInstanceOf(RejectedExecutionException.class);
@@ -41,15 +37,16 @@ class BodyMemoryBudgetTest {
 
     @Test
     void alertsAreLimitedToTheReservePlusTheSharedBudget() throws IOException {
-        try (var alerts = request("/api/v2/alerts")) {
+        try (var alerts = budget.priorityAccount()) {
             read(alerts, 3);
             assertThatThrownBy(() -> read(alerts, 1))
                     .isInstanceOf(RejectedExecutionException.class);
         }
     }
 
-    private static void read(HttpServletRequest request, int pieces) throws IOException {
-        request.getInputStream().skipNBytes((long) pieces * PIECE);
+    private static void read(BodyMemoryBudget.Account account, int pieces) throws IOException {
+        account.metered(new ByteArrayInputStream(new byte[pieces * PIECE]))
+                .skipNBytes((long) pieces * PIECE);
     }
 
     private double gauge(String name) {
@@ -57,41 +54,5 @@ class BodyMemoryBudgetTest {
                 .getDataPoints()
                 .getFirst()
                 .getValue();
-    }
-
-    private BodyMemoryBudget.Metered request(String path) {
-        Object request =
-                Proxy.newProxyInstance(
-                        getClass().getClassLoader(),
-                        new Class<?>[] {HttpServletRequest.class},
-                        (_, _, _) -> new EndlessBody());
-        return budget.metered((HttpServletRequest) request, path);
-    }
-
-    private static final class EndlessBody extends ServletInputStream {
-        @Override
-        public int read() {
-            return 0;
-        }
-
-        @Override
-        public int read(byte[] into, int from, int length) {
-            return length;
-        }
-
-        @Override
-        public boolean isFinished() {
-            return false;
-        }
-
-        @Override
-        public boolean isReady() {
-            return true;
-        }
-
-        @Override
-        public void setReadListener(ReadListener listener) {
-            throw new UnsupportedOperationException();
-        }
     }
 }

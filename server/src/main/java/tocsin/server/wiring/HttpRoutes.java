@@ -7,6 +7,7 @@ import tocsin.labels.MatcherParser;
 import tocsin.promql.parse.Parser;
 import tocsin.rules.RuleGroupView;
 import tocsin.server.api.alertmanager.AlertBounds;
+import tocsin.server.api.alertmanager.AlertPostHandler;
 import tocsin.server.api.alertmanager.AlertsResource;
 import tocsin.server.api.alertmanager.ApiMetrics;
 import tocsin.server.api.alertmanager.Conventions;
@@ -122,10 +123,10 @@ record HttpRoutes(
         Function<String, Matcher> matchers = parser::one;
         var metrics = new ApiMetrics(registry);
         List<Object> pages = new ArrayList<>();
+        pages.add(new AlertsResource(alerting, matchers));
         pages.add(
-                new AlertsResource(
+                new AlertPostHandler(
                         alerting,
-                        matchers,
                         parser::accepts,
                         settings.bounds(),
                         pipeline.pipeline().pool(),

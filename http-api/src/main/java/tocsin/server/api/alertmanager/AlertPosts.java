@@ -120,19 +120,21 @@ final class AlertPosts {
     /// Describes a new or changed alert, sharing strings with other alerts.
     private Description describe(Labels labels, Post post) {
         return new Description(
-                Labels.ofSorted(interned(labels), labels.fingerprintBits()),
-                Labels.ofSorted(interned(labels(post.annotations))),
-                pool.texts().of(post.generatorUrl));
+                interned(labels), interned(labels(post.annotations)), interned(post.generatorUrl));
+    }
+
+    private String interned(String text) {
+        return pool.texts().of(BodyReader.wellFormed(text));
     }
 
     /// Jackson has already interned the names.
-    private String[] interned(Labels labels) {
+    private Labels interned(Labels labels) {
         var pairs = new String[2 * labels.size()];
         for (int i = 0; i < labels.size(); i++) {
             pairs[2 * i] = labels.name(i);
-            pairs[2 * i + 1] = pool.texts().of(labels.value(i));
+            pairs[2 * i + 1] = interned(labels.value(i));
         }
-        return pairs;
+        return Labels.ofSorted(pairs);
     }
 
     /// Prometheus sends labels sorted and without empty values, so they rarely need a copy.
@@ -193,7 +195,7 @@ final class AlertPosts {
                         601,
                         index
                                 + ".generatorURL in body must be of type uri: "
-                                + Quoting.quote(post.generatorUrl));
+                                + Quoting.quote(BodyReader.wellFormed(post.generatorUrl)));
             }
             return post;
         }
@@ -207,7 +209,7 @@ final class AlertPosts {
                 case "annotations" -> post.annotations = reader.pairs();
                 case "startsat" -> post.startsAt = startsAt.read(reader);
                 case "endsat" -> post.endsAt = endsAt.read(reader);
-                case "generatorurl" -> post.generatorUrl = reader.text().orElse("");
+                case "generatorurl" -> post.generatorUrl = reader.rawText().orElse("");
                 default -> {
                     return false;
                 }
@@ -222,7 +224,7 @@ final class AlertPosts {
         private Optional<Instant> time = Optional.empty();
 
         Optional<Instant> read(BodyReader reader) throws IOException {
-            Optional<String> next = reader.text();
+            Optional<String> next = reader.rawText();
             if (!next.equals(text)) {
                 time = next.flatMap(reader::parseTime);
                 text = next;

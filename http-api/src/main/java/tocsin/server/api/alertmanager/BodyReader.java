@@ -120,15 +120,20 @@ final class BodyReader implements AutoCloseable {
 
     /// A string; empty for `null`.
     Optional<String> text() throws IOException {
+        return rawText().map(BodyReader::wellFormed);
+    }
+
+    /// A string that may contain lone surrogates; empty for `null`.
+    Optional<String> rawText() throws IOException {
         if (isNull()) {
             return Optional.empty();
         }
         expect(JsonToken.VALUE_STRING, "string");
-        return Optional.of(wellFormed(parser.getText()));
+        return Optional.of(parser.getText());
     }
 
-    /// What Go keeps of a text: half a surrogate pair is no character. Fingerprints depend on it.
-    private static String wellFormed(String text) {
+    /// Replaces lone surrogates with U+FFFD, as Go does. Fingerprints depend on it.
+    static String wellFormed(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
                 return text.codePoints()
@@ -161,7 +166,7 @@ final class BodyReader implements AutoCloseable {
         try {
             return Timestamps.parse(text);
         } catch (DateTimeException _) {
-            throw malformed("parsing time \"" + text + "\": expected RFC 3339");
+            throw malformed("parsing time \"" + wellFormed(text) + "\": expected RFC 3339");
         }
     }
 
@@ -173,12 +178,13 @@ final class BodyReader implements AutoCloseable {
         String[] read = pairs();
         var values = new LinkedHashMap<String, String>();
         for (int i = 0; i < read.length; i += 2) {
-            values.put(read[i], read[i + 1]);
+            values.put(read[i], wellFormed(read[i + 1]));
         }
         return Optional.of(values);
     }
 
     /// The keys and string values of an object, alternating, in the order sent; none for `null`.
+    /// Values have not been through [#wellFormed].
     String[] pairs() throws IOException {
         if (isNull()) {
             return new String[0];
@@ -191,7 +197,7 @@ final class BodyReader implements AutoCloseable {
             }
             String value = parser.nextTextValue();
             pairs[size++] = key;
-            pairs[size++] = value == null ? text().orElse("") : wellFormed(value);
+            pairs[size++] = value == null ? text().orElse("") : value;
         }
         return Arrays.copyOf(pairs, size);
     }

@@ -10,11 +10,16 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
+import org.glassfish.jersey.message.internal.HttpHeaderReader;
+import org.jspecify.annotations.Nullable;
+
 import tocsin.server.http.ErrorShape;
 
+import java.text.ParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /// What holds for every path of the API: origins, caching, media types, and the words of errors.
 @PreMatching
@@ -30,6 +35,20 @@ public final class Conventions
 
     @Override
     public Response answer(Problem problem) {
+        // Jersey lists only its own methods, and does not serve this POST.
+        if (problem.status() == 405 && problem.path().matches(AlertPostHandler.PATH + "/?")) {
+            return format(
+                    new Problem(
+                            405,
+                            problem.path(),
+                            problem.method(),
+                            problem.contentType(),
+                            List.of("GET", "POST")));
+        }
+        return format(problem);
+    }
+
+    private static Response format(Problem problem) {
         String text =
                 switch (problem.status()) {
                     case 404 -> "path " + problem.path() + " was not found";
@@ -71,20 +90,16 @@ public final class Conventions
             request.abortWith(wanted == null ? notAllowed(request) : preflight(wanted));
         } else if (request.getMethod().equals("HEAD")) {
             request.abortWith(notAllowed(request));
-        } else if (!accepts(request.getAcceptableMediaTypes())) {
-            request.abortWith(
-                    ApiException.frameworkResponse(
-                            406,
-                            406,
-                            "unsupported media type requested, only [application/json] are"
-                                    + " available"));
-        } else if (request.getMethod().equals("POST")) {
-            checkContent(request);
+        } else {
+            checkAccept(request.getHeaderString(HttpHeaders.ACCEPT));
+            if (request.getMethod().equals("POST")) {
+                checkContentType(request.getHeaderString(HttpHeaders.CONTENT_TYPE));
+            }
         }
     }
 
     private Response notAllowed(ContainerRequestContext request) {
-        return answer(
+        return format(
                 new Problem(
                         405,
                         "/" + request.getUriInfo().getPath(),
@@ -108,16 +123,29 @@ public final class Conventions
                 .build();
     }
 
-    private static boolean accepts(List<MediaType> types) {
-        return types.stream().anyMatch(type -> type.isCompatible(MediaType.APPLICATION_JSON_TYPE));
+    static void checkAccept(@Nullable String header) {
+        if (header != null && !header.isEmpty() && !acceptsJson(header)) {
+            throw ApiException.framework(
+                    406,
+                    406,
+                    "unsupported media type requested, only [application/json] are available");
+        }
     }
 
-    private static void checkContent(ContainerRequestContext request) {
-        String header = request.getHeaderString(HttpHeaders.CONTENT_TYPE);
+    private static boolean acceptsJson(String header) {
+        try {
+            return HttpHeaderReader.readAcceptMediaType(header).stream()
+                    .anyMatch(type -> type.isCompatible(MediaType.APPLICATION_JSON_TYPE));
+        } catch (ParseException _) {
+            return false;
+        }
+    }
+
+    static void checkContentType(@Nullable String header) {
         String type = header == null ? "application/octet-stream" : header;
         String essence = type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
         if (!essence.equals(MediaType.APPLICATION_JSON)) {
-            request.abortWith(ApiException.frameworkResponse(415, 415, unsupported(type)));
+            throw ApiException.framework(415, 415, unsupported(type));
         }
     }
 
@@ -126,13 +154,19 @@ public final class Conventions
         if (!isFor("/" + request.getUriInfo().getPath())) {
             return;
         }
-        response.getHeaders().putSingle(HttpHeaders.CACHE_CONTROL, "no-store");
         if (request.getMethod().equals("OPTIONS")) {
-            return;
+            response.getHeaders().putSingle(HttpHeaders.CACHE_CONTROL, "no-store");
+        } else {
+            addHeaders(request.getHeaderString("Origin") != null, response.getHeaders()::putSingle);
         }
-        response.getHeaders().putSingle(HttpHeaders.VARY, "Origin");
-        if (request.getHeaderString("Origin") != null) {
-            response.getHeaders().putSingle("Access-Control-Allow-Origin", "*");
+    }
+
+    /// Sets the caching and CORS headers of a response other than a preflight.
+    static void addHeaders(boolean hasOrigin, BiConsumer<String, String> response) {
+        response.accept(HttpHeaders.CACHE_CONTROL, "no-store");
+        response.accept(HttpHeaders.VARY, "Origin");
+        if (hasOrigin) {
+            response.accept("Access-Control-Allow-Origin", "*");
         }
     }
 }

@@ -57,9 +57,9 @@ class ApiV2Test {
                         List.of(
                                 new Errors(List.of(conventions)),
                                 conventions,
-                                new AlertsResource(
+                                new AlertsResource(alerting, MATCHERS),
+                                new AlertPostHandler(
                                         alerting,
-                                        MATCHERS,
                                         LabelNames::isUtf8,
                                         BOUNDS,
                                         AlertPool.small(),

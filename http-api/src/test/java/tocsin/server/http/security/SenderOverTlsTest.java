@@ -19,6 +19,7 @@ import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,10 @@ import java.util.Optional;
 /// What notifications are sent with, against a server that wants a certificate: HTTP/2 where both
 /// can, and a certificate that is replaced on the disk is shown from then on.
 class SenderOverTlsTest {
+    private static TestCertificate host;
+    private static TestCertificate old;
+    private static TestCertificate replaced;
+
     private final Network network =
             new Network(
                     new Network.Rules(
@@ -58,7 +63,6 @@ class SenderOverTlsTest {
 
     @TempDir private Path folder;
     private ServerConnector connector;
-    private TestCertificate replaced;
 
     /// Answers with the protocol, who asked, and what was said.
     private static final class Mirror extends Handler.Abstract {
@@ -87,12 +91,16 @@ class SenderOverTlsTest {
         return store;
     }
 
+    @BeforeAll
+    static void createCertificates(@TempDir Path keys) throws Exception {
+        host = TestCertificate.named(keys, "host");
+        old = TestCertificate.named(keys, "old");
+        replaced = TestCertificate.named(keys, "replaced");
+    }
+
     @BeforeEach
     void start() throws Exception {
-        TestCertificate host = TestCertificate.named(folder, "host");
         host.write(folder, "host");
-        TestCertificate old = TestCertificate.named(folder, "old");
-        replaced = TestCertificate.named(folder, "replaced");
         old.write(folder, "client");
         KeyStore own = store();
         own.setKeyEntry(
