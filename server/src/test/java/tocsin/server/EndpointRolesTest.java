@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Lists the role of every Jersey endpoint that is not a `GET` for viewers. `AlertPostHandlerTest`
-/// covers `POST /api/v2/alerts`.
+/// and `QueryHandlersTest` cover the endpoints outside Jersey.
 class EndpointRolesTest {
     private static final String NEEDED =
             """
@@ -48,9 +48,7 @@ class EndpointRolesTest {
             POST /api/v1/labels viewer
             POST /api/v1/otlp/v1/metrics editor
             POST /api/v1/parse_query viewer
-            POST /api/v1/query viewer
             POST /api/v1/query_exemplars viewer
-            POST /api/v1/query_range viewer
             POST /api/v1/read viewer
             POST /api/v1/series viewer
             POST /api/v1/write editor

@@ -1,8 +1,5 @@
 package tocsin.server.http;
 
-import jakarta.servlet.http.HttpServletRequest;
-
-import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.io.ssl.SslConnection;
@@ -90,8 +87,7 @@ public final class ClientWatch implements AutoCloseable {
     /// Watches the client of a request whose body was read.
     ///
     /// @param gone called at most once, from a thread that must not be kept
-    public Watching watch(HttpServletRequest request, Runnable gone) {
-        Request jetty = ServletContextRequest.getServletContextRequest(request);
+    public Watching watch(Request jetty, Runnable gone) {
         if (jetty.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
             return told(jetty, gone);
         }

@@ -1,15 +1,22 @@
 package tocsin.server.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.ws.rs.core.StreamingOutput;
+
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-import tocsin.config.web.Role;
-
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +35,8 @@ final class FastPathRouter extends Handler.Wrapper {
             Deadlines deadlines,
             BodyMemoryBudget bodies) {
         for (FastPathHandler endpoint : endpoints) {
-            handlers.put(prefix + endpoint.path(), endpoint);
-            handlers.put(prefix + endpoint.path() + "/", endpoint);
+            handlers.put(prefix + endpoint.route().path(), endpoint);
+            handlers.put(prefix + endpoint.route().path() + "/", endpoint);
         }
         this.roles = roles;
         this.deadlines = deadlines;
@@ -38,43 +45,121 @@ final class FastPathRouter extends Handler.Wrapper {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
-        FastPathHandler handler =
-                request.getMethod().equals("POST")
-                        ? handlers.get(Request.getPathInContext(request))
-                        : null;
-        if (handler == null) {
+        FastPathHandler handler = handlers.get(Request.getPathInContext(request));
+        if (handler == null || !handler.route().methods().contains(request.getMethod())) {
             return super.handle(request, response, callback);
         }
-        Exception failure = null;
+        FastPathHandler.Route route = handler.route();
         Deadlines.Deadline deadline = deadlines.start();
         try (deadline;
-                var account = bodies.priorityAccount()) {
+                var account = route.priority() ? bodies.priorityAccount() : bodies.account()) {
             handler.checkHeaders(request.getHeaders());
-            roles.require(Caller.of(request.getAttribute(Caller.ATTRIBUTE)), Role.EDITOR);
-            try (var body = Content.Source.asInputStream(request)) {
-                handler.post(account.metered(body));
+            roles.require(Caller.of(request.getAttribute(Caller.ATTRIBUTE)), route.role());
+            send(handler, invoke(handler, request, account), request, response);
+        } catch (IOException | InterruptedException | RuntimeException | StackOverflowError e) {
+            if (response.isCommitted()) {
+                callback.failed(e);
+                return true;
             }
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            failure = e;
-        }
-        handler.addHeaders(request.getHeaders(), response.getHeaders());
-        if (failure == null) {
-            response.write(true, null, callback);
-        } else if (deadline.isExceeded()) {
-            send(ErrorShape.plain(503, deadlines.message(), List.of()), response, callback);
-        } else {
             String type = request.getHeaders().get(HttpHeader.CONTENT_TYPE);
             var failed =
-                    new Errors.FailedRequest(handler.errorShape(), handler.path(), "POST", type);
-            send(Errors.toResponse(failure, failed), response, callback);
+                    new Errors.FailedRequest(
+                            route.errors(), route.path(), request.getMethod(), type);
+            var error =
+                    deadline.isExceeded()
+                            ? ErrorShape.plain(503, deadlines.message(), List.of())
+                            : Errors.toResponse(e, failed);
+            response.reset();
+            if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2
+                    && !request.consumeAvailable()) {
+                // The rest of the body will not be read, so the client must not reuse the
+                // connection.
+                response.getHeaders().put(HttpHeader.CONNECTION, "close");
+            }
+            send(handler, error, request, response);
         }
+        callback.succeeded();
         return true;
     }
 
+    private static jakarta.ws.rs.core.Response invoke(
+            FastPathHandler handler, Request request, BodyMemoryBudget.Account account)
+            throws IOException, InterruptedException {
+        try (InputStream body =
+                request.getMethod().equals("POST")
+                        ? Content.Source.asInputStream(request)
+                        : InputStream.nullInputStream()) {
+            return handler.handle(request, account.metered(body));
+        }
+    }
+
     private static void send(
-            jakarta.ws.rs.core.Response error, Response response, Callback callback) {
-        response.setStatus(error.getStatus());
-        error.getStringHeaders().forEach(response.getHeaders()::put);
-        Content.Sink.write(response, true, (String) error.getEntity(), callback);
+            FastPathHandler handler,
+            jakarta.ws.rs.core.Response result,
+            Request request,
+            Response response)
+            throws IOException {
+        response.setStatus(result.getStatus());
+        result.getMetadata()
+                .forEach((name, values) ->
+                        values.forEach(value -> response.getHeaders().add(name, value.toString())));
+        handler.addHeaders(request.getHeaders(), response.getHeaders());
+        if (!result.hasEntity()) {
+            return;
+        }
+        // Closed only on success: a truncated response must not look complete.
+        OutputStream out =
+                handler.encode(
+                        request.getHeaders(), response.getHeaders(), new ResponseBody(response));
+        switch (result.getEntity()) {
+            case StreamingOutput stream -> stream.write(out);
+            case byte[] bytes -> out.write(bytes);
+            case Object text -> out.write(text.toString().getBytes(UTF_8));
+        }
+        out.close();
+    }
+
+    /// Buffers output, so that a small response is sent in one write and with its length.
+    private static final class ResponseBody extends OutputStream {
+        private static final int MAX_BUFFERED = 32 << 10;
+
+        private final Content.Sink sink;
+        private byte[] buffer = {};
+        private int used;
+
+        ResponseBody(Content.Sink sink) {
+            this.sink = sink;
+        }
+
+        @Override
+        public void write(int octet) throws IOException {
+            write(new byte[] {(byte) octet}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            if (used + length > MAX_BUFFERED) {
+                send(false);
+            }
+            if (length > MAX_BUFFERED) {
+                Content.Sink.write(sink, false, ByteBuffer.wrap(bytes, from, length));
+                return;
+            }
+            if (used + length > buffer.length) {
+                buffer = Arrays.copyOf(buffer, Math.min(MAX_BUFFERED, 2 * (used + length)));
+            }
+            System.arraycopy(bytes, from, buffer, used, length);
+            used += length;
+        }
+
+        @Override
+        public void close() throws IOException {
+            send(true);
+        }
+
+        private void send(boolean last) throws IOException {
+            Content.Sink.write(sink, last, ByteBuffer.wrap(buffer, 0, used));
+            used = 0;
+        }
     }
 }

@@ -20,11 +20,10 @@ import java.util.concurrent.Semaphore;
 /// queue, and so can never keep writes from getting through. A request that takes longer than the
 /// timeout is given up.
 ///
-/// Questions about samples, which may take minutes, have a limit of their own, and queries none
-/// here, for they have a queue. Whether a member is well is told however much else is asked of it.
+/// The Prometheus API, whose requests may take minutes, has a separate limit. Queries have their
+/// own queue and do not pass this filter. Health checks and metrics are never refused.
 final class RequestLimits implements Filter {
-    private static final Set<String> UNLIMITED =
-            Set.of("/metrics", "/graph", "/api/v1/query", "/api/v1/query_range");
+    private static final Set<String> UNLIMITED = Set.of("/metrics", "/graph");
 
     private static final String SAMPLES = "/api/v1/";
 

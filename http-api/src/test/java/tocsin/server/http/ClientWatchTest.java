@@ -1,6 +1,7 @@
 package tocsin.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.eclipse.jetty.ee10.servlet.ServletContextRequest.getServletContextRequest;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
@@ -39,7 +40,7 @@ class ClientWatchTest {
         public String work(@Context HttpServletRequest request, @QueryParam("n") String name)
                 throws InterruptedException {
             var gone = new CountDownLatch(1);
-            try (var _ = watch.watch(request, gone::countDown)) {
+            try (var _ = watch.watch(getServletContextRequest(request), gone::countDown)) {
                 while (!name.equals("quick") && finish.getCount() > 0 && gone.getCount() > 0) {
                     gone.await(1, TimeUnit.MILLISECONDS);
                 }

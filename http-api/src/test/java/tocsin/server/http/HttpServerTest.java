@@ -69,8 +69,6 @@ class HttpServerTest {
             for (String path : List.of("/-/ready", "/-/healthy", "/metrics")) {
                 assertThat(send(server, "GET", "/x" + path).statusCode()).isEqualTo(200);
             }
-            // Queries have a queue of their own.
-            assertThat(send(server, "GET", "/x/api/v1/query?query=1").statusCode()).isEqualTo(404);
         }
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.storage.remote.Transport;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,9 +23,8 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/// Hands questions about samples on to the servers of the storage that the API reads, and their
-/// answers back as they are. The next server is asked when one is away or in trouble, which the
-/// last one may say itself.
+/// Proxies queries and series requests to the remote storage that the API reads. Tries the next
+/// server when one is unreachable or fails.
 @PreMatching
 public final class Forwarding implements ContainerRequestFilter {
     private static final String API = "api/v1/";
@@ -62,30 +62,39 @@ public final class Forwarding implements ContainerRequestFilter {
 
     @Override
     public void filter(ContainerRequestContext request) throws IOException {
-        String path = request.getUriInfo().getPath(false);
+        var uri = request.getUriInfo();
+        forward(
+                        request.getMethod(),
+                        uri.getPath(false),
+                        uri.getRequestUri().getRawQuery(),
+                        request.getEntityStream())
+                .ifPresent(request::abortWith);
+    }
+
+    /// The remote response; empty, with `body` unread, if the request is to be served locally.
+    public Optional<Response> forward(
+            String method, String path, @Nullable String query, InputStream body)
+            throws IOException {
         String plain = path.startsWith("/") ? path.substring(1) : path;
-        boolean post = request.getMethod().equals(HttpMethod.POST);
-        if (!isForwarded(plain) || (!post && !request.getMethod().equals(HttpMethod.GET))) {
-            return;
+        boolean post = method.equals(HttpMethod.POST);
+        if (!isForwarded(plain) || (!post && !method.equals(HttpMethod.GET))) {
+            return Optional.empty();
         }
         Optional<Target> to = target.get();
         if (to.isEmpty()) {
-            return;
+            return Optional.empty();
         }
-        byte[] form = post ? request.getEntityStream().readNBytes(MAX_FORM + 1) : new byte[0];
+        byte[] form = post ? body.readNBytes(MAX_FORM + 1) : new byte[0];
         if (form.length > MAX_FORM) {
-            request.abortWith(error(400, "bad_data", "http: request body too large"));
-            return;
+            return Optional.of(error(400, "bad_data", "http: request body too large"));
         }
         if (!slots.tryAcquire()) {
-            request.abortWith(
+            return Optional.of(
                     error(503, "unavailable", "too many questions are handed on already"));
-            return;
         }
         try {
-            String query = request.getUriInfo().getRequestUri().getRawQuery();
             String asked = plain + (query == null ? "" : "?" + query);
-            request.abortWith(answer(to.get(), asked, post, form));
+            return Optional.of(answer(to.get(), asked, post, form));
         } finally {
             slots.release();
         }

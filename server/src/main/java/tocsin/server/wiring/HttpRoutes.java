@@ -18,13 +18,14 @@ import tocsin.server.api.alertmanager.StatusResource;
 import tocsin.server.api.prometheus.AdminResource;
 import tocsin.server.api.prometheus.ExemplarsResource;
 import tocsin.server.api.prometheus.FeaturesResource;
+import tocsin.server.api.prometheus.FormatResource;
 import tocsin.server.api.prometheus.MessageRoom;
 import tocsin.server.api.prometheus.OtlpResource;
 import tocsin.server.api.prometheus.ParseResource;
 import tocsin.server.api.prometheus.ProcessView;
 import tocsin.server.api.prometheus.PromConventions;
 import tocsin.server.api.prometheus.PromStatusResource;
-import tocsin.server.api.prometheus.QueryResource;
+import tocsin.server.api.prometheus.QueryHandlers;
 import tocsin.server.api.prometheus.ReadResource;
 import tocsin.server.api.prometheus.RulesResource;
 import tocsin.server.api.prometheus.SeriesResource;
@@ -46,6 +47,7 @@ import tocsin.server.http.Errors;
 import tocsin.server.http.MetricsPage;
 import tocsin.server.reload.ConfigPart;
 import tocsin.server.replay.Replays;
+import tocsin.server.storages.Forwarding;
 import tocsin.server.ui.UserInterface;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
@@ -104,8 +106,9 @@ record HttpRoutes(
         Outgoing outgoing = new PipelineOutgoing(pipeline, externalUrl);
         pages.add(new OutboxResource(outgoing));
         pages.add(new ReceiversResource(outgoing));
-        pages.add(storages.forwarding());
-        pages.addAll(prometheusApi());
+        Forwarding forwarding = storages.forwarding();
+        pages.add(forwarding);
+        pages.addAll(prometheusApi(forwarding));
         pages.add(inbox);
         var making = new ReplayMaking(config, store.store(), externalUrl);
         pages.addAll(UserInterface.pages(shown(inbox, outgoing, making, URI.create(externalUrl))));
@@ -141,16 +144,18 @@ record HttpRoutes(
         return pages;
     }
 
-    private List<Object> prometheusApi() {
+    private List<Object> prometheusApi(Forwarding forwarding) {
         var queries =
-                new QueryResource(
+                new QueryHandlers(
                         storages.engine(),
-                        storages.queries()::parse,
+                        forwarding::forward,
                         settings.clients(),
                         InstantSource.system());
         MessageRoom room = MessageRoom.ofHeap(registry);
         return List.of(
-                queries,
+                queries.instantHandler(),
+                queries.rangeHandler(),
+                new FormatResource(storages.queries()::parse),
                 new ParseResource(storages.queries()::parse),
                 new SeriesResource(storages.source(), Parser::selector, store.metadata()),
                 new ExemplarsResource(store.exemplars(), storages.queries()::parse),

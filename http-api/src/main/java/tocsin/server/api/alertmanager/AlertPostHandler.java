@@ -1,21 +1,27 @@
 package tocsin.server.api.alertmanager;
 
+import jakarta.ws.rs.core.Response;
+
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
 
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
-import tocsin.server.http.ErrorShape;
+import tocsin.config.web.Role;
 import tocsin.server.http.FastPathHandler;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// `POST /api/v2/alerts`.
 public final class AlertPostHandler implements FastPathHandler {
     static final String PATH = "/api/v2/alerts";
+    private static final Route ROUTE =
+            new Route(PATH, Set.of("POST"), Role.EDITOR, new Conventions(), /* priority= */ true);
 
     private final Alerting alerting;
     private final Predicate<String> names;
@@ -42,13 +48,8 @@ public final class AlertPostHandler implements FastPathHandler {
     }
 
     @Override
-    public String path() {
-        return PATH;
-    }
-
-    @Override
-    public ErrorShape errorShape() {
-        return new Conventions();
+    public Route route() {
+        return ROUTE;
     }
 
     @Override
@@ -65,7 +66,8 @@ public final class AlertPostHandler implements FastPathHandler {
     /// Stores the valid alerts and reports the others. Exceeding an alert limit is also a 400,
     /// because generated clients such as amtool show no message for other statuses.
     @Override
-    public void post(InputStream body) throws IOException, InterruptedException {
+    public Response handle(Request request, InputStream body)
+            throws IOException, InterruptedException {
         var posted =
                 AlertPosts.read(
                         body, alerting::now, alerting.resolveTimeout(), names, bounds, pool);
@@ -80,5 +82,6 @@ public final class AlertPostHandler implements FastPathHandler {
         if (!problems.isEmpty()) {
             throw ApiException.handler(400, String.join("\n", problems));
         }
+        return Response.ok().build();
     }
 }

@@ -46,12 +46,16 @@ final class Parameters {
     }
 
     static Parameters of(UriInfo uri, InputStream form) throws IOException {
+        return of(uri.getQueryParameters(), form);
+    }
+
+    static Parameters of(Map<String, List<String>> url, InputStream form) throws IOException {
         byte[] body = form.readNBytes(MAX_FORM + 1);
         if (body.length > MAX_FORM) {
             throw PromException.badData("error parsing form values: http: request body too large");
         }
         Parameters parameters = of(body);
-        uri.getQueryParameters().forEach(parameters::add);
+        url.forEach(parameters::add);
         return parameters;
     }
 

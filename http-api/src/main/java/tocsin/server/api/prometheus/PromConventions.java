@@ -16,6 +16,7 @@ import tocsin.server.http.ErrorShape;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -33,6 +34,19 @@ public final class PromConventions
 
     @Override
     public Response answer(Problem problem) {
+        // Jersey does not know the query paths, and sees only their unsupported methods.
+        String path = problem.path().replaceFirst("/$", "");
+        if (problem.status() == 404
+                && (path.equals(QueryHandlers.INSTANT_PATH)
+                        || path.equals(QueryHandlers.RANGE_PATH))) {
+            return PLAIN.answer(
+                    new Problem(
+                            405,
+                            path,
+                            problem.method(),
+                            problem.contentType(),
+                            List.of("GET", "POST")));
+        }
         return switch (problem.status()) {
             case 404, 405 -> PLAIN.answer(problem);
             case 503 -> Envelope.error(503, "unavailable", "too busy, try again later");
@@ -58,14 +72,7 @@ public final class PromConventions
             return;
         }
         MultivaluedMap<String, Object> headers = response.getHeaders();
-        headers.put(HttpHeaders.VARY, List.of("Origin", "Accept-Encoding"));
-        if (request.getHeaderString("Origin") != null) {
-            headers.putSingle(
-                    "Access-Control-Allow-Headers", "Accept, Authorization, Content-Type, Origin");
-            headers.putSingle("Access-Control-Allow-Methods", "GET, POST, OPTIONS");
-            headers.putSingle("Access-Control-Expose-Headers", "Date");
-            headers.putSingle("Access-Control-Allow-Origin", "*");
-        }
+        addHeaders(request.getHeaderString("Origin") != null, headers::add);
         String encoding = encoding(request.getHeaderString(HttpHeaders.ACCEPT_ENCODING));
         if (response.hasEntity() && !encoding.isEmpty()) {
             headers.putSingle(HttpHeaders.CONTENT_ENCODING, encoding);
@@ -73,8 +80,27 @@ public final class PromConventions
         }
     }
 
+    /// Adds the caching and CORS headers of a response.
+    static void addHeaders(boolean hasOrigin, BiConsumer<String, String> response) {
+        response.accept(HttpHeaders.VARY, "Origin");
+        response.accept(HttpHeaders.VARY, "Accept-Encoding");
+        if (hasOrigin) {
+            response.accept(
+                    "Access-Control-Allow-Headers", "Accept, Authorization, Content-Type, Origin");
+            response.accept("Access-Control-Allow-Methods", "GET, POST, OPTIONS");
+            response.accept("Access-Control-Expose-Headers", "Date");
+            response.accept("Access-Control-Allow-Origin", "*");
+        }
+    }
+
+    static DeflaterOutputStream compressor(String encoding, OutputStream out) throws IOException {
+        return encoding.equals("gzip")
+                ? new GZIPOutputStream(out, 16 * 1024)
+                : new DeflaterOutputStream(out);
+    }
+
     /// The first encoding named that is known; weights are not looked at, as upstream does not.
-    private static String encoding(@org.jspecify.annotations.Nullable String header) {
+    static String encoding(@org.jspecify.annotations.Nullable String header) {
         if (header == null) {
             return "";
         }
@@ -95,10 +121,7 @@ public final class PromConventions
             return;
         }
         OutputStream plain = context.getOutputStream();
-        DeflaterOutputStream packed =
-                encoding.equals("gzip")
-                        ? new GZIPOutputStream(plain, 16 * 1024)
-                        : new DeflaterOutputStream(plain);
+        DeflaterOutputStream packed = compressor(encoding.toString(), plain);
         context.setOutputStream(packed);
         try {
             context.proceed();

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 
 /// What there is to ask of a store, over HTTP.
@@ -40,17 +41,16 @@ final class StoreApi implements AutoCloseable {
         var options = EngineOptions.SERVER;
         var engine = new Engine(store, options, Engine.Limits.SERVER, new EngineMetrics(metrics));
         var conventions = new PromConventions();
+        var queries =
+                new QueryHandlers(engine, (_, _, _, _) -> Optional.empty(), clients, () -> now);
         server =
                 LoopbackServer.start(
                         "",
                         List.of(
                                 new Errors(List.of(conventions)),
                                 conventions,
-                                new QueryResource(
-                                        engine,
-                                        text -> Parser.parse(text, options.parser()),
-                                        clients,
-                                        () -> now),
+                                queries.instantHandler(),
+                                queries.rangeHandler(),
                                 new SeriesResource(store, Parser::selector, Map::of),
                                 new ExemplarsResource(
                                         (_, _, _) -> List.of(),

@@ -1,6 +1,7 @@
 package tocsin.server.http.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.eclipse.jetty.ee10.servlet.ServletContextRequest.getServletContextRequest;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
@@ -71,7 +72,7 @@ class EncryptedHangUpsTest {
         public String work(@Context HttpServletRequest request, @QueryParam("n") String name)
                 throws InterruptedException {
             var gone = new CountDownLatch(1);
-            try (var _ = watch.watch(request, gone::countDown)) {
+            try (var _ = watch.watch(getServletContextRequest(request), gone::countDown)) {
                 began.add(name);
                 while (finish.getCount() > 0 && gone.getCount() > 0) {
                     gone.await(1, TimeUnit.MILLISECONDS);

@@ -4,24 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import jakarta.ws.rs.core.Response;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import tocsin.config.web.Role;
 import tocsin.labels.Labels;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
-import tocsin.promql.parse.Parser;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
-import tocsin.server.http.LoopbackServer;
+import tocsin.server.http.HttpSettings;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -31,14 +35,16 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.zip.GZIPInputStream;
 
 /// A query gets the same response from a form as from the URL, with and without compression.
-final class QueryResourceTest {
+final class QueryHandlersTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final int SERIES = 400;
 
@@ -109,7 +115,8 @@ final class QueryResourceTest {
         var metrics = new PrometheusRegistry();
         try (LocalStore store = LocalStore.open(StoreSettings.of(folder), metrics, new Random(1));
                 ClientWatch clients = ClientWatch.open();
-                HttpServer server = server(store, clients, metrics)) {
+                HttpServer server = server(store, clients, metrics);
+                client) {
             fill(store);
             assertThat(ask(server, "query", "query=m", false).statusCode()).isEqualTo(200);
             assertThat(ask(server, "query", "query=%zz", false).statusCode()).isEqualTo(400);
@@ -125,15 +132,65 @@ final class QueryResourceTest {
         }
     }
 
+    @Test
+    void routesByMethodAndForwards(@TempDir Path folder) throws Exception {
+        var metrics = new PrometheusRegistry();
+        try (LocalStore store = LocalStore.open(StoreSettings.of(folder), metrics, new Random(1));
+                ClientWatch clients = ClientWatch.open();
+                HttpServer server = server(store, clients, metrics);
+                client) {
+            int port = server.addresses().getFirst().getPort();
+            var request =
+                    HttpRequest.newBuilder(
+                                    URI.create(
+                                            "http://127.0.0.1:"
+                                                    + port
+                                                    + "/api/v1/query?query=1&time=2"))
+                            .header("Origin", "http://other.example");
+            var get = client.send(request.build(), BodyHandlers.ofString());
+            assertThat(get.body()).endsWith("{\"resultType\":\"scalar\",\"result\":[2,\"1\"]}}");
+            assertThat(get.headers().firstValue("Access-Control-Allow-Origin")).contains("*");
+            var delete = client.send(request.DELETE().build(), BodyHandlers.ofString());
+            assertThat(delete.statusCode()).isEqualTo(405);
+            assertThat(delete.headers().firstValue("Allow")).contains("GET, POST");
+            String form = "x".repeat(100_000);
+            for (boolean packed : new boolean[] {false, true}) {
+                var forwarded = ask(server, "query_range?remote", form, packed);
+                assertThat(shown(forwarded)).startsWith(202).endsWith(form);
+                assertThat(forwarded.headers().firstValue("X-Path"))
+                        .contains("/api/v1/query_range");
+            }
+        }
+    }
+
     private static HttpServer server(
             LocalStore store, ClientWatch clients, PrometheusRegistry metrics) throws Exception {
         var options = EngineOptions.SERVER;
         var engine = new Engine(store, options, Engine.Limits.SERVER, new EngineMetrics(metrics));
         var queries =
-                new QueryResource(
-                        engine, text -> Parser.parse(text, options.parser()), clients, () -> NOW);
+                new QueryHandlers(
+                        engine,
+                        (_, path, query, body) ->
+                                "remote".equals(query)
+                                        ? Optional.of(
+                                                Response.status(202)
+                                                        .entity(body.readAllBytes())
+                                                        .header("X-Path", path)
+                                                        .build())
+                                        : Optional.empty(),
+                        clients,
+                        () -> NOW);
         var conventions = new PromConventions();
-        List<Object> resources = List.of(new Errors(List.of(conventions)), conventions, queries);
-        return LoopbackServer.start("", resources, metrics);
+        List<Object> resources =
+                List.of(
+                        new Errors(List.of(conventions)),
+                        conventions,
+                        queries.instantHandler(),
+                        queries.rangeHandler());
+        assertThat(List.of(queries.instantHandler(), queries.rangeHandler()))
+                .allMatch(handler -> handler.route().role() == Role.VIEWER);
+        // A limit of zero concurrent GET requests shows that queries are exempt from it.
+        var listen = List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        return HttpServer.start(new HttpSettings(listen, "", 0, Duration.ZERO), resources, metrics);
     }
 }

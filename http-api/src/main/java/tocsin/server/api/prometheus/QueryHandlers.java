@@ -1,16 +1,14 @@
 package tocsin.server.api.prometheus;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
+
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+import org.glassfish.jersey.uri.UriComponent;
+import org.jspecify.annotations.Nullable;
 
 import tocsin.config.web.Role;
-import tocsin.promql.ast.Expr;
-import tocsin.promql.ast.Pretty;
 import tocsin.promql.eval.Cancellation;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.Engine.Wishes;
@@ -19,62 +17,123 @@ import tocsin.promql.eval.Result;
 import tocsin.promql.parse.ParseException;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ClientWatch.Watching;
-import tocsin.server.http.Needs;
+import tocsin.server.http.FastPathHandler;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 
-/// Queries: `/query`, `/query_range`, `/format_query`.
-@Path("/api/v1")
-public final class QueryResource {
+/// `/api/v1/query` and `/api/v1/query_range`. Jersey costs more than a small query does.
+public final class QueryHandlers {
+    static final String INSTANT_PATH = "/api/v1/query";
+    static final String RANGE_PATH = "/api/v1/query_range";
+
     /// Enough for a week at a minute's resolution, as upstream has it.
     private static final long MAX_POINTS = 11_000;
 
     private static final String TRUNCATED = "results truncated due to limit";
 
     private final Engine engine;
-    private final Function<String, Expr> parser;
+    private final Forwarder forwarder;
     private final ClientWatch clients;
     private final InstantSource clock;
 
     /// Queries for this engine.
     ///
-    /// @param parser reads an expression, and throws [ParseException]
     /// @param clients a query whose client hangs up is cancelled
-    public QueryResource(
-            Engine engine,
-            Function<String, Expr> parser,
-            ClientWatch clients,
-            InstantSource clock) {
+    public QueryHandlers(
+            Engine engine, Forwarder forwarder, ClientWatch clients, InstantSource clock) {
         this.engine = engine;
-        this.parser = parser;
+        this.forwarder = forwarder;
         this.clients = clients;
         this.clock = clock;
     }
 
-    /// A query at an instant.
-    @GET
-    @Path("query")
-    public Response query(@Context UriInfo uri, @Context HttpServletRequest client) {
-        return query(Parameters.of(uri), client);
+    /// Sends queries to a remote storage, if the API is configured to read one.
+    @FunctionalInterface
+    public interface Forwarder {
+        /// The remote response; empty, with `body` unread, if the request is to be served locally.
+        ///
+        /// @param query the URL's encoded query string
+        Optional<Response> forward(
+                String method, String path, @Nullable String query, InputStream body)
+                throws IOException;
     }
 
-    /// The same, with the parameters in a form.
-    @POST
-    @Needs(Role.VIEWER)
-    @Path("query")
-    public Response query(
-            @Context UriInfo uri, @Context HttpServletRequest client, InputStream form)
-            throws IOException {
-        return query(Parameters.of(uri, form), client);
+    /// The handler of instant queries.
+    public FastPathHandler instantHandler() {
+        return new Endpoint(INSTANT_PATH, this::query);
     }
 
-    private Response query(Parameters parameters, HttpServletRequest client) {
+    /// The handler of range queries.
+    public FastPathHandler rangeHandler() {
+        return new Endpoint(RANGE_PATH, this::range);
+    }
+
+    private final class Endpoint implements FastPathHandler {
+        private final Route route;
+        private final BiFunction<Parameters, Request, Response> local;
+
+        Endpoint(String path, BiFunction<Parameters, Request, Response> local) {
+            this.route =
+                    new Route(
+                            path,
+                            Set.of("GET", "HEAD", "POST"),
+                            Role.VIEWER,
+                            new PromConventions(),
+                            /* priority= */ false);
+            this.local = local;
+        }
+
+        @Override
+        public Route route() {
+            return route;
+        }
+
+        @Override
+        public Response handle(Request request, InputStream body) throws IOException {
+            // Clients such as curl leave braces and quotes unescaped.
+            String raw = request.getHttpURI().getQuery();
+            String query =
+                    raw == null
+                            ? null
+                            : UriComponent.contextualEncode(raw, UriComponent.Type.QUERY);
+            Optional<Response> remote =
+                    forwarder.forward(request.getMethod(), route.path(), query, body);
+            if (remote.isPresent()) {
+                return remote.get();
+            }
+            return local.apply(Parameters.of(UriComponent.decodeQuery(query, true), body), request);
+        }
+
+        @Override
+        public void addHeaders(HttpFields request, HttpFields.Mutable response) {
+            PromConventions.addHeaders(request.contains(HttpHeader.ORIGIN), response::add);
+        }
+
+        @Override
+        public OutputStream encode(
+                HttpFields request, HttpFields.Mutable response, OutputStream out)
+                throws IOException {
+            String encoding =
+                    PromConventions.encoding(
+                            String.join(",", request.getValuesList(HttpHeader.ACCEPT_ENCODING)));
+            if (encoding.isEmpty()) {
+                return out;
+            }
+            response.put(HttpHeader.CONTENT_ENCODING, encoding);
+            return PromConventions.compressor(encoding, out);
+        }
+    }
+
+    private Response query(Parameters parameters, Request client) {
         int limit = parameters.limit();
         Instant at = parameters.time("time").orElseGet(clock::instant);
         String query = parameters.text("query");
@@ -85,24 +144,7 @@ public final class QueryResource {
                 wishes -> engine.instant(query, at.toEpochMilli(), wishes));
     }
 
-    /// A query at each step of a range.
-    @GET
-    @Path("query_range")
-    public Response range(@Context UriInfo uri, @Context HttpServletRequest client) {
-        return range(Parameters.of(uri), client);
-    }
-
-    /// The same, with the parameters in a form.
-    @POST
-    @Needs(Role.VIEWER)
-    @Path("query_range")
-    public Response range(
-            @Context UriInfo uri, @Context HttpServletRequest client, InputStream form)
-            throws IOException {
-        return range(Parameters.of(uri, form), client);
-    }
-
-    private Response range(Parameters parameters, HttpServletRequest client) {
+    private Response range(Parameters parameters, Request client) {
         int limit = parameters.limit();
         long start = parameters.requiredTime("start").toEpochMilli();
         long end = parameters.requiredTime("end").toEpochMilli();
@@ -138,8 +180,7 @@ public final class QueryResource {
         Result run(Wishes wishes);
     }
 
-    private Response answer(
-            Parameters parameters, int limit, HttpServletRequest client, Asked asked) {
+    private Response answer(Parameters parameters, int limit, Request client, Asked asked) {
         long began = System.nanoTime();
         var cancellation = new Cancellation();
         Wishes wishes = wishes(parameters, cancellation);
@@ -190,31 +231,5 @@ public final class QueryResource {
                     };
             throw new PromException(kind, String.valueOf(e.getMessage()));
         }
-    }
-
-    /// A query, written well.
-    @GET
-    @Path("format_query")
-    public Response format(@Context UriInfo uri) {
-        return format(Parameters.of(uri));
-    }
-
-    /// The same, with the parameters in a form.
-    @POST
-    @Needs(Role.VIEWER)
-    @Path("format_query")
-    public Response format(@Context UriInfo uri, InputStream form) throws IOException {
-        return format(Parameters.of(uri, form));
-    }
-
-    private Response format(Parameters parameters) {
-        Expr expr;
-        try {
-            expr = parser.apply(parameters.text("query"));
-        } catch (ParseException e) {
-            throw PromException.parameter("query", String.valueOf(e.getMessage()));
-        }
-        String text = Pretty.print(expr);
-        return Envelope.data(json -> json.writeString(text));
     }
 }
