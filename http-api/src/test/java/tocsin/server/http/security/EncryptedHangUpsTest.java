@@ -12,6 +12,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,12 +47,17 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /// Clients that hang up while their request is worked on, behind TLS and over HTTP/2.
 class EncryptedHangUpsTest {
+    /// Would print a stack trace for each of the hundreds of aborted requests.
+    private static final Logger JERSEY_LOG = Logger.getLogger("org.glassfish.jersey.server");
+
     @TempDir private static java.nio.file.Path keys;
     private static TestCertificate certified;
 
@@ -91,6 +97,16 @@ class EncryptedHangUpsTest {
     @BeforeAll
     static void key() throws Exception {
         certified = TestCertificate.named(keys, "server");
+    }
+
+    @BeforeAll
+    static void silenceJersey() {
+        JERSEY_LOG.setLevel(Level.OFF);
+    }
+
+    @AfterAll
+    static void restoreLogging() {
+        JERSEY_LOG.setLevel(null);
     }
 
     @BeforeEach
