@@ -179,7 +179,8 @@ class SecretsIT {
     }
 
     private static Set<String> paths() throws Exception {
-        var found = new TreeSet<String>();
+        // Queries are served by Jetty handlers, which have no annotations to find.
+        var found = new TreeSet<>(Set.of("/api/v1/query", "/api/v1/query_range"));
         Path target = Path.of(System.getProperty("tocsin.root"), "server", "target");
         try (Stream<Path> files = Files.walk(target, 2)) {
             for (Path file : files.filter(each -> each.toString().endsWith(".jar")).toList()) {

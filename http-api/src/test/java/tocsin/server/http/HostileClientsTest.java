@@ -101,12 +101,14 @@ class HostileClientsTest {
                 var socket = new Socket(address.getAddress(), address.getPort());
                 stalled.add(socket);
                 String head =
-                        "POST /api/v2/alerts HTTP/1.1\r\n"
-                            + "Host: x\r\n"
-                            + "Content-Type: application/json\r\n"
-                            + "X-Forwarded-For: 10.0.0.2\r\n"
-                            + "Content-Length: 8387584\r\n\r\n"
-                            + "[";
+                        """
+                        POST /api/v2/alerts HTTP/1.1\r
+                        Host: x\r
+                        Content-Type: application/json\r
+                        Content-Length: 8387584\r
+                        \r
+                        [\
+                        """;
                 socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             }
             await(() -> unread(metrics) == 8);

@@ -130,7 +130,6 @@ class PersistentConnectionTest {
         String request = post("yes in pieces");
         for (int cut = 1; cut < request.length(); cut += 7) {
             send(request.substring(0, cut));
-            Thread.yield();
             send(request.substring(cut));
             assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
         }
@@ -175,11 +174,7 @@ class PersistentConnectionTest {
 
     @Test
     void aRequestWithoutHostIsRejected() throws IOException {
-        send(
-                "POST /x/post HTTP/1.1\r\n"
-                        + "Content-Type: application/json\r\n"
-                        + "Content-Length: 3\r\n\r\n"
-                        + "yes");
+        send(post("yes").replace("Host: here:9093\r\n", ""));
         assertThat(answer()).startsWith("HTTP/1.1 400");
         assertThat(posts.bodies).isEmpty();
     }

@@ -36,9 +36,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.RejectedExecutionException;
-/// The handler is outside Jersey, so each server-wide rule is tested against it separately.
 import java.util.function.Predicate;
 
+/// The handler is outside Jersey, so each server-wide rule is tested against it separately.
 class AlertPostHandlerTest {
     private static final String PATH = "/prefix/api/v2/alerts";
     private static final String ALERT = "[{\"labels\":{\"a\":\"b\"}}]";

@@ -29,18 +29,17 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Function;
 
 class ApiV2Test {
     private static final AlertBounds BOUNDS = new AlertBounds(3, 20, 190, 201);
-    private static final Function<String, Matcher> MATCHERS =
-            text -> {
-                String[] sides = text.split("=", 2);
-                if (sides.length < 2) {
-                    throw new IllegalArgumentException("bad matcher format: " + text);
-                }
-                return Matcher.equal(sides[0], sides[1].replace("\"", ""));
-            };
+
+    private static Matcher matcher(String text) {
+        String[] sides = text.split("=", 2);
+        if (sides.length < 2) {
+            throw new IllegalArgumentException("bad matcher format: " + text);
+        }
+        return Matcher.equal(sides[0], sides[1].replace("\"", ""));
+    }
 
     private final FakeAlerting alerting = new FakeAlerting();
     private final HttpClient client = HttpClient.newHttpClient();
@@ -57,15 +56,16 @@ class ApiV2Test {
                         List.of(
                                 new Errors(List.of(conventions)),
                                 conventions,
-                                new AlertsResource(alerting, MATCHERS),
+                                new AlertsResource(alerting, ApiV2Test::matcher),
                                 new AlertPostHandler(
                                         alerting,
                                         LabelNames::isUtf8,
                                         BOUNDS,
                                         AlertPool.small(),
                                         received),
-                                new GroupsResource(alerting, MATCHERS),
-                                new SilencesResource(alerting, MATCHERS, LabelNames::isUtf8),
+                                new GroupsResource(alerting, ApiV2Test::matcher),
+                                new SilencesResource(
+                                        alerting, ApiV2Test::matcher, LabelNames::isUtf8),
                                 new SilenceResource(alerting),
                                 new StatusResource(
                                         alerting,
@@ -76,7 +76,7 @@ class ApiV2Test {
                                                         List.of(
                                                                 new ClusterStatus.Peer(
                                                                         "a", "127.0.0.1:1"))),
-                                        MATCHERS,
+                                        ApiV2Test::matcher,
                                         "0.34.0")),
                         metrics);
     }

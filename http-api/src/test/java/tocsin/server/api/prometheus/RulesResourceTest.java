@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.StringJoiner;
 
 /// The filters and pages of `GET /api/v1/rules`.
@@ -68,7 +69,7 @@ final class RulesResourceTest {
                 RuleGroupView.History.NONE);
     }
 
-    private static LinkedHashMap<String, String> team(String name) {
+    private static SequencedMap<String, String> team(String name) {
         return new LinkedHashMap<>(Map.of("team", name));
     }
 

@@ -224,7 +224,7 @@ class EncryptedHangUpsTest {
                 var other = HttpClient.newBuilder().sslContext(context).build()) {
             var stays = ask(client, "a");
             var leaves = ask(client, "b");
-            ask(other, "c");
+            var _ = ask(other, "c");
             leaves.cancel(true);
             assertThat(next()).isEqualTo("b is gone");
             other.shutdownNow();
@@ -256,10 +256,11 @@ class EncryptedHangUpsTest {
         var answers = new ArrayList<CompletableFuture<?>>();
         for (int i = 0; i < streams; i++) {
             var late = new SubmissionPublisher<ByteBuffer>();
-            letGo.thenRun(() -> {
-                late.submit(ByteBuffer.wrap(new byte[] {'x'}));
-                late.close();
-            });
+            var _ =
+                    letGo.thenRun(() -> {
+                        late.submit(ByteBuffer.wrap(new byte[] {'x'}));
+                        late.close();
+                    });
             var body =
                     BodyPublishers.fromPublisher(
                             subscriber -> {

@@ -31,6 +31,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
@@ -110,7 +111,8 @@ class RolesTest {
 
     private HttpResponse<String> ask(String method, String path, String user, String... headers)
             throws Exception {
-        String login = Base64.getEncoder().encodeToString((user + ":x").getBytes("UTF-8"));
+        String login =
+                Base64.getEncoder().encodeToString((user + ":x").getBytes(StandardCharsets.UTF_8));
         var request =
                 HttpRequest.newBuilder(
                                 URI.create(
