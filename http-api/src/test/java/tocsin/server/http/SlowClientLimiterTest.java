@@ -21,6 +21,8 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /// Two requests may wait for their clients here.
 class SlowClientLimiterTest {
@@ -29,10 +31,11 @@ class SlowClientLimiterTest {
 
     private final PrometheusRegistry metrics = new PrometheusRegistry();
     private final Server server = new Server();
+    private final CountDownLatch writeEnded = new CountDownLatch(1);
     private final ServerConnector connector = new ServerConnector(server);
 
     /// Answers a post with its body, and all else with a large answer.
-    private static final class Pages extends Handler.Abstract {
+    private final class Pages extends Handler.Abstract {
         @Override
         public boolean handle(Request request, Response response, Callback callback)
                 throws Exception {
@@ -40,7 +43,10 @@ class SlowClientLimiterTest {
                 Content.Sink.write(response, true, Content.Source.asString(request), callback);
                 return true;
             }
-            response.write(true, ByteBuffer.allocate(LARGE), callback);
+            response.write(
+                    true,
+                    ByteBuffer.allocate(LARGE),
+                    Callback.from(callback, writeEnded::countDown));
             return true;
         }
     }
@@ -92,7 +98,7 @@ class SlowClientLimiterTest {
     }
 
     @Test
-    void whoKeepsStillLongestIsToldToComeAgain() throws Exception {
+    void theLongestBlockedRequestGets503() throws Exception {
         try (Socket first = halfAPost(1);
                 Socket second = halfAPost(2);
                 Socket third = halfAPost(2)) {
@@ -107,11 +113,13 @@ class SlowClientLimiterTest {
     }
 
     @Test
-    void whoTakesNoAnswerGivesWayToo() throws Exception {
+    void aClientThatDoesNotReadIsAborted() throws Exception {
         try (Socket first = ask("GET / HTTP/1.0\r\n\r\n")) {
             awaitWaiting(1);
             try (Socket _ = halfAPost(2);
                     Socket _ = halfAPost(2)) {
+                // Reading before the abort would let the response complete.
+                assertThat(writeEnded.await(20, TimeUnit.SECONDS)).isTrue();
                 assertThat(taken(first)).isLessThan(LARGE);
             }
         }
