@@ -89,9 +89,10 @@ final class JettyFactory extends AbstractServerFactory {
                         environment.getJerseyServletContainer(),
                         environment.metrics());
         for (InetSocketAddress address : settings.listen()) {
+            // A connector that is given the thread pool stops it while the others still use it.
             server.addConnector(
                     connector(address)
-                            .build(server, environment.metrics(), address.toString(), threads));
+                            .build(server, environment.metrics(), address.toString(), null));
         }
         server.addBean(connections(server));
         router.setHandler(application);

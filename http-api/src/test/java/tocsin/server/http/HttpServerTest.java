@@ -2,11 +2,18 @@ package tocsin.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+
 import com.codahale.metrics.health.HealthCheckRegistry;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 import tocsin.server.http.ControlPages.ReloadException;
 
@@ -153,5 +160,25 @@ class HttpServerTest {
             error.set(Optional.empty());
             assertThat(send(server, "GET", "/-/ready").body()).isEqualTo("OK");
         }
+    }
+
+    @Test
+    void stopsCleanlyWithSeveralListenAddresses() throws Exception {
+        var log = (Logger) LoggerFactory.getLogger(QueuedThreadPool.class);
+        var warnings = new ListAppender<ILoggingEvent>();
+        warnings.start();
+        log.setLevel(Level.WARN);
+        log.addAppender(warnings);
+        var any = new InetSocketAddress("127.0.0.1", 0);
+        var settings = new HttpSettings(List.of(any, any), "", 8, Duration.ZERO);
+        try (var server =
+                HttpServer.start(
+                        settings, List.of(new ControlPages(() -> {})), new PrometheusRegistry())) {
+            assertThat(send(server, "GET", "/-/ready").body()).isEqualTo("OK");
+        } finally {
+            log.detachAppender(warnings);
+            log.setLevel(null);
+        }
+        assertThat(warnings.list).isEmpty();
     }
 }
