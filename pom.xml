@@ -48,7 +48,6 @@
     <zeebe.atomix.version>8.8.9</zeebe.atomix.version>
     <!-- What Atomix's line runs on, of the versions that it was built with. -->
     <kryo.version>5.6.2</kryo.version>
-    <agrona.version>1.23.1</agrona.version>
     <micrometer.version>1.15.7</micrometer.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <mustache.version>0.9.14</mustache.version>
@@ -90,7 +89,7 @@
     <excludedGroups>${extended.tags},soak</excludedGroups>
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <surefire.jvm>-XX:+UseSerialGC ${test.jit} -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</surefire.jvm>
+    <surefire.jvm>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.jit} -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</surefire.jvm>
   </properties>
 
   <dependencyManagement>
@@ -138,7 +137,6 @@
       <dependency><groupId>io.camunda</groupId><artifactId>zeebe-atomix-utils</artifactId><version>${zeebe.atomix.version}</version></dependency>
       <dependency><groupId>io.camunda</groupId><artifactId>zeebe-util</artifactId><version>${zeebe.atomix.version}</version></dependency>
       <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>${kryo.version}</version></dependency>
-      <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>com.github.spullara.mustache.java</groupId><artifactId>compiler</artifactId><version>${mustache.version}</version></dependency>
       <dependency><groupId>jakarta.mail</groupId><artifactId>jakarta.mail-api</artifactId><version>${jakarta.mail.version}</version></dependency>
@@ -200,6 +198,9 @@
               <arg>-Werror</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-XX:+UseCompactObjectHeaders</arg>
+              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+              <arg>-J-XX:+UseTransparentHugePages</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -32,7 +32,7 @@
 
   <build>
     <plugins>
-      <!-- Real processes, started by the launcher. These tests mostly wait, so two classes run at a time. -->
+      <!-- Real processes, started by the launcher. These tests mostly wait, so three classes run at a time. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
@@ -42,7 +42,7 @@
             <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
             <junit.jupiter.execution.parallel.config.executor-service>worker_thread_pool</junit.jupiter.execution.parallel.config.executor-service>
             <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
-            <junit.jupiter.execution.parallel.config.fixed.parallelism>2</junit.jupiter.execution.parallel.config.fixed.parallelism>
+            <junit.jupiter.execution.parallel.config.fixed.parallelism>3</junit.jupiter.execution.parallel.config.fixed.parallelism>
           </systemPropertyVariables>
           <environmentVariables>
             <!-- Its reaper is an image of a registry; we clean up ourselves. -->

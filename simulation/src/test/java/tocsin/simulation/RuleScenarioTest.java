@@ -30,6 +30,13 @@ final class RuleScenarioTest {
     }
 
     @Test
+    void oneSeedWithCrashesMissesNoEvaluation() {
+        Verdict verdict = RuleScenario.run(0, Trouble.CRASHES);
+        assertThat(verdict.samples()).isGreaterThan(1_000);
+        assertThat(verdict.problem()).isNull();
+    }
+
+    @Test
     @Tag("long")
     void plannedMovesMissNoSlot() {
         // A group waits up to five seconds for its inputs, and is evaluated then.
@@ -50,6 +57,7 @@ final class RuleScenarioTest {
     /// member that stood still in the middle of an evaluation and went by what came later.
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 3, 8, 9, 12, 18, 21, 23, 45, 84, 277, 368})
+    @Tag("long")
     void whatSeedsFoundStaysMended(long seed) {
         assertThat(RuleScenario.run(seed, Trouble.ANYTHING).problem()).isNull();
     }

@@ -40,7 +40,7 @@ final class SlowClientLimiter extends Handler.Wrapper {
                 .name("tocsin_http_awaited_clients")
                 .help(
                         "Requests blocked on their client. Over the limit (one per MiB of heap, at"
-                            + " most 512) the longest blocked is aborted.")
+                                + " most 512) the longest blocked is aborted.")
                 .callback(callback -> callback.call(count()))
                 .register(metrics);
     }

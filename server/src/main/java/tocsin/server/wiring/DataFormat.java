@@ -92,7 +92,7 @@ public final class DataFormat {
                 .addKeyValue("dir", log)
                 .log(
                         "Found a replicated map that this version does not use; it will be left"
-                            + " unchanged");
+                                + " unchanged");
     }
 
     /// Returns 0 if the marker is missing, or blank after an interrupted write.

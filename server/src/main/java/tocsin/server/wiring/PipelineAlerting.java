@@ -88,8 +88,7 @@ public final class PipelineAlerting implements Alerting {
         return answer(putting(alerts));
     }
 
-    @Override
-    public CompletableFuture<Integer> putting(List<Alert> alerts) {
+    private CompletableFuture<Integer> putting(List<Alert> alerts) {
         return ordered(pipeline -> pipeline.put(alerts));
     }
 

@@ -293,11 +293,6 @@ public final class StoragesPart {
         return new Forwarding(() -> forwarding);
     }
 
-    /// Whether the API's questions are answered here, and not handed on.
-    public boolean answersHere() {
-        return forwarding.isEmpty();
-    }
-
     /// What people type into pages.
     public tocsin.server.ui.graph.Queries typed() {
         return new TypedQueries(engine);

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /// What the API asks of the alert pipeline. Methods block until the pipeline's loop has answered,
 /// but for one; what comes back is immutable.
@@ -24,12 +23,6 @@ public interface Alerting {
     ///
     /// @return how many were left out because there are too many
     int put(List<Alert> alerts) throws InterruptedException;
-
-    /// Takes alerts, and does not wait until it is done.
-    ///
-    /// @return completes as [#put] returns
-    /// @throws java.util.concurrent.RejectedExecutionException when the pipeline is full
-    CompletableFuture<Integer> putting(List<Alert> alerts);
 
     /// The alerts that have not ended, with what mutes them and who receives them, in order of
     /// their fingerprints. An alert passes if one of its receivers does.

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /// A pipeline that keeps what it is given, for tests of the API.
 public final class FakeAlerting implements Alerting {
@@ -37,11 +36,6 @@ public final class FakeAlerting implements Alerting {
         List<Alert> fit = taken.subList(0, Math.min(taken.size(), room));
         alerts.addAll(fit);
         return taken.size() - fit.size();
-    }
-
-    @Override
-    public CompletableFuture<Integer> putting(List<Alert> taken) {
-        return CompletableFuture.completedFuture(put(taken));
     }
 
     @Override

@@ -43,7 +43,7 @@ public record AlertRow(
     /// What mutes an alert, or who looks after it.
     record Mute(String why, String what, String href) {}
 
-    /// @param hidden labels that the page says elsewhere
+    /// The row of an alert, without the `hidden` labels, which the page shows elsewhere.
     public static AlertRow of(
             AlertView view, Snapshot seen, AlertQuery query, Set<String> hidden, Set<String> said) {
         Alert alert = view.alert();

@@ -38,7 +38,7 @@ public final class GraphPage {
     private final Rendering render;
     private final String script;
 
-    /// @param numbers writes samples as the API does
+    /// Creates the page. `numbers` formats sample values as the API does.
     public GraphPage(
             Queries queries,
             Supplier<Instant> clock,

@@ -19,7 +19,7 @@ public final class SameOrigin {
 
     private final String external;
 
-    /// @param external scheme, host and port under which people reach this server
+    /// Accepts the origin `external` too: the scheme, host and port of the external URL.
     public SameOrigin(String external) {
         this.external = external.toLowerCase(Locale.ROOT);
     }
