@@ -1,4 +1,4 @@
-/// Alerts in bulk, and what the API answers meanwhile.
+/// Alerts in bulk, and what the API answers meanwhile. The load runs against any server that has the API.
 @NullMarked
 package tocsin.benchmarks.alerts;
 
