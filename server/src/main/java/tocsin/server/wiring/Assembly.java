@@ -92,10 +92,11 @@ public final class Assembly {
         WebSecurity security = security(options, registry);
         String external = externalUrl(options, security.tls().isPresent());
         Network network = lifecycle.opened("network", new Network(networkRules()));
+        // Locked and checked first, because loading rule files can write to the data directory.
+        Home home = lifecycle.opened("home", Home.open(options.storage().path()));
         var config = new ConfigPart(options, external, network, process);
         ConfigPart.Loaded first = config.accept(config.read());
         TocsinFile.Read own = first.own();
-        Home home = lifecycle.opened("home", Home.open(options.storage().path()));
         StorePart store = StorePart.open(options, home, lifecycle, registry);
         var storages =
                 StoragesPart.open(options, config::own, external, store, lifecycle, registry);

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// A complete member in the test's JVM, on loopback, with a receiver that has no integrations.
+/// Quarantine is on, so loading its rule file writes to the data directory.
 final class InProcessMember implements AutoCloseable {
     private final Lifecycle lifecycle = new Lifecycle();
     private final int webPort = FreePort.find();
@@ -23,10 +24,16 @@ final class InProcessMember implements AutoCloseable {
                 Files.writeString(
                         data.resolveSibling("alertmanager.yml"),
                         "route: {receiver: none}\nreceivers: [{name: none}]\n");
+        Files.writeString(data.resolveSibling("rules.yml"), "groups: []\n");
+        Path own =
+                Files.writeString(
+                        data.resolveSibling("tocsin.yml"),
+                        "rule_files: [rules.yml]\nevaluation: {quarantine: true}\n");
         var request =
                 (CommandLineReader.Request.Serve)
                         CommandLineReader.read(
                                 "--config.file=" + config,
+                                "--tocsin.config=" + own,
                                 "--storage.path=" + data,
                                 "--storage.samples.retention=100y",
                                 "--web.external-url=http://tocsin.example",
