@@ -2,6 +2,7 @@ package tocsin.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The real program is given one configuration after the other while alerts keep coming in: nobody
 /// is paged again for it, nobody is forgotten, and who is reached by another way now is told there.
+@Tag("long")
 class ReloadIT {
     private static final int STEADY = 100;
     private static final int RELOADS = 12;

@@ -1,5 +1,6 @@
 package tocsin.jepsen;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
 
 /// A group has one message in Slack, whoever tells: the member that posted it is killed, and
 /// another updates it and answers in its thread; when somebody has deleted it, there is a new one.
+@Tag("long")
 class SlackThreadIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String CONFIG =

@@ -11,6 +11,7 @@ final class PagingScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.paging.seeds", 60);
 
     @Test
+    @Tag("long")
     void whoMeetAgainTellNothingThatTheOthersToldOrSilenced() {
         var verdicts = LongStream.range(0, SEEDS).parallel().mapToObj(PagingScenario::run).toList();
         assertThat(verdicts.stream().filter(verdict -> verdict.problem() != null)).isEmpty();

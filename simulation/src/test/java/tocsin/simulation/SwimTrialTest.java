@@ -2,6 +2,7 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import tocsin.simulation.SwimTrial.Outcome;
@@ -10,6 +11,7 @@ import java.util.List;
 
 /// Each mechanism that keeps members from wronging each other has a trial here that fails without
 /// it. The bounds were set from 600 seeds, and from the outcomes with each mechanism taken out.
+@Tag("long")
 final class SwimTrialTest {
     private static final long SEEDS = Long.getLong("tocsin.trial.seeds", 30);
 

@@ -48,7 +48,8 @@ class OtlpIT {
         Files.writeString(
                 folder.resolve("alertmanager.yml"), "route: {receiver: x}\nreceivers: [{name: x}]");
         Files.writeString(
-                folder.resolve("tocsin.yml"), "otlp: {promote_resource_attributes: [host.name]}\n");
+                folder.resolve("tocsin.yml"),
+                "otlp: {promote_resource_attributes: [host.name]}\nself_scrape: {interval: 1s}\n");
         var line = new ArrayList<>(Launcher.command());
         line.add("--config.file=" + folder.resolve("alertmanager.yml"));
         line.add("--tocsin.config=" + folder.resolve("tocsin.yml"));

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.rules.SampleSink.Sample;
@@ -42,7 +44,7 @@ class PowerCutTest {
     private long now = START;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Integer.getInteger("tocsin.powercuts", 12));
+        return LongStream.rangeClosed(3, Integer.getInteger("tocsin.powercuts", 12));
     }
 
     private void open(Random random) throws IOException {
@@ -61,6 +63,13 @@ class PowerCutTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
+    void moreSeeds(long seed) throws Exception {
+        whatWasAnsweredSurvivesTheMachine(seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
     void whatWasAnsweredSurvivesTheMachine(long seed) throws Exception {
         var random = new Random(seed);
         open(random);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,7 +57,14 @@ class RestartsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8})
+    @Tag("long")
+    void moreSeeds(long seed) throws Exception {
+        whatWasAcknowledgedIsThere(seed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = 1)
     void whatWasAcknowledgedIsThere(long seed) throws Exception {
         random = new Random(seed);
         open();

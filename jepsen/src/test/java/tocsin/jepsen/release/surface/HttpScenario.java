@@ -23,9 +23,10 @@ final class HttpScenario {
         member.set("earlier", now.minusSeconds(60));
         member.set("later", now.plusSeconds(600));
         ingest();
+        // Before the queries: `labels?limit=1` warns only once the rules have stored more labels.
+        rules();
         queries();
         alerts();
-        rules();
         notifications();
         replay();
         pages();

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /// Everything that a release offered still exists. Additions pass. The README beside the listings
 /// explains how to record another release.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ReleasedSurfaceTest {
+class ReleasedSurfaceIT {
     private static final Path LISTINGS =
             Path.of(
                     System.getProperty("tocsin.root"),
