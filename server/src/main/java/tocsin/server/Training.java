@@ -1,5 +1,6 @@
 package tocsin.server;
 
+import tocsin.server.cli.Cli;
 import tocsin.server.flags.CommandLineReader;
 import tocsin.server.flags.CommandLineReader.Request;
 import tocsin.server.lifecycle.Lifecycle;
@@ -111,6 +112,10 @@ final class Training {
                         BodyHandlers.ofByteArray());
             }
             query(client, base);
+        }
+        // Loads the HTTP client, which subcommands and notifications both use.
+        if (Cli.runSilently("alert", "query", "x", "--alertmanager.url=" + base) != 0) {
+            throw new IOException("`alert query` failed");
         }
     }
 

@@ -1,5 +1,7 @@
 package tocsin.server.cli;
 
+import static java.util.Map.entry;
+
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -40,46 +42,56 @@ import tocsin.server.cli.tsdb.CreateBlocks;
 import tocsin.server.cli.tsdb.CreateRuleBlocks;
 
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
-/// Runs the client's verbs. Scripts know the tools of upstream by name, so `tocsin amtool …` and
+/// Runs the subcommands. Scripts know the tools of upstream by name, so `tocsin amtool …` and
 /// `tocsin promtool …` also work, and call themselves so in errors.
 public final class Cli {
-    private static final Set<String> NAMES =
-            Set.of(
-                    "ack",
-                    "alert",
-                    "silence",
-                    "check-config",
-                    "config",
-                    "cluster",
-                    "check",
-                    "test",
-                    "replay",
-                    "query",
-                    "explain",
-                    "outbox",
-                    "receiver",
-                    "template",
-                    "promql",
-                    "tsdb",
-                    "amtool",
-                    "promtool",
-                    "help");
+    private static final Set<String> ALIASES = Set.of("amtool", "promtool");
+
+    private static final Map<String, Function<Globals, Object>> SUBCOMMANDS =
+            Map.ofEntries(
+                    entry("ack", AckCommands::all),
+                    entry("alert", g -> group(new AlertQuery(g), new AlertAdd(g))),
+                    entry(
+                            "check",
+                            g ->
+                                    group(
+                                            new CheckPrometheusConfig(g),
+                                            new CheckRules(g),
+                                            new CheckWebConfig(g))),
+                    entry("check-config", CheckConfig::new),
+                    entry("cluster", g -> group(new ClusterShow(g), new ClusterMembers(g))),
+                    entry("config", Cli::config),
+                    entry("explain", Explain::new),
+                    entry("outbox", OutboxCommands::all),
+                    entry("promql", g -> group(new PromqlFormat(g))),
+                    entry("query", Cli::query),
+                    entry("receiver", ReceiverCommands::all),
+                    entry("replay", Replay::new),
+                    entry("silence", Cli::silence),
+                    entry("template", g -> group(new TemplateRenderCommand(g))),
+                    entry("test", g -> group(new TestRules(g))),
+                    entry("tsdb", Cli::tsdb));
 
     private Cli() {}
 
-    /// Whether an argument is one of the verbs.
+    /// Whether an argument is a subcommand.
     public static boolean has(String argument) {
-        return NAMES.contains(argument);
+        return SUBCOMMANDS.containsKey(argument)
+                || ALIASES.contains(argument)
+                || argument.equals("help");
     }
 
-    /// Runs a verb of this process.
+    /// Runs a subcommand on the standard streams.
     ///
     /// @return the exit status
     public static int run(String... arguments) {
@@ -90,14 +102,27 @@ public final class Cli {
         return status;
     }
 
+    /// Runs a subcommand without the user's configuration files, and discards its output.
+    ///
+    /// @return the exit status
+    public static int runSilently(String... arguments) {
+        var discard =
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        return run(
+                new Streams(InputStream.nullInputStream(), discard, discard),
+                ConfigDefaults.of(List.of()),
+                arguments);
+    }
+
     static int run(Streams streams, ConfigDefaults defaults, String... arguments) {
         String first = arguments[0];
-        boolean alias = first.equals("amtool") || first.equals("promtool");
+        boolean alias = ALIASES.contains(first);
         String program = alias ? first : "tocsin";
         List<String> rest =
                 alias ? List.of(arguments).subList(1, arguments.length) : List.of(arguments);
         var globals = new Globals(streams);
-        CommandLine line = commandLine(program, globals, defaults);
+        CommandLine line =
+                commandLine(program, globals, defaults, rest.isEmpty() ? "" : rest.getFirst());
         try (globals) {
             var given = DefaultCommands.complete(helped(rest), line).toArray(String[]::new);
             if (given.length == 0) {
@@ -120,83 +145,63 @@ public final class Cli {
         return asked;
     }
 
+    /// The parser. If `first` names a subcommand, the others are left out, because building them
+    /// takes longer than most commands run.
     private static CommandLine commandLine(
-            String program, Globals globals, ConfigDefaults defaults) {
+            String program, Globals globals, ConfigDefaults defaults, String first) {
         var line = new CommandLine(globals).setCommandName(program);
-        line.addSubcommand(
-                "alert",
-                new CommandLine(new CommandGroup())
-                        .addSubcommand(new AlertQuery(globals))
-                        .addSubcommand(new AlertAdd(globals)));
-        line.addSubcommand(
-                "silence",
-                new CommandLine(new CommandGroup())
-                        .addSubcommand(new SilenceQuery(globals))
-                        .addSubcommand(new SilenceAdd(globals))
-                        .addSubcommand(new SilenceExpire(globals))
-                        .addSubcommand(new SilenceImport(globals))
-                        .addSubcommand(new SilenceUpdate(globals)));
-        line.addSubcommand(new CheckConfig(globals));
-        line.addSubcommand(
-                "config",
-                new CommandLine(new CommandGroup())
-                        .addSubcommand(new ConfigShow(globals))
-                        .addSubcommand(
-                                "routes",
-                                new CommandLine(new CommandGroup())
-                                        .addSubcommand(new RoutesShow(globals))
-                                        .addSubcommand(new RoutesTest(globals))));
-        line.addSubcommand(
-                "cluster",
-                new CommandLine(new CommandGroup())
-                        .addSubcommand(new ClusterShow(globals))
-                        .addSubcommand(new ClusterMembers(globals)));
-        line.addSubcommand(new Explain(globals));
-        line.addSubcommand("ack", AckCommands.all(globals));
-        line.addSubcommand("outbox", OutboxCommands.all(globals));
-        line.addSubcommand("receiver", ReceiverCommands.all(globals));
-        line.addSubcommand(
-                "template",
-                new CommandLine(new CommandGroup())
-                        .addSubcommand(new TemplateRenderCommand(globals)));
-        line.addSubcommand(
-                "check",
-                new CommandLine(new CommandGroup())
-                        .addSubcommand(new CheckPrometheusConfig(globals))
-                        .addSubcommand(new CheckRules(globals))
-                        .addSubcommand(new CheckWebConfig(globals)));
-        line.addSubcommand(
-                "test", new CommandLine(new CommandGroup()).addSubcommand(new TestRules(globals)));
-        line.addSubcommand(new Replay(globals));
-        line.addSubcommand(
-                "query",
-                new CommandLine(new CommandGroup())
-                        .addSubcommand(new InstantQuery(globals))
-                        .addSubcommand(new RangeQuery(globals))
-                        .addSubcommand(new SeriesQuery(globals))
-                        .addSubcommand(new LabelsQuery(globals)));
-        line.addSubcommand(
-                "tsdb",
-                new CommandLine(new CommandGroup())
-                        .addSubcommand(
-                                "create-blocks-from",
-                                new CommandLine(new CommandGroup())
-                                        .addSubcommand(new CreateBlocks(globals))
-                                        .addSubcommand(new CreateRuleBlocks(globals))));
-        line.addSubcommand(
-                "promql",
-                new CommandLine(new CommandGroup()).addSubcommand(new PromqlFormat(globals)));
+        SUBCOMMANDS.forEach((name, create) -> {
+            if (name.equals(first) || !SUBCOMMANDS.containsKey(first)) {
+                line.addSubcommand(name, create.apply(globals));
+            }
+        });
         return settled(line, program, globals, defaults);
     }
 
-    /// The verbs and what each does, a line each.
+    private static CommandLine config(Globals globals) {
+        return group(new ConfigShow(globals))
+                .addSubcommand("routes", group(new RoutesShow(globals), new RoutesTest(globals)));
+    }
+
+    private static CommandLine query(Globals globals) {
+        return group(
+                new InstantQuery(globals),
+                new RangeQuery(globals),
+                new SeriesQuery(globals),
+                new LabelsQuery(globals));
+    }
+
+    private static CommandLine silence(Globals globals) {
+        return group(
+                new SilenceQuery(globals),
+                new SilenceAdd(globals),
+                new SilenceExpire(globals),
+                new SilenceImport(globals),
+                new SilenceUpdate(globals));
+    }
+
+    private static CommandLine tsdb(Globals globals) {
+        return group().addSubcommand(
+                        "create-blocks-from",
+                        group(new CreateBlocks(globals), new CreateRuleBlocks(globals)));
+    }
+
+    private static CommandLine group(Object... subcommands) {
+        var group = new CommandLine(new CommandGroup());
+        for (Object subcommand : subcommands) {
+            group.addSubcommand(subcommand);
+        }
+        return group;
+    }
+
+    /// A line for each subcommand, with its description.
     public static String list() {
         var none = new Streams(InputStream.nullInputStream(), System.out, System.err);
         return CommandList.of(
-                commandLine("tocsin", new Globals(none), ConfigDefaults.of(List.of())));
+                commandLine("tocsin", new Globals(none), ConfigDefaults.of(List.of()), ""));
     }
 
-    /// As amtool's and promtool's, every verb tells of itself.
+    /// Adds `--help` and `--version` to every subcommand, as amtool and promtool do.
     private static void giveHelp(CommandLine line) {
         line.getCommandSpec()
                 .mixinStandardHelpOptions(true)
@@ -221,8 +226,8 @@ public final class Cli {
                 .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
                 .setParameterExceptionHandler((e, _) -> fail(err, program, reason(e)))
                 .setExecutionExceptionHandler((e, _, _) -> {
-                    if (e instanceof CommandException verb) {
-                        return fail(err, program, verb);
+                    if (e instanceof CommandException failure) {
+                        return fail(err, program, failure);
                     }
                     throw e;
                 });
