@@ -2,6 +2,7 @@ package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import java.util.List;
 /// one quotes; the words for files that cannot be used, where ours name line and field; parsing of
 /// matchers in UTF-8; what the older one does without a URL.
 @Tag("peers")
+@Order(4)
 class VerbsBesideIT {
     private static final String CONFIG =
             """

@@ -1,5 +1,6 @@
 package tocsin.jepsen.container;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 
 import tocsin.jepsen.FaultsContract;
@@ -9,6 +10,7 @@ import java.util.List;
 
 /// The image, in containers.
 @Tag("containers")
+@Order(Integer.MAX_VALUE)
 final class ContainersIT extends FaultsContract {
     @Override
     protected Place place(int hosts) {

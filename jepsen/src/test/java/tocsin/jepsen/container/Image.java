@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 
+import com.google.common.base.Suppliers;
+
 import org.slf4j.LoggerFactory;
 
 import tocsin.jepsen.process.Commands;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Tocsin's image, made from the modules as they were just built. Once for all tests of this
 /// process.
@@ -19,7 +22,7 @@ final class Image {
     private static final String NAME =
             GIVEN.isEmpty() ? "tocsin:test-" + ProcessHandle.current().pid() : GIVEN;
 
-    private static boolean made;
+    private static final Supplier<String> PREPARED = Suppliers.memoize(Image::prepare);
 
     static {
         // Whole conversations with the engine, byte by byte, where nobody says otherwise.
@@ -32,15 +35,16 @@ final class Image {
 
     /// The image's name. Fails if no container engine is running.
     static String name() {
-        if (!made) {
-            Commands.run(List.of(Commands.require("docker").toString(), "version")).required();
-            assertThat(Commands.run(List.of("id", "-u")).required())
-                    .as("user id: partitioning containers needs root")
-                    .isEqualTo("0");
-            if (GIVEN.isEmpty()) {
-                make();
-            }
-            made = true;
+        return PREPARED.get();
+    }
+
+    private static String prepare() {
+        Commands.run(List.of(Commands.require("docker").toString(), "version")).required();
+        assertThat(Commands.run(List.of("id", "-u")).required())
+                .as("user id: partitioning containers needs root")
+                .isEqualTo("0");
+        if (GIVEN.isEmpty()) {
+            make();
         }
         return NAME;
     }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.Bind;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
@@ -24,7 +24,7 @@ import java.time.Duration;
 /// What the Prometheus Operator does to the image of an `Alertmanager` resource: its arguments, its
 /// paths, its user, and no root file system to write to. See `deploy/README.md`.
 @Tag("containers")
-@ResourceLock("test hosts")
+@Order(2)
 class OperatorContractIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String CONFIG = "/etc/alertmanager/config_out/alertmanager.env.yaml";
