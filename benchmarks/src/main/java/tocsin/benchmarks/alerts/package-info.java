@@ -1,4 +1,5 @@
-/// Alerts in bulk, and what the API answers meanwhile. The load runs against any server that has the API.
+/// Alerts in bulk, and what the API answers meanwhile. The load runs against any server that has
+/// the API.
 @NullMarked
 package tocsin.benchmarks.alerts;
 
