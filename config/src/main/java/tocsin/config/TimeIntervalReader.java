@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.template.TimeZones;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
 import tocsin.yaml.Fields;
@@ -59,11 +60,9 @@ final class TimeIntervalReader {
     }
 
     private static ZoneId zone(String name) {
-        if (name.isEmpty()) {
-            return ZoneOffset.UTC;
-        }
+
         try {
-            return name.equals("Local") ? ZoneId.systemDefault() : ZoneId.of(name);
+            return TimeZones.of(name);
         } catch (DateTimeException e) {
             throw new IllegalArgumentException("unknown time zone " + name, e);
         }

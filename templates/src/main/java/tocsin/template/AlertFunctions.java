@@ -151,12 +151,7 @@ final class AlertFunctions {
 
     private static Value inZone(String name, ZonedDateTime at) throws FunctionException {
         try {
-            ZoneId zone =
-                    switch (name) {
-                        case "", "UTC" -> ZoneOffset.UTC;
-                        case "Local" -> ZoneId.systemDefault();
-                        default -> ZoneId.of(name);
-                    };
+            ZoneId zone = TimeZones.of(name);
             boolean isRegion = zone.equals(ZoneOffset.UTC) || !(zone instanceof ZoneOffset);
             if (isRegion) {
                 return new Value.Time(at.withZoneSameInstant(zone));

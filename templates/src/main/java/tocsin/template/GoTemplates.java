@@ -30,7 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// nothing more is kept.
 public final class GoTemplates implements Templates {
     private static final int MAX_KEPT = 10_000;
-    private static final long MAX_FILE_BYTES = 4 << 20;
+    private static final long MAX_FILE_BYTES = 32 << 20;
 
     private final TemplateSet text;
     private final HtmlSet html;

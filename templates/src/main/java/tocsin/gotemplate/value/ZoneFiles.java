@@ -23,17 +23,17 @@ final class ZoneFiles {
     private ZoneFiles() {}
 
     /// What a file says: from each transition on, which abbreviation holds.
-    private record Zone(long[] transitions, String[] names, boolean[] saves, String first) {
-        /// The name at a second. Behind the last transition a rule goes on, which we leave to Java:
-        /// it says whether daylight is saved.
-        String at(long second, boolean saving) {
+    private record Zone(long[] transitions, String[] names, int[] offsets, String first) {
+        /// The abbreviation at a time. After the last transition it is the latest one with the same
+        /// UTC offset. The daylight saving flag is not usable: Java and IANA disagree on Ireland.
+        String at(long second, int offset) {
             int last = Arrays.binarySearch(transitions, second);
             int index = last >= 0 ? last : -last - 2;
             if (index < 0) {
                 return first;
             }
             for (int i = index; index == names.length - 1 && i >= 0; i--) {
-                if (saves[i] == saving) {
+                if (offsets[i] == offset) {
                     return names[i];
                 }
             }
@@ -41,8 +41,8 @@ final class ZoneFiles {
         }
     }
 
-    static Optional<String> abbreviation(String zone, long second, boolean saving) {
-        return ZONES.computeIfAbsent(zone, ZoneFiles::read).map(read -> read.at(second, saving));
+    static Optional<String> abbreviation(String zone, long second, int offset) {
+        return ZONES.computeIfAbsent(zone, ZoneFiles::read).map(read -> read.at(second, offset));
     }
 
     private static Optional<Zone> read(String zone) {
@@ -75,14 +75,14 @@ final class ZoneFiles {
         int texts = infos + 6 * types;
         long[] at = new long[transitions];
         String[] names = new String[transitions];
-        boolean[] saves = new boolean[transitions];
+        int[] offsets = new int[transitions];
         for (int i = 0; i < transitions; i++) {
             at[i] = file.getLong(times + 8 * i);
             int info = infos + 6 * (file.get(indices + i) & 0xff);
             names[i] = name(file, info, texts, chars);
-            saves[i] = file.get(info + 4) != 0;
+            offsets[i] = file.getInt(info);
         }
-        return Optional.of(new Zone(at, names, saves, name(file, infos, texts, chars)));
+        return Optional.of(new Zone(at, names, offsets, name(file, infos, texts, chars)));
     }
 
     private static int sizeOf(ByteBuffer file, int start, int timeBytes) {

@@ -19,7 +19,8 @@ final class ZoneNames {
             return numeric(offset);
         }
         boolean saves = zone.getRules().isDaylightSavings(at.toInstant());
-        return ZoneFiles.abbreviation(zone.getId(), at.toEpochSecond(), saves)
+        return ZoneFiles.abbreviation(
+                        zone.getId(), at.toEpochSecond(), at.getOffset().getTotalSeconds())
                 .orElseGet(() -> ofJava(at, saves));
     }
 
