@@ -14,6 +14,7 @@ import org.eclipse.jetty.client.transport.HttpClientTransportDynamic;
 import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.HttpCookieStore;
+import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http2.client.HTTP2Client;
 import org.eclipse.jetty.http2.client.transport.ClientConnectionFactoryOverHTTP2;
@@ -35,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 import javax.net.ssl.SSLEngine;
@@ -48,7 +50,7 @@ final class HttpClients {
     private static final int SOCKS_PORT = 1080;
 
     /// The limit of a Go server. It includes the URL, which can hold a long PromQL query.
-    private static final int MAX_REQUEST_HEADER_BYTES = 1 << 20;
+    private static final int MAX_HEADER_BYTES = 1 << 20;
 
     /// What Go's client reads too. Who took a message would be told it again and again for a slip
     /// in the head of the answer.
@@ -85,7 +87,8 @@ final class HttpClients {
             var client = new HttpClient(transport(connector));
             client.setFollowRedirects(false);
             client.setUserAgentField(null);
-            client.setMaxRequestHeadersSize(MAX_REQUEST_HEADER_BYTES);
+            client.setMaxRequestHeadersSize(MAX_HEADER_BYTES);
+            client.setMaxResponseHeadersSize(MAX_HEADER_BYTES);
             client.setHttpCompliance(ANSWERS);
             client.setHttpCookieStore(new HttpCookieStore.Empty());
             client.setMaxConnectionsPerDestination(CONNECTIONS_PER_DESTINATION);
@@ -120,6 +123,8 @@ final class HttpClients {
     private SslContextFactory.Client tls() throws IOException, GeneralSecurityException {
         Tls tls = settings.tls();
         var factory = new NamedTls(tls.serverName());
+        factory.setSNIProvider((engine, _) ->
+                TlsContexts.serverNames(Objects.requireNonNullElse(engine.getPeerHost(), "")));
         if (!tls.equals(Tls.DEFAULT)) {
             factory.setSslContext(TlsContexts.of(tls));
         }
@@ -256,8 +261,8 @@ final class HttpClients {
         headers.forEach((name, values) -> {
             for (Secret value : values) {
                 try {
-                    String text = value.reveal();
-                    request.headers(fields -> fields.add(name, text));
+                    HttpField header = HttpSender.header(name, value.reveal());
+                    request.headers(fields -> fields.add(header));
                 } catch (IOException e) {
                     var _ = request.abort(e);
                 }

@@ -128,7 +128,11 @@ public final class HttpConfigReader {
     }
 
     private Authorization token(Fields fields) {
-        String type = fields.text("type", "Bearer").strip();
+        String type =
+                fields.text("type")
+                        .map(String::strip)
+                        .filter(text -> !text.isEmpty())
+                        .orElse("Bearer");
         if (!allowsBasicType && type.toLowerCase(Locale.ROOT).equals("basic")) {
             fields.problem(
                     "type",

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,15 +24,21 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Sends requests as one `http_config` says. Redirects are followed with the method and the body
-/// kept, for a page that turned into a `GET` of some other page would be lost in silence; what
-/// identifies us is not taken along to another host.
+/// Sends requests with the settings of one `http_config`.
+///
+/// Redirects keep the method and body, because a notification that became a `GET` would be lost
+/// without an error. The exception is a redirect to a result page: see [#send]. Credentials are not
+/// forwarded to another host.
 public final class HttpSender {
     private static final int MAX_REDIRECTS = 10;
     private static final Duration MOST_PATIENCE = Duration.ofMinutes(2);
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
     private static final int MULTIPLE_CHOICES = 300;
+    private static final int FOUND = 302;
     private static final int SEE_OTHER = 303;
+
+    /// How servers reject a `POST` to a page that only supports `GET`.
+    private static final Set<Integer> METHOD_UNSUPPORTED = Set.of(404, 405, 501);
 
     /// The headers that identify us, and do not go along to another host.
     private static final Set<String> OURS =
@@ -86,7 +93,7 @@ public final class HttpSender {
     ///
     /// @throws IOException also when it is longer than the network's limit
     public Whole whole(Request request) throws IOException, InterruptedException {
-        return complete(exchange(request), secrets(request.url(), true));
+        return complete(exchange(request, false), secrets(request.url(), true));
     }
 
     /// Like [#whole], for a response of any duration from a URL whose path and query are not
@@ -96,7 +103,9 @@ public final class HttpSender {
                 request.timeout().isPositive()
                         ? request.timeout()
                         : network.rules().limits().whole();
-        return complete(exchange(request, Duration.ZERO, idle), secrets(request.url(), false));
+        return complete(
+                exchange(request, new Policy(Duration.ZERO, idle, false)),
+                secrets(request.url(), false));
     }
 
     private Whole complete(Exchange.Raw raw, Redaction redaction) throws IOException {
@@ -134,7 +143,7 @@ public final class HttpSender {
                         String password = login.substring(login.indexOf(':') + 1);
                         secrets.add(Secret.of(password));
                         secrets.add(Secret.of(HttpClients.decoded(password)));
-                        secrets.add(Secret.of(basic(HttpClients.decoded(login))));
+                        secrets.add(Secret.of(basicFromUrl(login)));
                     });
         }
         if (pathIsSecret) {
@@ -145,20 +154,54 @@ public final class HttpSender {
         return new Redaction(secrets);
     }
 
-    /// Sends, and reads the answer.
+    /// Sends a request and reads the response. If the server accepts the request and redirects to a
+    /// result page, that page is the response. This applies to a 303, and to a 302 whose target
+    /// only supports `GET`.
     public Answer send(Request request) throws IOException, InterruptedException {
-        return answer(exchange(request));
+        return answer(exchange(request, true));
     }
 
-    private Exchange.Raw exchange(Request request) throws IOException, InterruptedException {
+    /// The timeouts and redirect handling of one exchange.
+    private record Policy(Duration total, Duration idle, boolean fetchesResultPage) {}
+
+    /// One request in a chain of redirects.
+    ///
+    /// @param trusted whether it may carry credentials
+    /// @param redirects how many redirects led to it
+    private record Hop(Request request, boolean trusted, int redirects) {
+        Hop to(URI url) {
+            return new Hop(
+                    new Request(
+                            request.method(),
+                            url,
+                            request.body(),
+                            request.headers(),
+                            request.timeout()),
+                    trusted && isSameSite(request.url(), url),
+                    redirects + 1);
+        }
+
+        Hop asGet() {
+            var headers = new HashMap<>(request.headers());
+            headers.keySet().removeIf("Content-Type"::equalsIgnoreCase);
+            return new Hop(
+                    new Request("GET", request.url(), new byte[0], headers, request.timeout()),
+                    trusted,
+                    redirects);
+        }
+    }
+
+    private Exchange.Raw exchange(Request request, boolean fetchesResultPage)
+            throws IOException, InterruptedException {
         if (request.timeout().isPositive()) {
-            return exchange(request, request.timeout(), request.timeout());
+            return exchange(
+                    request, new Policy(request.timeout(), request.timeout(), fetchesResultPage));
         }
         Duration usual = network.rules().limits().whole();
         Duration whole = patience;
         long begun = System.nanoTime();
         try {
-            Exchange.Raw raw = exchange(request, whole, whole);
+            Exchange.Raw raw = exchange(request, new Policy(whole, whole, fetchesResultPage));
             if (System.nanoTime() - begun < usual.toNanos()) {
                 patience = usual;
             }
@@ -171,30 +214,50 @@ public final class HttpSender {
         }
     }
 
-    private Exchange.Raw exchange(Request request, Duration whole, Duration idle)
+    private Exchange.Raw exchange(Request request, Policy policy)
             throws IOException, InterruptedException {
-        URI url = checked(request.url());
-        boolean known = true;
-        for (int hops = 0; hops <= MAX_REDIRECTS; hops++) {
-            Exchange.Raw raw =
-                    Exchange.run(
-                            client.get(),
-                            new Exchange.Question(
-                                    request.method(),
-                                    WebUrl.withoutLogin(url),
-                                    request.body(),
-                                    headers(request, url, known),
-                                    whole,
-                                    idle),
-                            network.rules().limits().answerBytes());
-            Optional<URI> next = redirect(request, url, raw);
-            if (next.isEmpty()) {
-                return raw;
-            }
-            known = known && isSameSite(url, next.get());
-            url = checked(next.get());
+        return follow(new Hop(request, true, 0), policy);
+    }
+
+    private Exchange.Raw follow(Hop hop, Policy policy) throws IOException, InterruptedException {
+        if (hop.redirects() > MAX_REDIRECTS) {
+            throw new SayableException("stopped after " + MAX_REDIRECTS + " redirects");
         }
-        throw new SayableException("stopped after " + MAX_REDIRECTS + " redirects");
+        Exchange.Raw response = execute(hop, policy);
+        Optional<URI> location = location(hop.request().url(), response);
+        if (location.isEmpty()) {
+            return response;
+        }
+        Hop next = hop.to(location.get());
+        if (hop.request().method().equals("GET")) {
+            return follow(next, policy);
+        }
+        if (response.status() == SEE_OTHER) {
+            return policy.fetchesResultPage() ? follow(next.asGet(), policy) : response;
+        }
+        Exchange.Raw repeated = follow(next, policy);
+        if (response.status() == FOUND
+                && policy.fetchesResultPage()
+                && METHOD_UNSUPPORTED.contains(repeated.status())) {
+            Exchange.Raw page = follow(next.asGet(), policy);
+            return page.status() < MULTIPLE_CHOICES ? page : repeated;
+        }
+        return repeated;
+    }
+
+    private Exchange.Raw execute(Hop hop, Policy policy) throws IOException, InterruptedException {
+        Request request = hop.request();
+        URI url = checked(request.url());
+        return Exchange.run(
+                client.get(),
+                new Exchange.Question(
+                        request.method(),
+                        WebUrl.withoutLogin(url),
+                        request.body(),
+                        headers(request, url, hop.trusted()),
+                        policy.total(),
+                        policy.idle()),
+                network.rules().limits().answerBytes());
     }
 
     private static URI checked(URI url) throws UnsendableException {
@@ -204,16 +267,11 @@ public final class HttpSender {
         return url;
     }
 
-    /// Where a redirect leads, if it shall be followed. `303` asks for another method, so that the
-    /// message would be lost.
-    private Optional<URI> redirect(Request request, URI from, Exchange.Raw raw)
-            throws UnsendableException {
-        boolean loses = raw.status() == SEE_OTHER && !request.method().equals("GET");
+    /// The target of a redirect, if redirects are enabled.
+    private Optional<URI> location(URI from, Exchange.Raw raw) throws UnsendableException {
         String to = raw.headers().get(HttpHeader.LOCATION);
-        if (!settings.followsRedirects()
-                || !REDIRECTS.contains(raw.status())
-                || loses
-                || to == null) {
+        if (!settings.followsRedirects() || !REDIRECTS.contains(raw.status()) || to == null) {
+
             return Optional.empty();
         }
         try {
@@ -234,10 +292,10 @@ public final class HttpSender {
     private List<HttpField> headers(Request request, URI url, boolean known)
             throws IOException, InterruptedException {
         var fields = new ArrayList<HttpField>();
-        add(fields, "User-Agent", network.rules().userAgent());
+        fields.add(header("User-Agent", network.rules().userAgent()));
         for (Map.Entry<String, String> each : request.headers().entrySet()) {
             if (known || !OURS.contains(each.getKey().toLowerCase(Locale.ROOT))) {
-                add(fields, each.getKey(), each.getValue());
+                fields.add(header(each.getKey(), each.getValue()));
             }
         }
         if (!known) {
@@ -246,30 +304,33 @@ public final class HttpSender {
         if (request.headers().keySet().stream().noneMatch("Authorization"::equalsIgnoreCase)) {
             Optional<String> authorization = authorization(url);
             if (authorization.isPresent()) {
-                add(fields, "Authorization", authorization.get());
+                fields.add(header("Authorization", authorization.get()));
             }
         }
         for (Map.Entry<String, List<Secret>> header : settings.headers().entrySet()) {
             for (Secret value : header.getValue()) {
-                add(fields, header.getKey(), value.reveal());
+                fields.add(header(header.getKey(), value.reveal()));
             }
         }
         return fields;
     }
 
-    private static void add(List<HttpField> fields, String name, String value)
-            throws UnsendableException {
-        if (!HEADER.matcher(value).matches()) {
+    /// Creates a header whose value is sent as UTF-8. Jetty writes one byte for each character.
+    static HttpField header(String name, String value) throws UnsendableException {
+        String bytes =
+                new String(
+                        value.strip().getBytes(StandardCharsets.UTF_8),
+                        StandardCharsets.ISO_8859_1);
+        if (!HEADER.matcher(bytes).matches()) {
             throw new UnsendableException(
-                    "the value of the header " + name + " holds characters that none may hold");
+                    "the value of header " + name + " contains a control character");
         }
-        fields.add(new HttpField(name, value));
+        return new HttpField(name, bytes);
     }
 
     private Optional<String> authorization(URI url) throws IOException, InterruptedException {
         return switch (settings.authorization()) {
-            case Authorization.None() ->
-                    WebUrl.login(url).map(login -> basic(HttpClients.decoded(login)));
+            case Authorization.None() -> WebUrl.login(url).map(HttpSender::basicFromUrl);
             case Authorization.Basic(Secret user, Secret password) ->
                     Optional.of(basic(user.reveal() + ":" + password.reveal()));
             case Authorization.Token(String type, Secret credentials) ->
@@ -279,6 +340,10 @@ public final class HttpSender {
                             ? Optional.empty()
                             : Optional.of("Bearer " + tokens.get().token());
         };
+    }
+
+    private static String basicFromUrl(String userInfo) {
+        return basic(HttpClients.decoded(userInfo.contains(":") ? userInfo : userInfo + ":"));
     }
 
     static String basic(String both) {

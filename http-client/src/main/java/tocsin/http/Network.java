@@ -59,7 +59,7 @@ public final class Network implements AutoCloseable {
     public record Limits(Duration connect, Duration whole, int answerBytes) {
         /// Ten seconds, a minute, 1 MiB: some providers answer with the message that they took.
         public static final Limits DEFAULT =
-                new Limits(Duration.ofSeconds(10), Duration.ofSeconds(60), 1 << 20);
+                new Limits(Duration.ofSeconds(10), Duration.ofSeconds(60), 16 << 20);
     }
 
     /// A network. It has no threads until the first request.

@@ -10,6 +10,7 @@ import tocsin.http.HttpSettings.Authorization;
 import tocsin.http.OAuth2Settings.Grant;
 
 import java.io.IOException;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -85,12 +86,12 @@ final class OAuth2Tokens {
             case Grant.ClientCredentials(Secret secret) -> {
                 Way first = way.get();
                 Answer answer = withSecret(secret, first);
-                if (answer.status() / 100 != 4 || answer.status() == 429) {
+                if (hasToken(answer) || answer.status() == 429) {
                     yield answer;
                 }
                 Way other = first == Way.IN_HEADER ? Way.IN_BODY : Way.IN_HEADER;
                 Answer second = withSecret(secret, other);
-                if (second.isSuccess()) {
+                if (hasToken(second)) {
                     way.set(other);
                     yield second;
                 }
@@ -107,7 +108,7 @@ final class OAuth2Tokens {
 
     private Answer withSecret(Secret secret, Way how) throws IOException, InterruptedException {
         Map<String, String> form = new TreeMap<>(settings.parameters());
-        form.put("grant_type", "client_credentials");
+        form.putIfAbsent("grant_type", "client_credentials");
         if (!settings.scopes().isEmpty()) {
             form.put("scope", String.join(" ", settings.scopes()));
         }
@@ -123,7 +124,10 @@ final class OAuth2Tokens {
                                                     + encoded(secret.reveal()))));
             case IN_BODY -> {
                 form.put("client_id", settings.clientId());
-                form.put("client_secret", secret.reveal());
+                String value = secret.reveal();
+                if (!value.isEmpty()) {
+                    form.put("client_secret", value);
+                }
                 yield post(form, Map.of());
             }
         };
@@ -150,29 +154,68 @@ final class OAuth2Tokens {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    private static Held read(String text, Instant now) throws IOException {
-        String token = "";
-        Duration life = LONGEST;
+    /// Some servers report a failure with status 200.
+    private static boolean hasToken(Answer response) throws IOException {
+        return response.isSuccess() && !tokenOf(fields(response.text())).isEmpty();
+    }
+
+    private static String tokenOf(Map<String, String> fields) {
+        String token = fields.getOrDefault("access_token", "");
+        return token.isEmpty() ? fields.getOrDefault("id_token", "") : token;
+    }
+
+    private static Held read(String body, Instant now) throws IOException {
+        Map<String, String> fields = fields(body);
+        String token = tokenOf(fields);
+        if (token.isEmpty()) {
+            String error = fields.getOrDefault("error", "");
+            throw new SayableException(
+                    "oauth2: server response missing access_token"
+                            + (error.isEmpty() ? "" : ": " + error));
+        }
+        String expiresIn = fields.getOrDefault("expires_in", "").strip();
+        long seconds =
+                expiresIn.matches("\\d+(\\.\\d+)?") ? (long) Double.parseDouble(expiresIn) : 0;
+        Duration lifetime =
+                seconds == 0 || seconds > LONGEST.toSeconds()
+                        ? LONGEST
+                        : Duration.ofSeconds(seconds);
+        return new Held(token, now.plus(lifetime).minus(MARGIN));
+    }
+
+    /// Parses a JSON or form-encoded response. Servers often send the wrong content type.
+    private static Map<String, String> fields(String body) throws SayableException {
+        String text = body.strip();
+        try {
+            return text.startsWith("{") ? jsonFields(text) : formFields(text);
+        } catch (IOException | IllegalArgumentException _) {
+            // The parser's message could quote the token.
+            throw new SayableException("oauth2: the token response is neither JSON nor a form");
+        }
+    }
+
+    private static Map<String, String> jsonFields(String text) throws IOException {
+        Map<String, String> fields = new HashMap<>();
         try (JsonParser json = JSON.createParser(text)) {
-            if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw new SayableException("oauth2: the token server did not answer with JSON");
-            }
+            json.nextToken();
             while (json.nextToken() == JsonToken.FIELD_NAME) {
                 String name = json.currentName();
                 json.nextToken();
-                switch (name) {
-                    case "access_token" -> token = json.getValueAsString("");
-                    case "id_token" -> token = token.isEmpty() ? json.getValueAsString("") : token;
-                    case "expires_in" -> life = Duration.ofSeconds(json.getValueAsLong(0));
-                    default -> json.skipChildren();
-                }
+                fields.put(name, json.getValueAsString(""));
+                json.skipChildren();
             }
         }
-        if (token.isEmpty()) {
-            throw new SayableException("oauth2: server response missing access_token");
+        return fields;
+    }
+
+    private static Map<String, String> formFields(String text) {
+        Map<String, String> fields = new HashMap<>();
+        for (String pair : text.split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length == 2) {
+                fields.putIfAbsent(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+            }
         }
-        Duration kept =
-                life.isZero() || life.isNegative() || life.compareTo(LONGEST) > 0 ? LONGEST : life;
-        return new Held(token, now.plus(kept).minus(MARGIN));
+        return fields;
     }
 }

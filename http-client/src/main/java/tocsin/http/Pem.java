@@ -3,7 +3,7 @@ package tocsin.http;
 import tocsin.yaml.Fields;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /// Certificates or a key for a TLS client or server: inline, in a file, or absent. A file is read
 /// on each use, so it can be replaced.
 public record Pem(Optional<String> text, Optional<Path> file) {
-    private static final int MAX_BYTES = 4 * 1024 * 1024;
+    private static final int MAX_BYTES = 16 << 20;
 
     /// The PEM of a key, or of the same key with `_file` behind it.
     ///
@@ -51,11 +51,8 @@ public record Pem(Optional<String> text, Optional<Path> file) {
             return text.orElse("");
         }
         try {
-            if (Files.size(file.get()) > MAX_BYTES) {
-                throw new GeneralSecurityException(
-                        file.get() + " has more than " + MAX_BYTES + " bytes");
-            }
-            return Files.readString(file.get());
+            // Comments between the blocks can be in any encoding.
+            return CredentialFiles.read(file.get(), MAX_BYTES, CodingErrorAction.REPLACE);
         } catch (IOException e) {
             throw new GeneralSecurityException("cannot read " + e.getMessage(), e);
         }

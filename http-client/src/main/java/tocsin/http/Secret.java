@@ -3,8 +3,7 @@ package tocsin.http;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,7 +11,7 @@ import java.util.Optional;
 /// A secret, given in the configuration or kept in a file that is read anew for every use, so that
 /// it can be changed without a reload. Never shown.
 public final class Secret {
-    private static final int MAX_BYTES = 64 * 1024;
+    private static final int MAX_BYTES = 1 << 20;
 
     private final String text;
     private final @Nullable Path file;
@@ -40,10 +39,7 @@ public final class Secret {
             return text;
         }
         try {
-            if (Files.size(file) > MAX_BYTES) {
-                throw new IOException("it has more than " + MAX_BYTES + " bytes");
-            }
-            return Files.readString(file, StandardCharsets.UTF_8).strip();
+            return CredentialFiles.read(file, MAX_BYTES, CodingErrorAction.REPORT).strip();
         } catch (IOException e) {
             throw new SayableException("cannot read the secret file " + file + ": " + e, e);
         }

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.IDN;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -18,6 +19,8 @@ import java.util.List;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
@@ -72,7 +75,7 @@ public final class TlsContexts {
         }
         KeyStore store = emptyStore();
         int index = 0;
-        for (Certificate each : certificates(Pem.of(tls.ca().get()).read())) {
+        for (Certificate each : authorities(Pem.of(tls.ca().get()).read())) {
             store.setCertificateEntry("ca" + index++, each);
         }
         if (index == 0) {
@@ -82,6 +85,38 @@ public final class TlsContexts {
                 TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(store);
         return factory.getTrustManagers();
+    }
+
+    /// Reads a CA bundle. Like Go, it skips invalid certificates if there is a valid one.
+    private static List<X509Certificate> authorities(String pem) throws GeneralSecurityException {
+        var valid = new ArrayList<X509Certificate>();
+        CertificateException failure = null;
+        for (String block : pem.split("(?=" + BEGIN + ")", -1)) {
+            try {
+                valid.addAll(certificates(block));
+            } catch (CertificateException e) {
+                failure = e;
+            }
+        }
+        if (valid.isEmpty() && failure != null) {
+            throw failure;
+        }
+        return valid;
+    }
+
+    /// The SNI names for a host; none for an IP address. Java's default omits names without a dot,
+    /// such as those of Kubernetes services.
+    public static List<SNIServerName> serverNames(String host) {
+        if (host.contains(":") || host.matches("[0-9.]*")) {
+            return List.of();
+        }
+        String name = IDN.toASCII(host.replaceFirst("\\.$", ""));
+        try {
+            return List.of(new SNIHostName(name));
+        } catch (IllegalArgumentException e) {
+            // Java cannot send a name that is not a valid DNS host name.
+            return List.of();
+        }
     }
 
     private static KeyStore emptyStore() throws IOException, GeneralSecurityException {

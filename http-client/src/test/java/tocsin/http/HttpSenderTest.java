@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.url.WebUrl;
 import tocsin.yaml.Fields;
@@ -12,13 +15,20 @@ import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 final class HttpSenderTest {
     @TempDir private Path folder;
@@ -199,9 +209,94 @@ final class HttpSenderTest {
     }
 
     @Test
-    void aMessageIsNotLostToAnotherMethod() throws IOException, InterruptedException {
-        try (var sink = new Sink(Sink.reply(303, "Location: /login\r\n", ""))) {
-            assertThat(send("{}", sink.url()).status()).isEqualTo(303);
+    void aResultPageIsFetchedWithGet() throws Exception {
+        try (var sink =
+                new Sink(
+                        redirect(303),
+                        Sink.text(200, ""),
+                        redirect(302),
+                        Sink.text(405, ""),
+                        Sink.text(200, ""))) {
+            assertThat(send("{}", sink.url()).status()).isEqualTo(200);
+            assertThat(send("{}", sink.url()).status()).isEqualTo(200);
+            assertThat(sink.requests())
+                    .extracting(each -> each.method() + " " + each.target())
+                    .containsExactly("POST /", "GET /next", "POST /", "POST /next", "GET /next");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"302, 500", "302, 401", "302, 400", "301, 405", "307, 405"})
+    void aMovedReceiversErrorIsNotHiddenByGet(int redirect, int error) throws Exception {
+        try (var sink = new Sink(redirect(redirect), Sink.text(error, ""), Sink.text(200, ""))) {
+            assertThat(send("{}", sink.url()).status()).isEqualTo(error);
+        }
+    }
+
+    private static Sink.Reply redirect(int status) {
+        return Sink.reply(status, "Location: /next\r\n", "");
+    }
+
+    @Test
+    void headersMatchThoseOfGo() throws Exception {
+        try (var sink =
+                new Sink(Sink.reply(200, "Set-Cookie: " + "x".repeat(100_000) + "\r\n", ""))) {
+            send("{http_headers: {X-Team: {values: [运维é]}}}", sink.url().replace("//", "//user@"));
+            send("{authorization: {type: '', credentials: abcd}}", sink.url());
+            assertThat(sink.requests().getFirst().header("X-Team")).isEqualTo("运维é");
+            assertThat(sink.requests())
+                    .extracting(each -> each.header("Authorization"))
+                    .containsExactly(HttpSender.basic("user:"), "Bearer abcd");
+        }
+    }
+
+    @Test
+    void aServerNameWithoutADotIsSentAsSni() throws Exception {
+        try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            server.setSoTimeout(30_000);
+            Future<String> hello =
+                    threads.submit(() -> {
+                        try (Socket socket = server.accept()) {
+                            int length =
+                                    ByteBuffer.wrap(socket.getInputStream().readNBytes(5))
+                                            .getChar(3);
+                            return new String(
+                                    socket.getInputStream().readNBytes(length),
+                                    StandardCharsets.ISO_8859_1);
+                        }
+                    });
+            assertThatThrownBy(() ->
+                            send(
+                                    "{tls_config: {server_name: gateway}}",
+                                    "https://127.0.0.1:" + server.getLocalPort()))
+                    .isInstanceOf(IOException.class);
+            assertThat(hello.get()).contains("gateway");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aByteOrderMarkIsNotPartOfASecret(Charset encoding) throws Exception {
+        Path file = Files.write(folder.resolve("token"), "\ufeffpäss\r\n".getBytes(encoding));
+        assertThat(Secret.in(file).reveal()).isEqualTo("päss");
+    }
+
+    @Test
+    void oauth2SupportsOtherGrantsFormResponsesAndLargeTokens() throws Exception {
+        String token = "t".repeat(70_000);
+        try (var tokens =
+                        new Sink(
+                                Sink.text(200, "error=invalid_client"),
+                                Sink.text(200, "expires_in=60&access_token=%2B" + token));
+                var sink = new Sink(Sink.text(200, ""))) {
+            send(
+                    "{oauth2: {client_id: a, token_url: '%s', endpoint_params: {grant_type: password}}}"
+                            .formatted(tokens.url()),
+                    sink.url());
+            assertThat(tokens.requests().getLast().body())
+                    .isEqualTo("client_id=a&grant_type=password");
+            assertThat(sink.request().header("Authorization")).isEqualTo("Bearer +" + token);
         }
     }
 

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,12 @@ class PemTest {
     void aClientReadsABundleAsLargeAsASystemTrustStore(@TempDir Path folder) throws Exception {
         TestCertificate.named(folder, "ca").write(folder, "ca");
         Path bundle = folder.resolve("ca.crt");
-        Files.writeString(bundle, Files.readString(bundle).repeat(400));
+        String invalid =
+                "# Autorité\n-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n";
+        Files.writeString(
+                bundle,
+                invalid + Files.readString(bundle).repeat(400),
+                StandardCharsets.ISO_8859_1);
         assertThat(TlsContexts.of(trusting(bundle)).getProtocol()).isEqualTo("TLS");
     }
 

@@ -22,8 +22,7 @@ public final class TestNetworks {
         return new Network(
                 new Network.Rules(
                         destinations,
-                        new Network.Limits(
-                                Duration.ofSeconds(5), whole, Network.Limits.DEFAULT.answerBytes()),
+                        new Network.Limits(Duration.ofSeconds(5), whole, 1 << 20),
                         "Alertmanager/0.34.0",
                         environment,
                         InstantSource.fixed(NOW)));
