@@ -59,7 +59,7 @@ final class TemplateTexts {
 
     private void warn(YamlNode.Scalar scalar, String why) {
         warnings.add(
-                "%s:%d: %s: nobody can be told with this template: %s"
+                "%s:%d: %s: this template will fail: %s"
                         .formatted(scalar.file(), scalar.line(), scalar.path(), why));
     }
 }

@@ -26,7 +26,7 @@ import java.util.Map;
 /// How each kind of discovery is looked up.
 final class Finders {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MOST_BYTES = 64 << 20;
     private static final int OK = 200;
 
     private Finders() {}
@@ -88,7 +88,7 @@ final class Finders {
         if (Files.size(file) > MOST_BYTES) {
             throw new IOException(file + " has more than " + MOST_BYTES + " bytes");
         }
-        String text = Files.readString(file, StandardCharsets.UTF_8);
+        String text = Files.readString(file).replaceFirst("^\ufeff", "");
         Labels from = Labels.of("__meta_filepath", file.toString());
         if (file.toString().endsWith(".json")) {
             return json(text, file.toString(), from);

@@ -4,11 +4,14 @@ import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.integration.Cut;
-import tocsin.integration.HttpNotifier;
 import tocsin.integration.JsonObject;
+import tocsin.integration.Markup;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
-import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 
@@ -20,31 +23,33 @@ import java.util.List;
 record Discord(
         HttpSender sender,
         Secret url,
-        String title,
-        String message,
+        MessageField title,
+        MessageField message,
         String content,
         String username,
         String avatarUrl)
-        implements HttpNotifier.Attempt {
+        implements Provider {
     private static final int TITLE_RUNES = 256;
-    private static final int MESSAGE_RUNES = 4096;
-    private static final int CONTENT_RUNES = 2000;
+    private static final TextLimit MESSAGE = new TextLimit(4096, Unit.CHARACTERS);
+    private static final TextLimit CONTENT = new TextLimit(2000, Unit.CHARACTERS);
+    private static final int USERNAME_RUNES = 80;
     private static final int RED = 0x992D22;
     private static final int GREEN = 0x2ECC71;
 
     @Override
-    public Delivery tell(Notification notification, Words words)
-            throws WordingException, IOException, InterruptedException {
+    public Delivery send(Notification notification, Renderer render)
+            throws IOException, InterruptedException {
+        String description = render.fit(render.text(message), MESSAGE);
         var embed =
                 new JsonObject()
-                        .with("title", Cut.toRunes(words.text(title), TITLE_RUNES))
-                        .with("description", Cut.toRunes(words.text(message), MESSAGE_RUNES))
+                        .with("title", Cut.toRunes(render.title(title, description), TITLE_RUNES))
+                        .with("description", description)
                         .with("color", notification.isFiring() ? RED : GREEN);
         byte[] body =
                 new JsonObject()
-                        .with("content", Cut.toRunes(words.text(content), CONTENT_RUNES))
+                        .with("content", render.fit(render.text(content), CONTENT, Markup.CHAT))
                         .with("embeds", List.of(embed.map()))
-                        .some("username", username)
+                        .some("username", Cut.toRunes(username, USERNAME_RUNES))
                         .some("avatar_url", avatarUrl)
                         .bytes();
         return sender.deliver(Request.json(Urls.of(url), body, Duration.ZERO));

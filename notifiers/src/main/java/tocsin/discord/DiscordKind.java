@@ -25,12 +25,12 @@ public final class DiscordKind implements IntegrationKind {
                 new Discord(
                         settings.sender(),
                         settings.requiredSecretUrl("webhook_url"),
-                        settings.standard("title", "discord.default.title"),
-                        settings.standard("message", "discord.default.message"),
+                        settings.field("title", "discord.default.title"),
+                        settings.field("message", "discord.default.message"),
                         settings.text("content"),
                         settings.text("username"),
                         settings.text("avatar_url"));
         settings.done("discord");
-        return settings.notifier(discord);
+        return settings.build(discord);
     }
 }

@@ -1,18 +1,15 @@
 package tocsin.email;
 
 import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
-import jakarta.mail.URLName;
-import jakarta.mail.internet.AddressException;
-import jakarta.mail.internet.InternetAddress;
 
-import org.eclipse.angus.mail.smtp.SMTPTransport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import tocsin.email.EmailSettings.Server;
-import tocsin.http.Destinations;
-import tocsin.integration.Wording;
+import tocsin.email.AddressList.Mailbox;
+import tocsin.email.SmtpConnection.Reply;
+import tocsin.http.Network;
+import tocsin.http.SayableException;
+import tocsin.http.UnsendableException;
+import tocsin.integration.Degradation.Cause;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
 import tocsin.integration.WordingException;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
@@ -20,140 +17,122 @@ import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
-import tocsin.notify.Notifier;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/// Sends one mail for a notification. Everything is rendered before the server is called, every
-/// wait has an end, and the server's permanent refusals are taken as final.
-final class Email implements Notifier {
-    private static final Logger LOG = LoggerFactory.getLogger(Email.class);
-
+/// Sends one mail for each notification. A rejected recipient does not stop the others, and a
+/// deferred one is retried alone.
+final class Email implements Provider {
     private final EmailSettings settings;
-    private final Wording wording;
-    private final Supplier<Destinations> destinations;
+    private final Network network;
+    private final PartialDeliveries partial;
 
-    Email(EmailSettings settings, Wording wording, Supplier<Destinations> destinations) {
-        this.destinations = destinations;
+    Email(EmailSettings settings, Network network) {
         this.settings = settings;
-        this.wording = wording;
+        this.network = network;
+        this.partial = new PartialDeliveries(network.rules().clock());
     }
 
     @Override
-    public Delivery send(Notification notification) {
-        Letter letter;
-        try {
-            letter = Letter.of(settings, notification, wording.about(notification), hostName());
-        } catch (WordingException e) {
-            return new Refused(Reason.TEMPLATE_ERROR, String.valueOf(e.getMessage()));
-        } catch (AddressException e) {
-            return new Refused(Reason.OTHER, "parse addresses: " + e.getMessage());
+    public Delivery send(Notification notification, Renderer render)
+            throws WordingException, IOException {
+        Mailbox from = sender(render);
+        String key = notification.idempotencyKey();
+        Set<String> seen = new HashSet<>(partial.delivered(key));
+        List<Mailbox> pending =
+                recipients(render).stream().filter(each -> seen.add(each.address())).toList();
+        if (pending.isEmpty()) {
+            return result(key, List.of(), "already delivered", render);
         }
+        MailBody body = MailBody.render(settings, render);
+        SmtpConnection connection = connection(from, pending);
         try {
-            return send(letter);
-        } catch (IOException | GeneralSecurityException e) {
-            return new TryLater(Duration.ZERO, Reason.OTHER, "tls_config: " + e.getMessage());
-        }
-    }
-
-    private Delivery send(Letter letter) throws IOException, GeneralSecurityException {
-        Server server = settings.server();
-        var sockets = new PlainSockets(destinations.get());
-        Session session = Session.getInstance(properties(letter, sockets));
-        var url = new URLName("smtp", server.host(), server.port(), null, null, null);
-        var watch = new CompletableFuture<Void>();
-        var _ =
-                watch.orTimeout(server.limits().whole().toMillis(), TimeUnit.MILLISECONDS)
-                        .whenComplete((_, late) -> {
-                            if (late != null) {
-                                sockets.close();
-                            }
-                        });
-        var transport = new Conversation(session, url, sockets);
-        try {
-            transport.connect(server.host(), server.port(), null, null);
-            new SmtpLogin(transport, settings.login(), server.host()).run();
-            transport.sendMessage(
-                    letter.message(session), letter.to().toArray(InternetAddress[]::new));
-            return new Delivered(Map.of(), transport.getLastServerResponse().strip());
+            connection.open(settings.login());
+            if (from.needsUtf8() && !connection.usesUtf8()) {
+                return new Refused(
+                        Reason.CLIENT_ERROR,
+                        "the 'from' address needs SMTPUTF8, which the server does not support");
+            }
+            Map<String, String> headers =
+                    new MailHeaders(settings, render, from, connection.usesUtf8())
+                            .build(notification);
+            List<Reply> replies = connection.deliver(headers, body, () -> MailBody.summary(render));
+            return result(key, replies, connection.getLastServerResponse().strip(), render);
         } catch (SmtpLogin.UnusableException e) {
             return new Refused(Reason.AUTH_ERROR, String.valueOf(e.getMessage()));
         } catch (MessagingException e) {
-            return SmtpFailure.delivery(e, server);
+            return SmtpFailure.delivery(e, settings.server(), connection.isInDoubt());
         } finally {
-            close(transport);
-            watch.complete(null);
+            connection.disconnect();
         }
     }
 
-    /// A server that hangs up after it took the mail has it all the same.
-    private static void close(SMTPTransport transport) {
+    private SmtpConnection connection(Mailbox from, List<Mailbox> to) throws SayableException {
         try {
-            transport.close();
-        } catch (MessagingException e) {
-            LOG.debug("a mail server did not take leave", e);
+            return new SmtpConnection(
+                    settings.server(), from, to, new PlainSockets(network.destinations()));
+        } catch (IOException | GeneralSecurityException e) {
+            throw new SayableException("tls_config: " + e.getMessage(), e);
         }
     }
 
-    private final class Conversation extends SMTPTransport {
-        private final PlainSockets sockets;
-
-        Conversation(Session session, URLName url, PlainSockets sockets) {
-            super(session, url);
-            this.sockets = sockets;
+    private Mailbox sender(Renderer render) throws WordingException, UnsendableException {
+        List<Mailbox> from = parse("from", render.exact(settings.from())).mailboxes();
+        if (from.size() != 1) {
+            throw new UnsendableException(
+                    "must be exactly one 'from' address (got: " + from.size() + ")");
         }
-
-        @Override
-        protected void finishData() throws IOException, MessagingException {
-            sockets.waitFor(settings.server().limits().verdict());
-            super.finishData();
-        }
+        return from.getFirst();
     }
 
-    private Properties properties(Letter letter, PlainSockets sockets)
-            throws IOException, GeneralSecurityException {
-        Server server = settings.server();
-        var properties = new Properties();
-        properties.put("mail.smtp.localhost", server.hello());
-        properties.put("mail.smtp.from", letter.from().getAddress());
-        properties.put("mail.smtp.auth", "false");
-        properties.put("mail.smtp.quitwait", "false");
-        properties.put("mail.mime.allowutf8", "true");
-        properties.put("mail.smtp.sendpartial", "false");
-        properties.put(
-                "mail.smtp.connectiontimeout",
-                String.valueOf(server.limits().connect().toMillis()));
-        properties.put("mail.smtp.timeout", String.valueOf(server.limits().silence().toMillis()));
-        properties.put(
-                "mail.smtp.writetimeout", String.valueOf(server.limits().silence().toMillis()));
-        properties.put("mail.smtp.socketFactory", sockets);
-        properties.put("mail.smtp.socketFactory.fallback", "false");
-        boolean upgrades = server.requireTls() && !server.implicitTls();
-        properties.put("mail.smtp.starttls.enable", String.valueOf(upgrades));
-        properties.put("mail.smtp.starttls.required", String.valueOf(upgrades));
-        properties.put("mail.smtp.ssl.enable", String.valueOf(server.implicitTls()));
-        if (upgrades || server.implicitTls()) {
-            properties.put(
-                    "mail.smtp.ssl.socketFactory", new TlsSockets(server.tls(), server.host()));
-            properties.put("mail.smtp.ssl.checkserveridentity", "false"); // the factory does it
-        }
-        return properties;
+    private List<Mailbox> recipients(Renderer render) throws WordingException, UnsendableException {
+        AddressList to = parse("to", render.exact(settings.to()));
+        to.errors().forEach(error -> render.report(Cause.REJECTED_RECIPIENT, error));
+        return to.mailboxes();
     }
 
-    private static String hostName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
+    private static AddressList parse(String field, String text) throws UnsendableException {
+        AddressList list = AddressList.parse(text);
+        if (list.mailboxes().isEmpty()) {
+            throw new UnsendableException(
+                    "parse '"
+                            + field
+                            + "' addresses: "
+                            + (list.errors().isEmpty()
+                                    ? "no address"
+                                    : String.join("; ", list.errors())));
         }
+        return list;
+    }
+
+    private Delivery result(String key, List<Reply> replies, String lastReply, Renderer render) {
+        Set<String> delivered = new HashSet<>(partial.delivered(key));
+        replies.stream().filter(Reply::accepted).forEach(reply -> delivered.add(reply.address()));
+        String rejected =
+                replies.stream()
+                        .filter(reply -> !reply.accepted())
+                        .map(reply -> reply.address() + ": " + reply.text())
+                        .collect(Collectors.joining("; "));
+        if (!rejected.isEmpty()) {
+            render.report(Cause.REJECTED_RECIPIENT, rejected);
+        }
+        String error = "send to " + settings.server() + ": " + rejected;
+        if (replies.stream().anyMatch(Reply::deferred)
+                && (delivered.isEmpty() || partial.defer(key, delivered))) {
+            return new TryLater(Duration.ZERO, Reason.SERVER_ERROR, error, !delivered.isEmpty());
+        }
+        if (delivered.isEmpty()) {
+            return new Refused(SmtpFailure.reason(replies.getFirst().code()), error);
+        }
+        partial.finish(key);
+        return new Delivered(
+                Map.of(), rejected.isEmpty() ? lastReply : "delivered, except to " + rejected);
     }
 }

@@ -5,6 +5,7 @@ import tocsin.email.EmailSettings.Login;
 import tocsin.email.EmailSettings.Server;
 import tocsin.email.EmailSettings.Threading;
 import tocsin.http.TlsReader;
+import tocsin.integration.Cut;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.Settings;
@@ -43,7 +44,7 @@ public final class EmailKind implements IntegrationKind {
         }
         SortedMap<String, String> headers = headers(fields);
         Threading threading = threading(fields, headers);
-        headers.putIfAbsent("Subject", "{{ template \"email.default.subject\" . }}");
+        headers.putIfAbsent("Subject", EmailSettings.DEFAULT_SUBJECT);
         headers.putIfAbsent("To", to);
         headers.putIfAbsent("From", from);
         var email =
@@ -53,16 +54,15 @@ public final class EmailKind implements IntegrationKind {
                         server(settings),
                         login(settings),
                         headers,
-                        settings.text("html", "{{ template \"email.default.html\" . }}"),
+                        settings.field("html", "email.default.html"),
                         settings.text("text"),
                         threading);
         settings.done("email");
-        return settings.discreet(
-                new Email(email, defaults.wording(), defaults.network()::destinations));
+        return settings.build(new Email(email, defaults.network()));
     }
 
     private static Server server(Settings settings) {
-        String hello = settings.textOrGlobal("hello", "smtp_hello");
+        String hello = settings.textOrGlobal("hello", "smtp_hello").strip();
         String smarthost = settings.textOrGlobal("smarthost", "smtp_smarthost");
         String host = "";
         int port = 0;
@@ -78,7 +78,7 @@ public final class EmailKind implements IntegrationKind {
             }
         }
         return new Server(
-                hello.isEmpty() ? "localhost" : hello,
+                hello.isEmpty() ? "localhost" : Cut.toOneLine(hello),
                 host,
                 port,
                 settings.flagOrGlobal("require_tls", "smtp_require_tls", true),

@@ -2,6 +2,7 @@ package tocsin.email;
 
 import tocsin.http.Secret;
 import tocsin.http.Tls;
+import tocsin.integration.MessageField;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -17,9 +18,11 @@ record EmailSettings(
         Server server,
         Login login,
         SortedMap<String, String> headers,
-        String html,
+        MessageField html,
         String text,
         Threading threading) {
+    static final String DEFAULT_SUBJECT = MessageField.invoking("email.default.subject");
+
     /// Copies the headers.
     EmailSettings {
         headers = new TreeMap<>(headers);

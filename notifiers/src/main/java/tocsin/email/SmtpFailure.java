@@ -2,7 +2,6 @@ package tocsin.email;
 
 import jakarta.mail.MessagingException;
 
-import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
 
@@ -29,7 +28,7 @@ final class SmtpFailure {
 
     private SmtpFailure() {}
 
-    static Delivery delivery(MessagingException failure, Server server) {
+    static Delivery delivery(MessagingException failure, Server server, boolean inDoubt) {
         List<Exception> chain = chain(failure);
         String cause = cause(chain, server);
         int code = chain.stream().mapToInt(SmtpFailure::code).filter(c -> c >= 400).max().orElse(0);
@@ -41,12 +40,13 @@ final class SmtpFailure {
             return new Refused(reason(code), cause);
         }
         if (chain.stream().anyMatch(SocketTimeoutException.class::isInstance)) {
-            return new TryLater(Duration.ZERO, Reason.CONTEXT_DEADLINE_EXCEEDED, cause);
+            return new TryLater(Duration.ZERO, Reason.CONTEXT_DEADLINE_EXCEEDED, cause, inDoubt);
         }
-        return new TryLater(Duration.ZERO, code == 0 ? Reason.OTHER : Reason.SERVER_ERROR, cause);
+        return new TryLater(
+                Duration.ZERO, code == 0 ? Reason.OTHER : Reason.SERVER_ERROR, cause, inDoubt);
     }
 
-    private static Reason reason(int code) {
+    static Reason reason(int code) {
         return switch (code) {
             case 530, 534, 535, 538 -> Reason.AUTH_ERROR;
             default -> Reason.CLIENT_ERROR;
@@ -70,7 +70,7 @@ final class SmtpFailure {
         return switch (failure) {
             case SMTPSendFailedException send -> send.getReturnCode();
             case SMTPSenderFailedException sender -> sender.getReturnCode();
-            case SMTPAddressFailedException address -> address.getReturnCode();
+
             default -> {
                 Matcher reply = REPLY.matcher(String.valueOf(failure.getMessage()));
                 yield reply.find() ? Integer.parseInt(reply.group(1)) : 0;

@@ -35,6 +35,7 @@ final class TlsSockets extends SSLSocketFactory {
         if (!tls.versions().isEmpty()) {
             parameters.setProtocols(tls.versions().toArray(String[]::new));
         }
+        parameters.setServerNames(TlsContexts.serverNames(host));
         socket.setSSLParameters(parameters);
         return socket;
     }

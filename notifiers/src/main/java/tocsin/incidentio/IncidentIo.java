@@ -1,48 +1,97 @@
 package tocsin.incidentio;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
+import tocsin.alert.Alert;
 import tocsin.http.Answer;
 import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.HttpNotifier;
+import tocsin.integration.Cut;
+import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
 import tocsin.integration.Urls;
 import tocsin.integration.WebhookBody;
-import tocsin.integration.WordingException;
-import tocsin.integration.Words;
+import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Posts the alerts of a group to an alert source of incident.io, in the form of a webhook.
 record IncidentIo(
         HttpSender sender, Secret url, long maxAlerts, Duration timeout, String externalUrl)
-        implements HttpNotifier.Attempt {
-    private static final Logger LOG = LoggerFactory.getLogger(IncidentIo.class);
+        implements Provider {
+    private static final int MAX_ANNOTATION_BYTES = 4_096;
     private static final int MAX_BYTES = 512 * 1024;
 
     @Override
-    public Delivery tell(Notification notification, Words words)
-            throws WordingException, IOException, InterruptedException {
+    public Delivery send(Notification notification, Renderer render)
+            throws IOException, InterruptedException {
         byte[] body = new WebhookBody(notification, maxAlerts, externalUrl).bytes("1");
         if (body.length > MAX_BYTES) {
-            LOG.atWarn()
-                    .addKeyValue("size", body.length)
-                    .log("Truncated alerts of an incident.io notification that exceeds 512KB");
-            body = new WebhookBody(notification, 1, externalUrl).bytes("1");
+            render.report(Cause.TRUNCATED, "the event exceeds 512 KiB");
+            body = shortened(notification);
         }
         Answer answer = sender.send(Request.json(Urls.of(url), body, timeout));
         return Answers.judge(answer, details(answer), "");
+    }
+
+    /// Shortens long annotations, then halves the number of alerts until the event fits.
+    private byte[] shortened(Notification notification) {
+        Notification ordered =
+                notification.with(
+                        byImportance(notification).map(IncidentIo::withShortAnnotations).toList());
+        long count =
+                maxAlerts > 0
+                        ? Math.min(maxAlerts, ordered.alerts().size())
+                        : ordered.alerts().size();
+        byte[] body;
+        do {
+            body = new WebhookBody(ordered, count, externalUrl).bytes("1");
+            count /= 2;
+        } while (body.length > MAX_BYTES && count > 0);
+        return body;
+    }
+
+    /// Firing alerts come first, so that truncation cannot resolve the incident. Among them, one
+    /// alert of each name comes first.
+    private static Stream<Alert> byImportance(Notification notification) {
+        Set<String> names = new HashSet<>();
+        var first = new ArrayList<Alert>();
+        var rest = new ArrayList<Alert>();
+        for (Alert alert : notification.alerts()) {
+            boolean newName =
+                    !alert.isResolved(notification.now())
+                            && names.add(alert.labels().get("alertname"));
+            (newName ? first : rest).add(alert);
+        }
+        rest.sort(Comparator.comparing(alert -> alert.isResolved(notification.now())));
+        return Stream.concat(first.stream(), rest.stream());
+    }
+
+    private static Alert withShortAnnotations(Alert alert) {
+        var annotations = new HashMap<>(alert.annotations().toMap());
+        annotations.replaceAll((_, value) -> Cut.toBytes(value, MAX_ANNOTATION_BYTES));
+        return new Alert(
+                alert.labels(),
+                Labels.of(annotations),
+                alert.startsAt(),
+                alert.endsAt(),
+                alert.updatedAt(),
+                alert.generatorUrl(),
+                alert.timedOut());
     }
 
     private static String details(Answer answer) {

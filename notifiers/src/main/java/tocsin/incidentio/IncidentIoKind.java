@@ -58,6 +58,6 @@ public final class IncidentIoKind implements IntegrationKind {
                         settings.duration("timeout", Duration.ZERO),
                         defaults.externalUrl());
         settings.done("incidentio");
-        return settings.notifier(incidentIo);
+        return settings.build(incidentIo);
     }
 }

@@ -39,6 +39,11 @@ public final class Cut {
         return bytes.length <= limit ? text : prefix(bytes, limit);
     }
 
+    /// Replaces line breaks and other control characters with spaces.
+    public static String toOneLine(String text) {
+        return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ");
+    }
+
     private static String prefix(byte[] bytes, int limit) {
         int end = limit;
         while (end > 0 && (bytes[end] & 0xc0) == 0x80) {

@@ -28,8 +28,13 @@ public record HttpNotifier(Wording wording, Attempt attempt) implements Notifier
 
     @Override
     public Delivery send(Notification notification) throws InterruptedException {
+        return run(attempt, notification, wording.about(notification));
+    }
+
+    static Delivery run(Attempt attempt, Notification notification, Words words)
+            throws InterruptedException {
         try {
-            return brief(attempt.tell(notification, wording.about(notification)));
+            return brief(attempt.tell(notification, words));
         } catch (WordingException e) {
             return new Refused(Reason.TEMPLATE_ERROR, String.valueOf(e.getMessage()));
         } catch (IOException e) {

@@ -51,7 +51,7 @@ public final class Settings {
 
     /// A template, or the default one of this name.
     public String standard(String key, String template) {
-        return fields.text(key, "{{ template \"" + template + "\" . }}");
+        return field(key, template).template();
     }
 
     /// A text, or that of `global`.
@@ -204,7 +204,22 @@ public final class Settings {
 
     /// The same notifier, which names no secret that was asked for here.
     public Notifier discreet(Notifier notifier) {
-        return new Discreet(notifier, new Redaction(secrets));
+        return build((notification, _) -> notifier.send(notification));
+    }
+
+    /// Creates the notifier for a provider. It redacts every secret that was read so far.
+    public ProviderNotifier build(Provider provider) {
+        return new ProviderNotifier(provider, defaults, new Redaction(secrets));
+    }
+
+    /// Reads a field whose default is the named template.
+    public MessageField field(String key, String defaultName) {
+        return fieldOr(key, MessageField.invoking(defaultName));
+    }
+
+    /// Reads a field whose default is the given template text.
+    public MessageField fieldOr(String key, String fallback) {
+        return new MessageField(key, fields.text(key, fallback), fallback);
     }
 
     /// A sender by `http_config`.

@@ -43,32 +43,43 @@ public final class Structured {
 
     /// What it becomes.
     public @Nullable Object render(Words words) throws WordingException {
-        return render(tree, words);
+        return expand(tree, words::text);
     }
 
     /// What a map becomes; a tree that is none becomes an empty one.
     public Map<String, Object> renderMap(Words words) throws WordingException {
-        return Json.object(render(tree, words));
+        return Json.object(expand(tree, words::text));
     }
 
-    private static @Nullable Object render(@Nullable Object value, Words words)
+    /// Renders a whole payload. A string whose template fails becomes the alert summary, because an
+    /// empty value could be rejected or could select a default destination.
+    public @Nullable Object renderPayload(Renderer render) throws WordingException {
+        return expand(tree, render::textOrSummary);
+    }
+
+    /// Renders one string.
+    private interface Expander {
+        String text(String template) throws WordingException;
+    }
+
+    private static @Nullable Object expand(@Nullable Object value, Expander expander)
             throws WordingException {
         return switch (value) {
             case null -> null;
-            case String text -> leaf(words.text(text));
+            case String text -> leaf(expander.text(text));
             case Map<?, ?> map -> {
                 Map<String, @Nullable Object> rendered = new TreeMap<>(Labels.BYTE_ORDER);
                 for (Map.Entry<?, ?> entry : map.entrySet()) {
                     rendered.put(
-                            words.text(String.valueOf(entry.getKey())),
-                            render(entry.getValue(), words));
+                            expander.text(String.valueOf(entry.getKey())),
+                            expand(entry.getValue(), expander));
                 }
                 yield rendered;
             }
             case List<?> list -> {
                 List<@Nullable Object> rendered = new ArrayList<>();
                 for (Object item : list) {
-                    rendered.add(render(item, words));
+                    rendered.add(expand(item, expander));
                 }
                 yield rendered;
             }

@@ -1,14 +1,18 @@
 package tocsin.integration;
 
 import tocsin.alert.Alert;
+import tocsin.gotemplate.Limits;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
+import tocsin.template.GoTemplates;
 import tocsin.template.TemplateData;
 import tocsin.template.TemplateData.AlertFacts;
 import tocsin.template.TemplateData.Facts;
 import tocsin.template.TemplateException;
 import tocsin.template.Templates;
 
+import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +56,27 @@ public record TemplateWording(Templates templates, String externalUrl) implement
                 alert.fingerprint().toString());
     }
 
+    /// Parses the built-in templates on first use.
+    private static final class BuiltIn {
+        static final Templates TEMPLATES = load();
+
+        private static Templates load() {
+            try {
+                // The built-in templates never read the clock.
+                return GoTemplates.load(
+                        List.of(), InstantSource.fixed(Instant.EPOCH), Limits.DEFAULT);
+            } catch (TemplateException e) {
+                throw new IllegalStateException("invalid built-in template", e);
+            }
+        }
+    }
+
     private record Expanded(Templates templates, TemplateData data) implements Words {
+        @Override
+        public Words builtIn() {
+            return new Expanded(BuiltIn.TEMPLATES, data);
+        }
+
         @Override
         public String text(String template) throws WordingException {
             try {

@@ -7,4 +7,9 @@ public interface Words {
 
     /// What a template says in HTML, with every value escaped for the place where it stands.
     String html(String template) throws WordingException;
+
+    /// The same data with only the built-in templates, which template files cannot redefine.
+    default Words builtIn() {
+        return this;
+    }
 }

@@ -1,19 +1,17 @@
 package tocsin.jira;
 
-import org.jspecify.annotations.Nullable;
-
 import tocsin.http.Answer;
 import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
-import tocsin.integration.Cut;
+import tocsin.integration.Degradation.Cause;
 import tocsin.integration.GroupHash;
-import tocsin.integration.HttpNotifier;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
+import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
-import tocsin.jira.JiraSettings.Text;
 import tocsin.jira.JiraSettings.Transitions;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
@@ -26,17 +24,20 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Keeps one issue for a group, found again by a label that holds the group's hash: created when
 /// the group first fires, updated with each notification, resolved at its end and reopened when it
 /// fires again.
-record Jira(HttpSender sender, JiraSettings settings) implements HttpNotifier.Attempt {
-    private static final int SUMMARY_RUNES = 255;
-    private static final int DESCRIPTION_RUNES = 32_767;
+record Jira(HttpSender sender, JiraSettings settings) implements Provider {
+    /// The fields that place an issue, restrict access to it and let it be found again.
+    private static final Set<String> ESSENTIAL =
+            Set.of("project", "issuetype", "summary", "labels", "security");
+
     private static final Map<String, String> HEADERS =
             Map.of("Content-Type", "application/json", "Accept-Language", "en");
 
@@ -55,29 +56,35 @@ record Jira(HttpSender sender, JiraSettings settings) implements HttpNotifier.At
     }
 
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         try {
-            return keep(notification, words);
+            return keep(notification, render);
         } catch (Stopped stopped) {
             return stopped.delivery;
         }
     }
 
-    private Delivery keep(Notification notification, Words words)
+    private Delivery keep(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
+        var fields = new IssueFields(settings, render);
         boolean firing = notification.isFiring();
-        Optional<Issue> issue = find(notification, words);
+        Optional<Issue> issue = find(notification, render);
         if (issue.isEmpty()) {
             if (!firing) {
                 return new Delivered(Map.of(), "no issue to resolve");
             }
-            Answer answer = ask("POST", "/issue", body(notification, words, false));
+            Answer answer =
+                    write("POST", "/issue", fields.build(label(notification), false), render);
             return new Delivered(
                     Map.of(), "created " + Json.text(Json.object(answer.body()), "key"));
         }
         String key = issue.get().key();
-        ask("PUT", "/issue/" + key, body(notification, words, true));
+        write(
+                "PUT",
+                "/issue/" + Urls.segment(key),
+                fields.build(label(notification), true),
+                render);
         boolean done = issue.get().category().equals("done");
         Transitions transitions = settings.transitions();
         String transition = "";
@@ -92,29 +99,45 @@ record Jira(HttpSender sender, JiraSettings settings) implements HttpNotifier.At
         return new Delivered(Map.of(), "updated " + key);
     }
 
-    private Answer ask(String method, String path, byte[] body)
+    /// Writes an issue. If Jira rejects optional fields, repeats the request once without them.
+    private Answer write(String method, String path, JsonObject fields, Renderer render)
             throws IOException, InterruptedException {
-        Answer answer =
-                sender.send(
-                        new Request(
-                                method,
-                                URI.create(settings.api() + path),
-                                body,
-                                HEADERS,
-                                Duration.ZERO));
-        Delivery delivery = Answers.judge(answer);
-        if (!(delivery instanceof Delivered)) {
-            throw new Stopped(delivery);
+        Answer response = exchange(method, path, Json.encode(Map.of("fields", fields.map())));
+        Map<String, Object> errors = Json.object(Json.object(response.body()).get("errors"));
+        if (response.status() == 400
+                && Collections.disjoint(errors.keySet(), ESSENTIAL)
+                && fields.map().keySet().removeAll(errors.keySet())) {
+            render.report(Cause.INVALID_CONTENT, "Jira rejected these fields: " + errors);
+            return ask(method, path, Json.encode(Map.of("fields", fields.map())));
         }
-        return answer;
+        return requireSuccess(response);
     }
 
-    private Optional<Issue> find(Notification notification, Words words)
+    private Answer ask(String method, String path, byte[] body)
+            throws IOException, InterruptedException {
+        return requireSuccess(exchange(method, path, body));
+    }
+
+    private Answer exchange(String method, String path, byte[] body)
+            throws IOException, InterruptedException {
+        return sender.send(
+                new Request(
+                        method, URI.create(settings.api() + path), body, HEADERS, Duration.ZERO));
+    }
+
+    private static Answer requireSuccess(Answer response) throws Stopped {
+        if (!response.isSuccess()) {
+            throw new Stopped(Answers.judge(response));
+        }
+        return response;
+    }
+
+    private Optional<Issue> find(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         byte[] body =
                 new JsonObject()
                         .with("fields", List.of("status"))
-                        .with("jql", query(notification, words.text(settings.project())))
+                        .with("jql", query(notification, render.exact(settings.project()).strip()))
                         .with("maxResults", 2)
                         .bytes();
         Answer answer;
@@ -179,72 +202,31 @@ record Jira(HttpSender sender, JiraSettings settings) implements HttpNotifier.At
                 .toString();
     }
 
+    /// A JQL string literal, which cannot contain raw control characters.
     private static String quoted(String text) {
-        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
+        var literal = new StringBuilder("\"");
+        text.chars()
+                .forEach(c ->
+                        literal.append(
+                                switch (c) {
+                                    case '"', '\\' -> "\\" + (char) c;
+                                    case '\n' -> "\\n";
+                                    case '\r' -> "\\r";
+                                    case '\t' -> "\\t";
+                                    default ->
+                                            Character.isISOControl(c)
+                                                    ? "\\u%04x".formatted(c)
+                                                    : Character.toString(c);
+                                }));
+        return literal.append('"').toString();
     }
 
     private static String label(Notification notification) {
         return "ALERT{" + GroupHash.of(notification) + "}";
     }
 
-    private byte[] body(Notification notification, Words words, boolean update)
-            throws WordingException, IOException {
-        var fields =
-                new JsonObject()
-                        .with("project", Map.of("key", words.text(settings.project())))
-                        .with("issuetype", Map.of("name", words.text(settings.issueType())));
-        if (isWritten(settings.summary(), update)) {
-            fields.with(
-                    "summary",
-                    Cut.toRunes(words.text(settings.summary().template()), SUMMARY_RUNES));
-        }
-        if (isWritten(settings.description(), update)) {
-            fields.with(
-                    "description",
-                    description(
-                            Cut.toRunes(
-                                    words.text(settings.description().template()),
-                                    DESCRIPTION_RUNES)));
-        }
-        var labels = new ArrayList<String>();
-        for (String each : settings.labels()) {
-            labels.add(words.text(each));
-        }
-        labels.add(label(notification));
-        labels.sort(null);
-        fields.with("labels", labels);
-        String priority = words.text(settings.priority());
-        if (!priority.isEmpty()) {
-            fields.with("priority", Map.of("name", priority));
-        }
-        settings.fields().renderMap(words).forEach(fields::with);
-        return new JsonObject().with("fields", fields.map()).bytes();
-    }
-
-    private static boolean isWritten(Text text, boolean update) {
-        return !update || text.updates();
-    }
-
-    /// The third version of the API wants a document; a template may write one, and a text becomes
-    /// one of a single paragraph.
-    private @Nullable Object description(String text) {
-        if (!settings.wantsDocuments()) {
-            return text;
-        }
-        Map<String, Object> document = Json.object(text);
-        if (!document.isEmpty()) {
-            return document;
-        }
-        Object content = text.isEmpty() ? List.of() : List.of(Map.of("type", "text", "text", text));
-        return new JsonObject()
-                .with("type", "doc")
-                .with("version", 1)
-                .with("content", List.of(Map.of("type", "paragraph", "content", content)))
-                .map();
-    }
-
     private void move(String key, String transition) throws IOException, InterruptedException {
-        String path = "/issue/" + key + "/transitions";
+        String path = "/issue/" + Urls.segment(key) + "/transitions";
         Answer answer = ask("GET", path, new byte[0]);
         Object all = Json.object(answer.text()).get("transitions");
         for (Object each : all instanceof List<?> list ? list : List.of()) {

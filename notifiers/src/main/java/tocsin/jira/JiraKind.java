@@ -2,6 +2,7 @@ package tocsin.jira;
 
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
+import tocsin.integration.MessageField;
 import tocsin.integration.Settings;
 import tocsin.integration.Structured;
 import tocsin.jira.JiraSettings.Flavour;
@@ -46,7 +47,7 @@ public final class JiraKind implements IntegrationKind {
                         text(fields, "summary"),
                         text(fields, "description"),
                         fields.texts("labels"),
-                        settings.standard("priority", "jira.default.priority"),
+                        settings.field("priority", "jira.default.priority"),
                         new Transitions(
                                 settings.text("reopen_transition"),
                                 settings.text("resolve_transition"),
@@ -56,7 +57,7 @@ public final class JiraKind implements IntegrationKind {
                                 .or(() -> fields.node("custom_fields"))
                                 .map(Structured::of)
                                 .orElse(Structured.of(Map.of())));
-        var notifier = settings.notifier(new Jira(settings.sender(), jira));
+        var notifier = settings.build(new Jira(settings.sender(), jira));
         fields.node("custom_fields");
         settings.done("jira");
         return notifier;
@@ -83,11 +84,13 @@ public final class JiraKind implements IntegrationKind {
         String standard = "{{ template \"jira.default." + key + "\" . }}";
         Optional<YamlNode> node = fields.node(key);
         if (node.isEmpty() || node.get() instanceof YamlNode.Scalar) {
-            return new Text(fields.text(key, standard), true);
+            return new Text(new MessageField(key, fields.text(key, standard), standard), true);
         }
         Fields both = Fields.of(node.get(), fields.problems());
         var text =
-                new Text(both.text("template", standard), both.bool("enable_update").orElse(true));
+                new Text(
+                        new MessageField(key, both.text("template", standard), standard),
+                        both.bool("enable_update").orElse(true));
         both.done(key);
         return text;
     }

@@ -1,5 +1,6 @@
 package tocsin.jira;
 
+import tocsin.integration.MessageField;
 import tocsin.integration.Structured;
 import tocsin.url.WebUrl;
 
@@ -16,7 +17,7 @@ record JiraSettings(
         Text summary,
         Text description,
         List<String> labels,
-        String priority,
+        MessageField priority,
         Transitions transitions,
         Structured fields) {
     /// Copies the labels.
@@ -27,7 +28,7 @@ record JiraSettings(
     /// A text.
     ///
     /// @param updates whether an issue that is there gets it too
-    record Text(String template, boolean updates) {}
+    record Text(MessageField field, boolean updates) {}
 
     /// How an issue moves.
     ///

@@ -6,18 +6,22 @@ import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Cut;
-import tocsin.integration.HttpNotifier;
 import tocsin.integration.JsonObject;
+import tocsin.integration.Markup;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,8 +29,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Posts a message with attachments to a Mattermost webhook.
-record Mattermost(HttpSender sender, Secret url, Post post) implements HttpNotifier.Attempt {
-    private static final int TEXT_RUNES = 16_383;
+record Mattermost(HttpSender sender, Secret url, Post post) implements Provider {
+    private static final TextLimit TEXT = new TextLimit(16_383, Unit.CHARACTERS);
+    private static final TextLimit ATTACHMENT_TEXT = new TextLimit(100_000, Unit.JSON_BYTES);
+    private static final Set<String> CONTENT =
+            Set.of("title", "text", "pretext", "fields", "image_url");
     private static final Set<String> URGENCIES = Set.of("urgent", "important", "standard");
 
     /// What a post says, as templates.
@@ -34,8 +41,8 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements HttpNotif
     /// @param text above the attachments; only where they are one's own
     record Post(
             String channel,
-            String username,
-            String text,
+            MessageField username,
+            MessageField text,
             String iconUrl,
             String iconEmoji,
             String type,
@@ -49,7 +56,7 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements HttpNotif
     }
 
     /// An attachment.
-    record Attachment(Map<String, String> texts, List<Field> fields) {
+    record Attachment(Map<String, MessageField> texts, List<Field> fields) {
         /// Copies the fields.
         Attachment {
             fields = List.copyOf(fields);
@@ -63,55 +70,64 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements HttpNotif
     record Priority(String priority, boolean requestedAck, boolean persistent) {}
 
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
-        String channel = words.text(post.channel());
-        var attachments = new ArrayList<Object>();
+        String channel = render.exact(post.channel()).strip();
+        var attachments = new ArrayList<Map<String, @Nullable Object>>();
         for (Attachment each : post.attachments()) {
-            attachments.add(attachment(each, words));
+            attachments.add(attachment(each, render));
         }
+        boolean empty =
+                attachments.stream().allMatch(each -> Collections.disjoint(each.keySet(), CONTENT));
+        String text = empty ? render.required(post.text()) : render.text(post.text());
         var object =
                 new JsonObject()
-                        .some("text", Cut.toRunes(words.text(post.text()), TEXT_RUNES))
+                        .some("text", render.fit(text, TEXT, Markup.CHAT))
                         .some("channel", channel)
-                        .some("username", words.text(post.username()))
-                        .some("icon_url", words.text(post.iconUrl()))
-                        .some("icon_emoji", words.text(post.iconEmoji()))
+                        .some("username", render.text(post.username()))
+                        .some("icon_url", render.text(post.iconUrl()))
+                        .some("icon_emoji", render.text(post.iconEmoji()))
                         .some("attachments", attachments)
-                        .some("type", words.text(post.type()));
-        String card = words.text(post.card());
+                        .some("type", render.text(post.type()));
+        String card = render.fit(render.text(post.card()), ATTACHMENT_TEXT, Markup.CHAT);
         if (!card.isEmpty()) {
             object.with("props", Map.of("card", card));
         }
         if (post.priority().isPresent()) {
-            object.with("priority", priority(post.priority().get(), words));
+            object.with("priority", priority(post.priority().get(), render));
         }
         var request = Request.json(Urls.of(url), object.bytes(), Duration.ZERO);
         var answer = sender.send(request);
         return Answers.judge(answer, answer.body(), "channel \"" + channel + "\": ");
     }
 
-    private static Map<String, @Nullable Object> attachment(Attachment attachment, Words words)
-            throws WordingException {
+    private static Map<String, @Nullable Object> attachment(
+            Attachment attachment, Renderer render) {
         var object = new JsonObject();
-        for (Map.Entry<String, String> each : attachment.texts().entrySet()) {
-            object.some(each.getKey(), words.text(each.getValue()));
+        for (Map.Entry<String, MessageField> each : attachment.texts().entrySet()) {
+            object.some(
+                    each.getKey(),
+                    render.fit(render.text(each.getValue()), ATTACHMENT_TEXT, Markup.CHAT));
         }
         var fields = new ArrayList<Object>();
         for (Field field : attachment.fields()) {
             fields.add(
                     new JsonObject()
-                            .with("title", words.text(field.title()))
-                            .with("value", words.text(field.value()))
+                            .with("title", render.text(field.title()))
+                            .with(
+                                    "value",
+                                    render.fit(
+                                            render.text(field.value()),
+                                            ATTACHMENT_TEXT,
+                                            Markup.CHAT))
                             .with("short", field.isShort().orElse(false))
                             .map());
         }
         return object.some("fields", fields).map();
     }
 
-    private static Map<String, @Nullable Object> priority(Priority priority, Words words)
-            throws WordingException {
-        String text = words.text(priority.priority()).toLowerCase(Locale.ROOT);
+    private static Map<String, @Nullable Object> priority(Priority priority, Renderer render) {
+        String text = render.text(priority.priority()).strip().toLowerCase(Locale.ROOT);
         String urgency = URGENCIES.contains(text) ? text : "standard";
         return new JsonObject()
                 .with("priority", urgency)

@@ -3,6 +3,7 @@ package tocsin.mattermost;
 import tocsin.http.Secret;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
+import tocsin.integration.MessageField;
 import tocsin.integration.Settings;
 import tocsin.mattermost.Mattermost.Attachment;
 import tocsin.mattermost.Mattermost.Field;
@@ -68,7 +69,7 @@ public final class MattermostKind implements IntegrationKind {
                         });
         var mattermost = new Mattermost(settings.sender(), url, post(settings));
         settings.done("mattermost");
-        return settings.notifier(mattermost);
+        return settings.build(mattermost);
     }
 
     private static Post post(Settings settings) {
@@ -82,8 +83,10 @@ public final class MattermostKind implements IntegrationKind {
         Attachment standard = attachment(fields, DEFAULTS.keySet());
         return new Post(
                 settings.text("channel"),
-                settings.standard("username", "mattermost.default.username"),
-                own.isEmpty() ? "" : standard.texts().getOrDefault("text", ""),
+                settings.field("username", "mattermost.default.username"),
+                own.isEmpty()
+                        ? new MessageField("text", "", "")
+                        : settings.field("text", "mattermost.default.text"),
                 settings.text("icon_url"),
                 settings.text("icon_emoji"),
                 settings.text("type"),
@@ -93,13 +96,13 @@ public final class MattermostKind implements IntegrationKind {
     }
 
     private static Attachment attachment(Fields fields, Set<String> withDefault) {
-        Map<String, String> texts = new LinkedHashMap<>();
+        Map<String, MessageField> texts = new LinkedHashMap<>();
         for (String name : TEXTS) {
             String otherwise =
                     withDefault.contains(name)
                             ? "{{ template \"mattermost.default." + DEFAULTS.get(name) + "\" . }}"
                             : "";
-            texts.put(name, fields.text(name, otherwise));
+            texts.put(name, new MessageField(name, fields.text(name, otherwise), otherwise));
         }
         return new Attachment(texts, fields(fields));
     }

@@ -23,12 +23,12 @@ public final class MsTeamsKind implements IntegrationKind {
         var settings = new Settings(fields, defaults);
         var connector =
                 new Connector(
-                        settings.sender(),
-                        settings.requiredSecretUrl("webhook_url"),
-                        settings.standard("title", "msteams.default.title"),
-                        settings.standard("summary", "msteams.default.summary"),
-                        settings.standard("text", "msteams.default.text"));
+                        new TeamsWebhook(
+                                settings.sender(), settings.requiredSecretUrl("webhook_url")),
+                        settings.field("title", "msteams.default.title"),
+                        settings.field("summary", "msteams.default.summary"),
+                        settings.field("text", "msteams.default.text"));
         settings.done("msteams");
-        return settings.notifier(connector);
+        return settings.build(connector);
     }
 }

@@ -29,11 +29,11 @@ public final class MsTeamsV2Kind implements IntegrationKind {
         }
         var workflow =
                 new Workflow(
-                        defaults.sender(http),
-                        settings.requiredSecretUrl("webhook_url"),
-                        settings.standard("title", "msteamsv2.default.title"),
-                        settings.standard("text", "msteamsv2.default.text"));
+                        new TeamsWebhook(
+                                defaults.sender(http), settings.requiredSecretUrl("webhook_url")),
+                        settings.field("title", "msteamsv2.default.title"),
+                        settings.field("text", "msteamsv2.default.text"));
         settings.done("msteamsv2");
-        return settings.notifier(workflow);
+        return settings.build(workflow);
     }
 }

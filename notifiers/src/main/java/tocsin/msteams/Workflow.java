@@ -1,41 +1,36 @@
 package tocsin.msteams;
 
-import tocsin.http.HttpSender;
-import tocsin.http.HttpSender.Request;
-import tocsin.http.Secret;
-import tocsin.integration.HttpNotifier;
 import tocsin.integration.JsonObject;
-import tocsin.integration.Urls;
-import tocsin.integration.WordingException;
-import tocsin.integration.Words;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /// Posts an adaptive card to a workflow.
-record Workflow(HttpSender sender, Secret url, String title, String text)
-        implements HttpNotifier.Attempt {
+record Workflow(TeamsWebhook webhook, MessageField title, MessageField text) implements Provider {
     @Override
-    public Delivery tell(Notification notification, Words words)
-            throws WordingException, IOException, InterruptedException {
+    public Delivery send(Notification notification, Renderer render)
+            throws IOException, InterruptedException {
+        return webhook.post(render.text(text), body -> card(notification, body, render), render);
+    }
+
+    private byte[] card(Notification notification, String body, Renderer render) {
         var heading =
                 new JsonObject()
                         .with("type", "TextBlock")
-                        .with("text", words.text(title))
+                        .with("text", TeamsWebhook.TITLE.cut(render.title(title, body)))
                         .with("weight", "Bolder")
                         .with("size", "Medium")
                         .with("wrap", true)
                         .with("style", "heading")
                         .with("color", notification.isFiring() ? "Attention" : "Good");
         var paragraph =
-                new JsonObject()
-                        .with("type", "TextBlock")
-                        .with("text", words.text(text))
-                        .with("wrap", true);
+                new JsonObject().with("type", "TextBlock").with("text", body).with("wrap", true);
         var card =
                 new JsonObject()
                         .with("$schema", "http://adaptivecards.io/schemas/adaptive-card.json")
@@ -48,11 +43,9 @@ record Workflow(HttpSender sender, Secret url, String title, String text)
                         .with("contentType", "application/vnd.microsoft.card.adaptive")
                         .with("contentUrl", null)
                         .with("content", card.map());
-        byte[] body =
-                new JsonObject()
-                        .with("type", "message")
-                        .with("attachments", List.of(attachment.map()))
-                        .bytes();
-        return sender.deliver(Request.json(Urls.of(url), body, Duration.ZERO));
+        return new JsonObject()
+                .with("type", "message")
+                .with("attachments", List.of(attachment.map()))
+                .bytes();
     }
 }

@@ -8,12 +8,16 @@ import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.integration.CommonLabels;
 import tocsin.integration.Cut;
+import tocsin.integration.Degradation.Cause;
 import tocsin.integration.GroupHash;
-import tocsin.integration.HttpNotifier;
 import tocsin.integration.JsonObject;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
@@ -23,22 +27,33 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Opens an alert for a group, under the group's hash as alias, and closes it when the group has
 /// ended.
 record Opsgenie(HttpSender sender, URI api, Secret key, Texts texts, boolean updates)
-        implements HttpNotifier.Attempt {
+        implements Provider {
     private static final int MESSAGE_RUNES = 130;
+    private static final int SOURCE_RUNES = 100;
+    private static final int ENTITY_RUNES = 512;
+    private static final int NOTE_RUNES = 25_000;
+    private static final int ITEM_RUNES = 50;
+    private static final int MAX_TAGS = 20;
+    private static final int MAX_ACTIONS = 10;
+    private static final TextLimit DESCRIPTION = new TextLimit(15_000, Unit.UTF16);
+    private static final TextLimit DETAILS = new TextLimit(8_000, Unit.UTF16);
 
     /// What an alert says, as templates.
     record Texts(
-            String message,
-            String description,
-            String source,
+            MessageField message,
+            MessageField description,
+            MessageField source,
             Map<String, String> details,
             String entity,
             String actions,
@@ -60,16 +75,16 @@ record Opsgenie(HttpSender sender, URI api, Secret key, Texts texts, boolean upd
     private record Step(String method, String path, JsonObject body) {}
 
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         var headers =
                 Map.of(
                         "Content-Type",
                         "application/json",
                         "Authorization",
-                        "GenieKey " + words.text(key.reveal()).strip());
+                        "GenieKey " + render.exact(key.reveal()).strip());
         Delivery delivery = new Delivered(Map.of(), "");
-        for (Step step : steps(notification, words)) {
+        for (Step step : steps(notification, render)) {
             delivery =
                     sender.deliver(
                             new Request(
@@ -85,7 +100,7 @@ record Opsgenie(HttpSender sender, URI api, Secret key, Texts texts, boolean upd
         return delivery;
     }
 
-    private List<Step> steps(Notification notification, Words words) throws WordingException {
+    private List<Step> steps(Notification notification, Renderer render) throws WordingException {
         String alias = GroupHash.of(notification);
         String one = "v2/alerts/" + alias;
         if (!notification.isFiring()) {
@@ -93,13 +108,18 @@ record Opsgenie(HttpSender sender, URI api, Secret key, Texts texts, boolean upd
                     new Step(
                             "POST",
                             one + "/close?identifierType=alias",
-                            new JsonObject().with("source", words.text(texts.source()))));
+                            new JsonObject()
+                                    .with(
+                                            "source",
+                                            Cut.toRunes(
+                                                    render.text(texts.source()), SOURCE_RUNES))));
         }
         var steps = new ArrayList<Step>();
-        String message = Cut.toRunes(words.text(texts.message()), MESSAGE_RUNES);
-        String description = words.text(texts.description());
+        String message = Cut.toRunes(render.required(texts.message()), MESSAGE_RUNES);
+        String description = render.fit(render.text(texts.description()), DESCRIPTION);
         steps.add(
-                new Step("POST", "v2/alerts", creation(notification, words, message, description)));
+                new Step(
+                        "POST", "v2/alerts", creation(notification, render, message, description)));
         if (updates) {
             steps.add(
                     new Step(
@@ -116,33 +136,66 @@ record Opsgenie(HttpSender sender, URI api, Secret key, Texts texts, boolean upd
     }
 
     private JsonObject creation(
-            Notification notification, Words words, String message, String description)
+            Notification notification, Renderer render, String message, String description)
             throws WordingException {
         Map<String, String> details = new TreeMap<>(Labels.BYTE_ORDER);
         CommonLabels.of(notification.alerts().stream().map(Alert::labels).toList())
                 .forEachLabel(details::put);
         for (Map.Entry<String, String> each : texts.details().entrySet()) {
-            details.put(each.getKey(), words.text(each.getValue()));
+            details.put(each.getKey(), render.text(each.getValue()));
         }
         return new JsonObject()
                 .with("alias", GroupHash.of(notification))
                 .with("message", message)
                 .some("description", description)
-                .with("details", details)
-                .with("source", words.text(texts.source()))
-                .some("responders", responders(words))
-                .some("tags", list(words.text(texts.tags())))
-                .some("note", words.text(texts.note()))
-                .some("priority", words.text(texts.priority()))
-                .some("entity", words.text(texts.entity()))
-                .some("actions", list(words.text(texts.actions())));
+                .with("details", fitDetails(details, render))
+                .with("source", Cut.toRunes(render.text(texts.source()), SOURCE_RUNES))
+                .some("responders", responders(render))
+                .some("tags", items(render.text(texts.tags()), MAX_TAGS))
+                .some("note", Cut.toRunes(render.text(texts.note()), NOTE_RUNES))
+                .some("priority", priority(render))
+                .some("entity", Cut.toRunes(render.text(texts.entity()), ENTITY_RUNES))
+                .some("actions", items(render.text(texts.actions()), MAX_ACTIONS));
     }
 
-    private List<Object> responders(Words words) throws WordingException {
+    /// An invalid priority is omitted, so that Opsgenie applies its default.
+    private String priority(Renderer render) {
+        String priority = render.text(texts.priority()).strip().toUpperCase(Locale.ROOT);
+        if (priority.matches("(P[1-5])?")) {
+            return priority;
+        }
+        render.report(Cause.INVALID_CONTENT, "priority must be P1 to P5, found " + priority);
+        return "";
+    }
+
+    /// The limit covers all names and values together. Short entries are kept first.
+    private static Map<String, String> fitDetails(Map<String, String> details, Renderer render) {
+        var entries = new ArrayList<>(details.entrySet());
+        entries.sort(Comparator.comparingInt(entry -> entry.getValue().length()));
+        Map<String, String> kept = new TreeMap<>(Labels.BYTE_ORDER);
+        TextLimit room = DETAILS;
+        for (Map.Entry<String, String> entry : entries) {
+            if (room.allows(entry.getKey())) {
+                String value = room.minus(entry.getKey()).cut(entry.getValue());
+                kept.put(entry.getKey(), value);
+                room = room.minus(entry.getKey() + value);
+            }
+        }
+        if (!kept.equals(details)) {
+            render.report(Cause.TRUNCATED, "details exceed " + DETAILS.max() + " characters");
+        }
+        return kept;
+    }
+
+    private static List<String> items(String text, int max) {
+        return list(text).stream().limit(max).map(item -> Cut.toRunes(item, ITEM_RUNES)).toList();
+    }
+
+    private List<Object> responders(Renderer render) throws WordingException {
         var all = new ArrayList<Object>();
         for (Responder each : texts.responders()) {
-            String type = words.text(each.type());
-            String name = words.text(each.name());
+            String type = render.exact(each.type()).strip();
+            String name = render.exact(each.name()).strip();
             if (type.equals("teams")) {
                 for (String team : list(name)) {
                     all.add(new JsonObject().with("name", team).with("type", "team").map());
@@ -151,12 +204,12 @@ record Opsgenie(HttpSender sender, URI api, Secret key, Texts texts, boolean upd
             }
             Map<String, @Nullable Object> responder =
                     new JsonObject()
-                            .some("id", words.text(each.id()))
+                            .some("id", render.exact(each.id()).strip())
                             .some("name", name)
-                            .some("username", words.text(each.username()))
+                            .some("username", render.exact(each.username()).strip())
                             .some("type", type)
                             .map();
-            if (!responder.isEmpty()) {
+            if (!Set.of("type").containsAll(responder.keySet())) {
                 all.add(responder);
             }
         }

@@ -47,9 +47,9 @@ public final class OpsgenieKind implements IntegrationKind {
                                 "opsgenie_api_key",
                                 "no global OpsGenie API Key set either inline or in a file"),
                         new Texts(
-                                settings.standard("message", "opsgenie.default.message"),
-                                settings.standard("description", "opsgenie.default.description"),
-                                settings.standard("source", "opsgenie.default.source"),
+                                settings.field("message", "opsgenie.default.message"),
+                                settings.field("description", "opsgenie.default.description"),
+                                settings.field("source", "opsgenie.default.source"),
                                 fields.textMap("details"),
                                 settings.text("entity"),
                                 settings.text("actions"),
@@ -59,7 +59,7 @@ public final class OpsgenieKind implements IntegrationKind {
                                 responders(fields)),
                         settings.flag("update_alerts"));
         settings.done("opsgenie");
-        return settings.notifier(opsgenie);
+        return settings.build(opsgenie);
     }
 
     private static List<Responder> responders(Fields fields) {

@@ -1,8 +1,5 @@
 package tocsin.pagerduty;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import tocsin.http.Answer;
 import tocsin.http.Answers;
 import tocsin.http.HttpSender;
@@ -10,13 +7,15 @@ import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
 import tocsin.integration.Cut;
+import tocsin.integration.Degradation.Cause;
 import tocsin.integration.GroupHash;
-import tocsin.integration.HttpNotifier;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
 import tocsin.integration.Structured;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;
@@ -27,22 +26,22 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Opens an incident for a group and closes it when the group has ended. The group's hash is the
 /// deduplication key, so that a second event changes nothing.
 record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout)
-        implements HttpNotifier.Attempt {
-    private static final Logger LOG = LoggerFactory.getLogger(PagerDuty.class);
-    private static final int SUMMARY_RUNES = 1024;
+        implements Provider {
+    private static final Set<String> SEVERITIES = Set.of("critical", "error", "warning", "info");
+    private static final int FIELD_RUNES = 1024;
     private static final int MAX_BYTES = 512_000;
-    private static final Map<String, Object> TOO_LARGE =
-            Map.of(
-                    "error",
-                    "Custom details have been removed because the original event exceeds the"
-                            + " maximum size of 512KB");
+    private static final String TOO_LARGE =
+            "Custom details have been removed because the original event exceeds the"
+                    + " maximum size of 512KB";
 
     /// Where events go.
     ///
@@ -55,11 +54,11 @@ record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout
 
     /// What an event says, as templates.
     record Event(
-            String client,
-            String clientUrl,
-            String description,
+            MessageField client,
+            MessageField clientUrl,
+            MessageField description,
             String severity,
-            String source,
+            MessageField source,
             String kind,
             String component,
             String group,
@@ -80,44 +79,45 @@ record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout
     record Link(String href, String text) {}
 
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String action = notification.isFiring() ? "trigger" : "resolve";
         String key = GroupHash.of(notification);
-        Map<String, Object> details = event.details().renderMap(words);
-        String summary = Cut.toRunes(words.text(event.description()), SUMMARY_RUNES);
+        Map<String, Object> details = event.details().renderMap(render);
+        String summary = Cut.toRunes(render.required(event.description()), FIELD_RUNES);
         if (target.serviceKey().isPresent()) {
-            String service = key(target.serviceKey().get(), "service", words);
+            String service = key(target.serviceKey().get(), "service", render);
             return judged(
                     true,
-                    send(
+                    post(
                             target.firstVersionUrl(),
-                            first(words, service, key, action).with("description", summary),
+                            first(render, service, key, action).with("description", summary),
                             details,
-                            "details"));
+                            "details",
+                            render));
         }
         Secret routing = target.routingKey().orElse(Secret.of(""));
         return judged(
                 false,
-                send(
+                post(
                         target.url(),
-                        second(words, key(routing, "routing", words), key, action)
-                                .with("payload", payload(words, summary).map()),
+                        second(render, key(routing, "routing", render), key, action)
+                                .with("payload", payload(render, summary).map()),
                         details,
-                        "payload"));
+                        "payload",
+                        render));
     }
 
-    private static String key(Secret secret, String what, Words words)
+    private static String key(Secret secret, String what, Renderer render)
             throws WordingException, IOException {
-        String key = words.text(secret.reveal()).strip();
+        String key = render.exact(secret.reveal()).strip();
         if (key.isEmpty()) {
             throw new UnsendableException(what + " key cannot be empty");
         }
         return key;
     }
 
-    private JsonObject first(Words words, String service, String key, String action)
-            throws WordingException {
+    private JsonObject first(Renderer render, String service, String key, String action) {
         var object =
                 new JsonObject()
                         .with("service_key", service)
@@ -126,36 +126,35 @@ record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout
                         .with("description", "")
                         .with("event_action", "")
                         .with("payload", null);
-        return action.equals("trigger") ? client(object, words) : object;
+        return action.equals("trigger") ? client(object, render) : object;
     }
 
-    private JsonObject client(JsonObject object, Words words) throws WordingException {
-        return object.some("client", words.text(event.client()))
-                .some("client_url", words.text(event.clientUrl()));
+    private JsonObject client(JsonObject object, Renderer render) {
+        return object.some("client", render.text(event.client()))
+                .some("client_url", render.text(event.clientUrl()));
     }
 
-    private JsonObject second(Words words, String routing, String key, String action)
-            throws WordingException {
+    private JsonObject second(Renderer render, String routing, String key, String action) {
         var images = new ArrayList<Object>();
         for (Image image : event.images()) {
-            String src = words.text(image.src());
+            String src = render.text(image.src());
             if (!src.isEmpty()) {
                 images.add(
                         new JsonObject()
                                 .with("src", src)
-                                .with("alt", words.text(image.alt()))
-                                .with("href", words.text(image.href()))
+                                .with("alt", render.text(image.alt()))
+                                .with("href", render.text(image.href()))
                                 .map());
             }
         }
         var links = new ArrayList<Object>();
         for (Link link : event.links()) {
-            String href = words.text(link.href());
+            String href = render.text(link.href());
             if (!href.isEmpty()) {
                 links.add(
                         new JsonObject()
                                 .with("href", href)
-                                .with("text", words.text(link.text()))
+                                .with("text", render.text(link.text()))
                                 .map());
             }
         }
@@ -165,28 +164,34 @@ record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout
                         .with("dedup_key", key)
                         .with("event_action", action)
                         .with("payload", null);
-        return client(object, words).some("images", images).some("links", links);
+        return client(object, render).some("images", images).some("links", links);
     }
 
-    private JsonObject payload(Words words, String summary) throws WordingException {
-        String severity = words.text(event.severity());
+    private JsonObject payload(Renderer render, String summary) {
+        String severity = render.text(event.severity()).strip().toLowerCase(Locale.ROOT);
+        if (!severity.isEmpty() && !SEVERITIES.contains(severity)) {
+            render.report(
+                    Cause.INVALID_CONTENT,
+                    "severity must be critical, error, warning or info, found " + severity);
+        }
         return new JsonObject()
                 .with("summary", summary)
-                .with("source", words.text(event.source()))
-                .with("severity", severity.isEmpty() ? "error" : severity)
-                .some("class", words.text(event.kind()))
-                .some("component", words.text(event.component()))
-                .some("group", words.text(event.group()));
+                .with("source", Cut.toRunes(render.required(event.source()), FIELD_RUNES))
+                .with("severity", SEVERITIES.contains(severity) ? severity : "error")
+                .some("class", Cut.toRunes(render.text(event.kind()), FIELD_RUNES))
+                .some("component", Cut.toRunes(render.text(event.component()), FIELD_RUNES))
+                .some("group", Cut.toRunes(render.text(event.group()), FIELD_RUNES));
     }
 
-    private Answer send(URI url, JsonObject object, Map<String, Object> details, String place)
+    private Answer post(
+            URI url, JsonObject object, Map<String, Object> details, String place, Renderer render)
             throws IOException, InterruptedException {
         byte[] body = with(object, details, place).bytes();
         if (body.length > MAX_BYTES) {
-            LOG.atWarn()
-                    .addKeyValue("size", body.length)
-                    .log("Truncated details of a PagerDuty event that exceeds 512KB");
-            body = with(object, TOO_LARGE, place).bytes();
+            render.report(Cause.TRUNCATED, "the event exceeds 512 KB");
+            body =
+                    with(object, Map.of("error", TOO_LARGE, "alerts", render.summary()), place)
+                            .bytes();
         }
         return sender.send(Request.json(url, body, timeout));
     }

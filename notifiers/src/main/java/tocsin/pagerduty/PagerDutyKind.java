@@ -3,6 +3,7 @@ package tocsin.pagerduty;
 import tocsin.http.Secret;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
+import tocsin.integration.MessageField;
 import tocsin.integration.Settings;
 import tocsin.integration.Structured;
 import tocsin.notify.Notifier;
@@ -75,18 +76,19 @@ public final class PagerDutyKind implements IntegrationKind {
                         event(settings),
                         settings.duration("timeout", Duration.ZERO));
         settings.done("pagerduty");
-        return settings.notifier(pagerDuty);
+        return settings.build(pagerDuty);
     }
 
     private static Event event(Settings settings) {
-        String client = settings.standard("client", "pagerduty.default.client");
+        MessageField client = settings.field("client", "pagerduty.default.client");
         Structured standard = Structured.of(DETAILS);
         return new Event(
                 client,
-                settings.standard("client_url", "pagerduty.default.clientURL"),
-                settings.standard("description", "pagerduty.default.description"),
+                settings.field("client_url", "pagerduty.default.clientURL"),
+                settings.field("description", "pagerduty.default.description"),
                 settings.text("severity"),
-                settings.text("source", client),
+                new MessageField(
+                        "source", settings.text("source", client.template()), client.fallback()),
                 settings.text("class"),
                 settings.text("component"),
                 settings.text("group"),

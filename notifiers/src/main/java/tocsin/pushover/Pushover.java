@@ -4,10 +4,15 @@ import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.integration.Cut;
-import tocsin.integration.HttpNotifier;
+import tocsin.integration.Degradation.Cause;
+import tocsin.integration.HtmlMarkup;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 
@@ -19,10 +24,13 @@ import java.util.TreeMap;
 
 /// Pushes a message to people's devices. Everything travels in the query, as upstream has it.
 record Pushover(HttpSender sender, URI api, Secret userKey, Secret token, Texts texts)
-        implements HttpNotifier.Attempt {
+        implements Provider {
     private static final int TITLE_RUNES = 250;
-    private static final int MESSAGE_RUNES = 1024;
+    private static final TextLimit MESSAGE = new TextLimit(1024, Unit.CHARACTERS);
     private static final int URL_RUNES = 512;
+    private static final int URL_TITLE_RUNES = 100;
+    private static final long MIN_RETRY_SECONDS = 30;
+    private static final long MAX_EXPIRE_SECONDS = 10_800;
 
     /// What a message says, as templates, and how.
     ///
@@ -31,13 +39,13 @@ record Pushover(HttpSender sender, URI api, Secret userKey, Secret token, Texts 
     /// @param expire for how long
     /// @param ttl when it vanishes from devices; zero for never
     record Texts(
-            String title,
-            String message,
-            String url,
+            MessageField title,
+            MessageField message,
+            MessageField url,
             String urlTitle,
             String device,
             String sound,
-            String priority,
+            MessageField priority,
             Duration retry,
             Duration expire,
             Duration ttl,
@@ -54,20 +62,21 @@ record Pushover(HttpSender sender, URI api, Secret userKey, Secret token, Texts 
     }
 
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         Map<String, String> query = new TreeMap<>();
-        query.put("token", words.text(token.reveal()));
-        query.put("user", words.text(userKey.reveal()));
-        query.put("title", Cut.toRunes(words.text(texts.title()), TITLE_RUNES));
-        query.put("message", message(words));
-        query.put("url", Cut.toRunes(words.text(texts.url()), URL_RUNES));
-        query.put("url_title", words.text(texts.urlTitle()));
-        query.put("priority", words.text(texts.priority()));
-        query.put("retry", String.valueOf(texts.retry().toSeconds()));
-        query.put("expire", String.valueOf(texts.expire().toSeconds()));
-        query.put("device", words.text(texts.device()));
-        query.put("sound", words.text(texts.sound()));
+        query.put("token", render.exact(token.reveal()).strip());
+        query.put("user", render.exact(userKey.reveal()).strip());
+        query.put("title", Cut.toRunes(render.text(texts.title()), TITLE_RUNES));
+        query.put("message", message(render));
+        query.put("url", Cut.toRunes(render.text(texts.url()), URL_RUNES));
+        query.put("url_title", Cut.toRunes(render.text(texts.urlTitle()), URL_TITLE_RUNES));
+        query.put("priority", priority(render));
+        query.put("retry", String.valueOf(Math.max(MIN_RETRY_SECONDS, texts.retry().toSeconds())));
+        query.put(
+                "expire", String.valueOf(Math.min(MAX_EXPIRE_SECONDS, texts.expire().toSeconds())));
+        query.put("device", render.exact(texts.device()).strip());
+        query.put("sound", render.text(texts.sound()));
         switch (texts.form()) {
             case PLAIN -> {}
             case HTML -> query.put("html", "1");
@@ -85,12 +94,19 @@ record Pushover(HttpSender sender, URI api, Secret userKey, Secret token, Texts 
                         Duration.ZERO));
     }
 
-    private String message(Words words) throws WordingException {
-        String text =
-                texts.form() == Form.HTML
-                        ? words.html(texts.message())
-                        : words.text(texts.message());
-        String cut = Cut.toRunes(text, MESSAGE_RUNES).strip();
-        return cut.isEmpty() ? "(no details)" : cut;
+    private String message(Renderer render) {
+        return texts.form() == Form.HTML
+                ? render.fit(
+                        render.requiredHtml(texts.message()).strip(), MESSAGE, HtmlMarkup.INSTANCE)
+                : render.fit(render.required(texts.message()).strip(), MESSAGE);
+    }
+
+    private String priority(Renderer render) {
+        String priority = render.text(texts.priority()).strip();
+        if (priority.matches("(-?[012])?")) {
+            return priority;
+        }
+        render.report(Cause.INVALID_CONTENT, "priority must be -2 to 2, found " + priority);
+        return render.fallback(texts.priority());
     }
 }

@@ -50,7 +50,7 @@ public final class PushoverKind implements IntegrationKind {
                         secret(settings, "token"),
                         texts(settings));
         settings.done("pushover");
-        return settings.notifier(pushover);
+        return settings.build(pushover);
     }
 
     private static Secret secret(Settings settings, String key) {
@@ -60,13 +60,13 @@ public final class PushoverKind implements IntegrationKind {
 
     private static Texts texts(Settings settings) {
         return new Texts(
-                settings.standard("title", "pushover.default.title"),
-                settings.standard("message", "pushover.default.message"),
-                settings.standard("url", "pushover.default.url"),
+                settings.field("title", "pushover.default.title"),
+                settings.field("message", "pushover.default.message"),
+                settings.field("url", "pushover.default.url"),
                 settings.text("url_title"),
                 settings.text("device"),
                 settings.text("sound"),
-                settings.text("priority", PRIORITY),
+                settings.fieldOr("priority", PRIORITY),
                 settings.duration("retry", Duration.ofMinutes(1)),
                 settings.duration("expire", Duration.ofHours(1)),
                 settings.duration("ttl", Duration.ZERO),

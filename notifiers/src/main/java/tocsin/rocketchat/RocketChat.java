@@ -8,12 +8,15 @@ import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.integration.Cut;
-import tocsin.integration.HttpNotifier;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
@@ -30,20 +33,21 @@ import java.util.Map;
 
 /// Posts a message with one attachment to Rocket.Chat.
 record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Texts texts)
-        implements HttpNotifier.Attempt {
+        implements Provider {
     private static final int TITLE_RUNES = 1024;
+    private static final TextLimit TEXT = new TextLimit(100_000, Unit.JSON_BYTES);
 
     /// Where and what, as templates.
     record Texts(
             String channel,
-            String emoji,
-            String iconUrl,
-            String title,
-            String titleLink,
-            String text,
+            MessageField emoji,
+            MessageField iconUrl,
+            MessageField title,
+            MessageField titleLink,
+            MessageField text,
             String imageUrl,
             String thumbUrl,
-            String color,
+            MessageField color,
             List<Field> fields,
             List<Action> actions) {
         /// Copies the lists.
@@ -60,15 +64,15 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Text
     record Action(String text, String url, String message) {}
 
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
-        String channel = words.text(texts.channel());
+        String channel = render.exact(texts.channel()).strip();
         byte[] body =
                 new JsonObject()
                         .some("channel", channel)
-                        .some("emoji", words.text(texts.emoji()))
-                        .some("avatar", words.text(texts.iconUrl()))
-                        .with("attachments", List.of(attachment(words)))
+                        .some("emoji", render.text(texts.emoji()))
+                        .some("avatar", render.text(texts.iconUrl()))
+                        .with("attachments", List.of(attachment(render)))
                         .bytes();
         var headers =
                 Map.of(
@@ -80,14 +84,14 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Text
         return judged(before, sender.send(new Request("POST", url, body, headers, Duration.ZERO)));
     }
 
-    private Map<String, @Nullable Object> attachment(Words words) throws WordingException {
+    private Map<String, @Nullable Object> attachment(Renderer render) {
         var fields = new ArrayList<Object>();
         for (Field field : texts.fields()) {
             fields.add(
                     new JsonObject()
                             .with("short", field.isShort())
-                            .with("title", words.text(field.title()))
-                            .with("value", words.text(field.value()))
+                            .with("title", render.text(field.title()))
+                            .with("value", render.text(field.value()))
                             .map());
         }
         var actions = new ArrayList<Object>();
@@ -95,20 +99,23 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Text
             actions.add(
                     new JsonObject()
                             .with("type", "button")
-                            .with("text", words.text(action.text()))
-                            .with("url", words.text(action.url()))
+                            .with("text", render.text(action.text()))
+                            .with("url", render.text(action.url()))
                             .with("is_webview", false)
-                            .with("msg", words.text(action.message()))
+                            .with("msg", render.text(action.message()))
                             .with("msg_in_chat_window", false)
                             .map());
         }
+        String text = render.fit(render.text(texts.text()), TEXT);
+        String title =
+                fields.isEmpty() ? render.title(texts.title(), text) : render.text(texts.title());
         return new JsonObject()
-                .some("title", Cut.toRunes(words.text(texts.title()), TITLE_RUNES))
-                .some("title_link", words.text(texts.titleLink()))
-                .some("text", words.text(texts.text()))
-                .some("image_url", words.text(texts.imageUrl()))
-                .some("thumb_url", words.text(texts.thumbUrl()))
-                .some("color", words.text(texts.color()))
+                .some("title", Cut.toRunes(title, TITLE_RUNES))
+                .some("title_link", render.text(texts.titleLink()))
+                .some("text", text)
+                .some("image_url", render.text(texts.imageUrl()))
+                .some("thumb_url", render.text(texts.thumbUrl()))
+                .some("color", render.text(texts.color()))
                 .some("fields", fields)
                 .some("actions", actions)
                 .map();

@@ -61,20 +61,20 @@ public final class RocketChatKind implements IntegrationKind {
                         id,
                         texts(settings));
         settings.done("rocketchat");
-        return settings.notifier(rocketChat);
+        return settings.build(rocketChat);
     }
 
     private static Texts texts(Settings settings) {
         return new Texts(
                 settings.text("channel"),
-                settings.standard("emoji", "rocketchat.default.emoji"),
-                settings.standard("icon_url", "rocketchat.default.iconurl"),
-                settings.standard("title", "rocketchat.default.title"),
-                settings.standard("title_link", "rocketchat.default.titlelink"),
-                settings.standard("text", "rocketchat.default.text"),
+                settings.field("emoji", "rocketchat.default.emoji"),
+                settings.field("icon_url", "rocketchat.default.iconurl"),
+                settings.field("title", "rocketchat.default.title"),
+                settings.field("title_link", "rocketchat.default.titlelink"),
+                settings.field("text", "rocketchat.default.text"),
                 settings.text("image_url"),
                 settings.text("thumb_url"),
-                settings.text("color", COLOR),
+                settings.fieldOr("color", COLOR),
                 fields(settings),
                 actions(settings.fields()));
     }

@@ -5,12 +5,12 @@ import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.HttpNotifier;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
@@ -40,7 +40,7 @@ record Slack(
         boolean update,
         boolean replies,
         Duration timeout)
-        implements HttpNotifier.Attempt {
+        implements Provider {
     /// The names under which upstream remembers a message.
     private static final String THREAD = "threadTs";
 
@@ -54,7 +54,8 @@ record Slack(
                     "edit_window_closed",
                     "thread_not_found",
                     "channel_not_found",
-                    "is_archived");
+                    "is_archived",
+                    "msg_too_long");
 
     private static final Set<String> BUSY =
             Set.of(
@@ -75,28 +76,32 @@ record Slack(
                     "missing_scope");
 
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
-        String channel = words.text(message.channel());
-        JsonObject body = message.render(words);
+        String channel = render.exact(message.channel()).strip();
+        JsonObject body = message.forPost(render);
         String thread = notification.receiverData().getOrDefault(THREAD, "");
         String where = notification.receiverData().getOrDefault(CHANNEL, "");
         if (thread.isEmpty() || where.isEmpty() || !(update || replies)) {
             return judged(channel, post(Urls.of(url), body, channel, Map.of()));
         }
-        return again(body, channel, new Place(where, thread));
+        return again(body, channel, new Place(where, thread), render);
     }
 
     /// Where the first message stands.
     private record Place(String channel, String thread) {}
 
-    private Delivery again(JsonObject body, String channel, Place first)
+    private Delivery again(JsonObject body, String channel, Place first, Renderer render)
             throws IOException, InterruptedException {
         var target = Urls.of(url);
         Delivery delivery = new Delivered(remembered(first), "");
         if (update) {
             Answer answer =
-                    post(updating(target), body, first.channel(), Map.of("ts", first.thread()));
+                    post(
+                            updating(target),
+                            message.forUpdate(render),
+                            first.channel(),
+                            Map.of("ts", first.thread()));
             delivery = judged(channel, answer);
             if (GONE.contains(error(answer))) {
                 return judged(channel, post(target, body, channel, Map.of()));
@@ -154,7 +159,7 @@ record Slack(
         if (isJson(answer)) {
             return json(channel, answer);
         }
-        return answer.text().equals("ok")
+        return answer.text().strip().equals("ok")
                 ? byStatus
                 : refused(channel, "received an error response from Slack: " + answer.body());
     }

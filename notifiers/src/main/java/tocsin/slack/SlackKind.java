@@ -5,6 +5,7 @@ import tocsin.http.HttpSettings.Authorization;
 import tocsin.http.Secret;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
+import tocsin.integration.MessageField;
 import tocsin.integration.Settings;
 import tocsin.notify.Notifier;
 import tocsin.slack.SlackMessage.Action;
@@ -53,7 +54,7 @@ public final class SlackKind implements IntegrationKind {
                     "can only be used with bot tokens. api_url must be set to " + APP_URL);
         }
         settings.done("slack");
-        return settings.notifier(slack);
+        return settings.build(slack);
     }
 
     /// Where messages go, and how they identify themselves.
@@ -122,8 +123,8 @@ public final class SlackKind implements IntegrationKind {
                 attachment(settings));
     }
 
-    private static String standard(Settings settings, String key, String template) {
-        return settings.text(key, "{{ template \"slack.default." + template + "\" . }}");
+    private static MessageField standard(Settings settings, String key, String template) {
+        return settings.field(key, "slack.default." + template);
     }
 
     private static Attachment attachment(Settings settings) {

@@ -3,9 +3,12 @@ package tocsin.slack;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.integration.Cut;
+import tocsin.integration.HtmlMarkup;
 import tocsin.integration.JsonObject;
-import tocsin.integration.WordingException;
-import tocsin.integration.Words;
+import tocsin.integration.MessageField;
+import tocsin.integration.Renderer;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,29 +20,32 @@ import java.util.Optional;
 /// @param text the message's own text, above the attachment
 record SlackMessage(
         String channel,
-        String username,
-        String iconEmoji,
-        String iconUrl,
+        MessageField username,
+        MessageField iconEmoji,
+        MessageField iconUrl,
         boolean linkNames,
         String text,
         Attachment attachment) {
     private static final int TITLE_RUNES = 1024;
+    private static final TextLimit TEXT = new TextLimit(40_000, Unit.CHARACTERS);
+    private static final TextLimit UPDATED_TEXT = new TextLimit(4_000, Unit.BYTES);
+
     private static final List<String> MARKDOWN_IN = List.of("fallback", "pretext", "text");
 
     /// The one attachment.
     record Attachment(
-            String title,
-            String titleLink,
-            String pretext,
-            String text,
-            String fallback,
-            String callbackId,
+            MessageField title,
+            MessageField titleLink,
+            MessageField pretext,
+            MessageField text,
+            MessageField fallback,
+            MessageField callbackId,
             List<Field> fields,
             List<Action> actions,
             String imageUrl,
             String thumbUrl,
-            String footer,
-            String color,
+            MessageField footer,
+            MessageField color,
             List<String> markdownIn) {
         /// Copies the lists.
         Attachment {
@@ -66,68 +72,92 @@ record SlackMessage(
     record Confirm(String text, String title, String okText, String dismissText) {}
 
     /// The body, except for what depends on where the message goes.
-    JsonObject render(Words words) throws WordingException {
-        return new JsonObject()
-                .some("username", words.text(username))
-                .some("icon_emoji", words.text(iconEmoji))
-                .some("icon_url", words.text(iconUrl))
-                .some("link_names", linkNames)
-                .some("text", words.text(text))
-                .with("attachments", List.of(attachment(words)));
+    JsonObject forPost(Renderer render) {
+        return body(render, TEXT);
     }
 
-    private Map<String, @Nullable Object> attachment(Words words) throws WordingException {
+    /// The body for `chat.update`, which accepts less text.
+    JsonObject forUpdate(Renderer render) {
+        return body(render, UPDATED_TEXT);
+    }
+
+    private JsonObject body(Renderer render, TextLimit limit) {
+        String messageText = render.fit(render.text(text), limit, SlackMessage::escape);
+        return new JsonObject()
+                .some("username", render.text(username))
+                .some("icon_emoji", render.text(iconEmoji))
+                .some("icon_url", render.text(iconUrl))
+                .some("link_names", linkNames)
+                .some("text", messageText)
+                .with("attachments", List.of(attachment(render, messageText)));
+    }
+
+    private Map<String, @Nullable Object> attachment(Renderer render, String messageText) {
         var fields = new ArrayList<Object>();
         for (Field field : attachment.fields()) {
             fields.add(
                     new JsonObject()
-                            .with("title", words.text(field.title()))
-                            .with("value", words.text(field.value()))
+                            .with("title", render.text(field.title()))
+                            .with("value", render.text(field.value()))
                             .with("short", field.isShort())
                             .map());
         }
         var actions = new ArrayList<Object>();
         for (Action action : attachment.actions()) {
-            actions.add(action(action, words));
+            Map<String, @Nullable Object> rendered = action(action, render);
+            // An incomplete action would make the whole attachment invalid.
+            if (!"".equals(rendered.get("type")) && !"".equals(rendered.get("text"))) {
+                actions.add(rendered);
+            }
         }
+        String pretext = render.fit(render.text(attachment.pretext()), TEXT, SlackMessage::escape);
+        String body = render.fit(render.text(attachment.text()), TEXT, SlackMessage::escape);
+        String title =
+                fields.isEmpty()
+                        ? render.title(attachment.title(), messageText + pretext + body)
+                        : render.text(attachment.title());
         return new JsonObject()
-                .some("title", Cut.toRunes(words.text(attachment.title()), TITLE_RUNES))
-                .some("title_link", words.text(attachment.titleLink()))
-                .some("pretext", words.text(attachment.pretext()))
-                .with("text", words.text(attachment.text()))
-                .with("fallback", words.text(attachment.fallback()))
-                .with("callback_id", words.text(attachment.callbackId()))
+                .some("title", Cut.toRunes(title, TITLE_RUNES))
+                .some("title_link", render.text(attachment.titleLink()))
+                .some("pretext", pretext)
+                .with("text", body)
+                .with("fallback", render.text(attachment.fallback()))
+                .with("callback_id", render.text(attachment.callbackId()))
                 .some("fields", fields)
                 .some("actions", actions)
-                .some("image_url", words.text(attachment.imageUrl()))
-                .some("thumb_url", words.text(attachment.thumbUrl()))
-                .with("footer", words.text(attachment.footer()))
-                .some("color", words.text(attachment.color()))
+                .some("image_url", render.text(attachment.imageUrl()))
+                .some("thumb_url", render.text(attachment.thumbUrl()))
+                .with("footer", render.text(attachment.footer()))
+                .some("color", render.text(attachment.color()))
                 .some("mrkdwn_in", attachment.markdownIn())
                 .map();
     }
 
-    private static Map<String, @Nullable Object> action(Action action, Words words)
-            throws WordingException {
+    private static Map<String, @Nullable Object> action(Action action, Renderer render) {
         JsonObject object =
                 new JsonObject()
-                        .with("type", words.text(action.type()))
-                        .with("text", words.text(action.text()))
-                        .some("url", words.text(action.url()))
-                        .some("style", words.text(action.style()))
-                        .some("name", words.text(action.name()))
-                        .some("value", words.text(action.value()));
+                        .with("type", render.text(action.type()))
+                        .with("text", render.text(action.text()))
+                        .some("url", render.text(action.url()))
+                        .some("style", render.text(action.style()))
+                        .some("name", render.text(action.name()))
+                        .some("value", render.text(action.value()));
         if (action.confirm().isPresent()) {
             Confirm confirm = action.confirm().get();
             object.with(
                     "confirm",
                     new JsonObject()
-                            .with("text", words.text(confirm.text()))
-                            .some("title", words.text(confirm.title()))
-                            .some("ok_text", words.text(confirm.okText()))
-                            .some("dismiss_text", words.text(confirm.dismissText()))
+                            .with("text", render.text(confirm.text()))
+                            .some("title", render.text(confirm.title()))
+                            .some("ok_text", render.text(confirm.okText()))
+                            .some("dismiss_text", render.text(confirm.dismissText()))
                             .map());
         }
         return object.map();
+    }
+
+    /// Slack escapes the same three characters as HTML.
+    private static String escape(String text) {
+        return HtmlMarkup.INSTANCE.escape(text);
     }
 }

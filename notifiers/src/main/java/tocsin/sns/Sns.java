@@ -6,11 +6,14 @@ import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.integration.Cut;
 import tocsin.integration.GroupHash;
-import tocsin.integration.HttpNotifier;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
 import tocsin.integration.Settings;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;
@@ -24,13 +27,19 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Publishes to a topic, a phone or an endpoint of Amazon SNS.
 record Sns(HttpSender sender, AwsLogin login, Texts texts, InstantSource clock)
-        implements HttpNotifier.Attempt {
+        implements Provider {
     private static final int MAX_BYTES = 256 * 1024;
     private static final int MAX_PHONE_BYTES = 1600;
+    private static final int SUBJECT_RUNES = 99;
+
+    /// Error codes that AWS sends with a 4xx status although a retry can succeed.
+    private static final Set<String> THROTTLED =
+            Set.of("Throttling", "Throttled", "ThrottlingException", "KMSThrottling");
 
     /// Where and what, as templates.
     record Texts(
@@ -38,8 +47,8 @@ record Sns(HttpSender sender, AwsLogin login, Texts texts, InstantSource clock)
             String topicArn,
             String phoneNumber,
             String targetArn,
-            String subject,
-            String message,
+            MessageField subject,
+            MessageField message,
             Map<String, String> attributes) {
         /// Copies the attributes.
         Texts {
@@ -48,14 +57,14 @@ record Sns(HttpSender sender, AwsLogin login, Texts texts, InstantSource clock)
     }
 
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String region = login.region();
-        String apiUrl = words.text(texts.apiUrl());
+        String apiUrl = render.exact(texts.apiUrl());
         String base =
                 apiUrl.isEmpty() ? "https://" + TokenService.host("sns", region) + "/" : apiUrl;
         URI url = Settings.folder(Urls.of(base));
-        byte[] body = Urls.form(form(notification, words)).getBytes(StandardCharsets.UTF_8);
+        byte[] body = Urls.form(form(notification, render)).getBytes(StandardCharsets.UTF_8);
         Instant now = clock.instant();
         Map<String, String> headers =
                 new SigV4(region, "sns", login.credentials(now))
@@ -67,26 +76,45 @@ record Sns(HttpSender sender, AwsLogin login, Texts texts, InstantSource clock)
             return new TryLater(Duration.ZERO, Reason.OTHER, "the answer is no PublishResult");
         }
         String said = TokenService.element(answer.body(), "Message");
+        if (THROTTLED.contains(TokenService.element(answer.body(), "Code"))) {
+            return new TryLater(
+                    Answers.pause(answer),
+                    Reason.RATE_LIMITED,
+                    "SNS throttled the request: " + said);
+        }
         return Answers.judge(answer, said.isEmpty() ? answer.body() : said, "");
     }
 
-    private Map<String, String> form(Notification notification, Words words)
+    private Map<String, String> form(Notification notification, Renderer render)
             throws WordingException {
         Map<String, String> form = new LinkedHashMap<>();
         form.put("Action", "Publish");
         form.put("Version", "2010-03-31");
-        String topic = words.text(texts.topicArn());
-        String phone = words.text(texts.phoneNumber());
+        String topic = render.exact(texts.topicArn()).strip();
+        String phone = render.exact(texts.phoneNumber()).strip();
         put(form, "TopicArn", topic);
         put(form, "PhoneNumber", phone);
-        put(form, "TargetArn", words.text(texts.targetArn()));
-        put(form, "Subject", words.text(texts.subject()));
+        put(form, "TargetArn", render.exact(texts.targetArn()).strip());
+        put(
+                form,
+                "Subject",
+                Cut.toRunes(
+                        Cut.toOneLine(render.text(texts.subject())).stripLeading(), SUBJECT_RUNES));
         Map<String, String> attributes = new TreeMap<>();
         for (Map.Entry<String, String> each : texts.attributes().entrySet()) {
-            attributes.put(words.text(each.getKey()), words.text(each.getValue()));
+            attributes.put(render.text(each.getKey()), render.text(each.getValue()));
         }
-        String message = words.text(texts.message());
-        String cut = Cut.hard(message, phone.isEmpty() ? MAX_BYTES : MAX_PHONE_BYTES);
+        // SNS rejects an attribute with an empty name or value.
+        attributes
+                .entrySet()
+                .removeIf(each -> each.getKey().isEmpty() || each.getValue().isEmpty());
+        String message = render.required(texts.message());
+        String cut =
+                render.fit(
+                        message,
+                        phone.isEmpty()
+                                ? roomBeside(attributes)
+                                : new TextLimit(MAX_PHONE_BYTES, Unit.BYTES));
         if (!cut.equals(message)) {
             attributes.put("truncated", "true");
         }
@@ -104,6 +132,16 @@ record Sns(HttpSender sender, AwsLogin login, Texts texts, InstantSource clock)
             form.put("MessageGroupId", GroupHash.of(notification));
         }
         return form;
+    }
+
+    /// The names, types and values of attributes count towards the size of a message.
+    private static TextLimit roomBeside(Map<String, String> attributes) {
+        TextLimit room =
+                new TextLimit(MAX_BYTES, Unit.BYTES).minus("truncated" + "String" + "true");
+        for (Map.Entry<String, String> each : attributes.entrySet()) {
+            room = room.minus(each.getKey() + "String" + each.getValue());
+        }
+        return room;
     }
 
     private static void put(Map<String, String> form, String name, String value) {

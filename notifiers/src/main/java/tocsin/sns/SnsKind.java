@@ -34,8 +34,8 @@ public final class SnsKind implements IntegrationKind {
                         settings.text("topic_arn"),
                         settings.text("phone_number"),
                         settings.text("target_arn"),
-                        settings.standard("subject", "sns.default.subject"),
-                        settings.standard("message", "sns.default.message"),
+                        settings.field("subject", "sns.default.subject"),
+                        settings.field("message", "sns.default.message"),
                         fields.textMap("attributes"));
         long targets =
                 Stream.of(texts.topicArn(), texts.phoneNumber(), texts.targetArn())
@@ -58,7 +58,7 @@ public final class SnsKind implements IntegrationKind {
                         texts,
                         defaults.network().rules().clock());
         settings.done("sns");
-        return settings.notifier(sns);
+        return settings.build(sns);
     }
 
     private static AwsLogin.Settings login(Fields fields, Defaults defaults) {

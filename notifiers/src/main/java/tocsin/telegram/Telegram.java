@@ -5,13 +5,17 @@ import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Cut;
-import tocsin.integration.HttpNotifier;
+import tocsin.integration.Degradation.Cause;
+import tocsin.integration.HtmlMarkup;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
+import tocsin.integration.Markup;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
-import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;
@@ -21,6 +25,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /// Sends a message to a Telegram chat as a bot. Parameters are texts, as upstream's library has
 /// them.
@@ -32,41 +37,58 @@ record Telegram(
         Secret token,
         Secret chat,
         long thread,
-        String message,
+        MessageField message,
         String parseMode,
         boolean quiet)
-        implements HttpNotifier.Attempt {
-    private static final int MESSAGE_RUNES = 4096;
+        implements Provider {
+    private static final TextLimit MESSAGE = new TextLimit(4096, Unit.UTF16);
 
-    /// HTML that was cut might not be HTML any more.
-    private static final String TOO_LONG =
-            """
-            Alertmanager notification could not be sent: message length exceeds Telegram limits.
-            \t\t\tPlease check the template used for producing the message content.\
-            """;
+    /// Errors that sending the message as plain text avoids.
+    private static final Pattern CONTENT_ERROR =
+            Pattern.compile(
+                    "can't parse|too.long|text is empty|must be non-empty|entit(y|ies)",
+                    Pattern.CASE_INSENSITIVE);
 
     @Override
-    public Delivery tell(Notification notification, Words words)
-            throws WordingException, IOException, InterruptedException {
+    public Delivery send(Notification notification, Renderer render)
+            throws IOException, InterruptedException {
+        boolean html = parseMode.equals("HTML");
+        String text = html ? render.requiredHtml(message) : render.required(message);
+        // The limit applies to the visible text.
+        String plain = html ? HtmlMarkup.toText(text) : text;
+        Answer response =
+                post(MESSAGE.allows(plain) ? text : render.fit(text, MESSAGE, markup()), parseMode);
+        String error = Json.text(Json.object(response.body()), "description");
+        if (response.status() == 400
+                && !parseMode.isEmpty()
+                && CONTENT_ERROR.matcher(error).find()) {
+            render.report(Cause.INVALID_CONTENT, "message sent as plain text: " + error);
+            response = post(render.fit(plain, MESSAGE), "");
+        }
+        return judged(response);
+    }
+
+    private Answer post(String text, String mode) throws IOException, InterruptedException {
         byte[] body =
                 new JsonObject()
                         .with("chat_id", chat.reveal())
-                        .with("text", text(words))
-                        .some("parse_mode", parseMode)
+                        .with("text", text)
+                        .some("parse_mode", mode)
                         .with("disable_web_page_preview", "true")
                         .some("disable_notification", quiet ? "true" : "")
                         .some("message_thread_id", thread == 0 ? "" : String.valueOf(thread))
                         .bytes();
-        URI url = Urls.below(api, "bot" + token.reveal() + "/sendMessage");
-        return judged(sender.send(Request.json(url, body, Duration.ZERO)));
+        URI url = Urls.below(api, "bot" + token.reveal().strip() + "/sendMessage");
+        return sender.send(Request.json(url, body, Duration.ZERO));
     }
 
-    private String text(Words words) throws WordingException {
-        if (!parseMode.equals("HTML")) {
-            return Cut.toRunes(words.text(message), MESSAGE_RUNES);
-        }
-        String html = words.html(message);
-        return html.codePointCount(0, html.length()) > MESSAGE_RUNES ? TOO_LONG : html;
+    private Markup markup() {
+        return switch (parseMode) {
+            case "HTML" -> HtmlMarkup.INSTANCE;
+            case "MarkdownV2" -> text -> text.replaceAll("[_*\\[\\]()~`>#+=|{}.!\\\\-]", "\\\\$0");
+            case "Markdown" -> text -> text.replaceAll("[_*`\\[]", "\\\\$0");
+            default -> Markup.PLAIN;
+        };
     }
 
     /// A limit's pause stands in the body. So does whether the message was taken: what answers 200

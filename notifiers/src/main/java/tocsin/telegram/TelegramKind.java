@@ -44,11 +44,11 @@ public final class TelegramKind implements IntegrationKind {
                                 "missing bot_token or bot_token_file on telegram_config"),
                         chat(settings),
                         fields.integer("message_thread_id").orElse(0L),
-                        settings.standard("message", "telegram.default.message"),
+                        settings.field("message", "telegram.default.message"),
                         mode,
                         settings.flag("disable_notifications"));
         settings.done("telegram");
-        return settings.notifier(telegram);
+        return settings.build(telegram);
     }
 
     private static Secret chat(Settings settings) {

@@ -1,38 +1,45 @@
 package tocsin.victorops;
 
+import tocsin.http.Answer;
+import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Cut;
+import tocsin.http.UnsendableException;
 import tocsin.integration.GroupHash;
-import tocsin.integration.HttpNotifier;
 import tocsin.integration.Json;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
+import tocsin.notify.Delivery.Reason;
+import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notification;
 
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
 /// Opens an incident for a group, under the group's hash, and recovers it when the group has ended.
-record VictorOps(HttpSender sender, URI api, Secret key, Texts texts)
-        implements HttpNotifier.Attempt {
-    private static final int STATE_RUNES = 20_480;
+record VictorOps(HttpSender sender, URI api, Secret key, Texts texts) implements Provider {
+    private static final TextLimit STATE = new TextLimit(20_480, Unit.CHARACTERS);
     private static final Set<String> TYPES = Set.of("INFO", "WARNING", "CRITICAL");
 
     /// What an incident says, as templates.
     record Texts(
             String routingKey,
             String messageType,
-            String stateMessage,
-            String entityDisplayName,
-            String monitoringTool,
+            MessageField stateMessage,
+            MessageField entityDisplayName,
+            MessageField monitoringTool,
             Map<String, String> customFields) {
         /// Copies the fields.
         Texts {
@@ -41,31 +48,42 @@ record VictorOps(HttpSender sender, URI api, Secret key, Texts texts)
     }
 
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
-        String type = words.text(texts.messageType());
+        String type = render.text(texts.messageType()).strip();
         if (!notification.isFiring()) {
             type = "RECOVERY";
         } else if (!TYPES.contains(type)) {
             type = "CRITICAL";
         }
+        String state = render.fit(render.text(texts.stateMessage()), STATE);
         Map<String, Object> body = new TreeMap<>();
         body.put("message_type", type);
         body.put("entity_id", GroupHash.of(notification));
-        body.put("entity_display_name", words.text(texts.entityDisplayName()));
-        body.put("state_message", Cut.toRunes(words.text(texts.stateMessage()), STATE_RUNES));
-        body.put("monitoring_tool", words.text(texts.monitoringTool()));
+        body.put("entity_display_name", render.title(texts.entityDisplayName(), state));
+        body.put("state_message", state);
+        body.put("monitoring_tool", render.text(texts.monitoringTool()));
         for (Map.Entry<String, String> each : texts.customFields().entrySet()) {
-            body.put(each.getKey(), words.text(each.getValue()));
+            body.put(each.getKey(), render.text(each.getValue()));
         }
         String where =
-                Urls.segment(words.text(key.reveal()).strip())
+                Urls.segment(render.exact(key.reveal()).strip())
                         + "/"
-                        + Urls.segment(words.text(texts.routingKey()));
-        return sender.deliver(
-                Request.json(
-                        Urls.below(api, where.replace("%2F", "/")),
-                        Json.encode(body),
-                        Duration.ZERO));
+                        + Urls.segment(render.exact(texts.routingKey()).strip());
+        String path = where.replace("%2F", "/");
+        if (List.of(path.split("/", -1)).contains("..")) {
+            throw new UnsendableException("routing_key must not contain the path segment \"..\"");
+        }
+        return judged(
+                sender.send(Request.json(Urls.below(api, path), Json.encode(body), Duration.ZERO)));
+    }
+
+    private static Delivery judged(Answer response) {
+        Map<String, Object> reply = Json.object(response.body());
+        return response.isSuccess() && Json.text(reply, "result").equals("failure")
+                ? new Refused(
+                        Reason.CLIENT_ERROR,
+                        "error response from VictorOps: " + Json.text(reply, "message"))
+                : Answers.judge(response);
     }
 }

@@ -64,15 +64,14 @@ public final class VictorOpsKind implements IntegrationKind {
                         new Texts(
                                 routing,
                                 settings.text("message_type", "CRITICAL"),
-                                settings.standard(
-                                        "state_message", "victorops.default.state_message"),
-                                settings.standard(
+                                settings.field("state_message", "victorops.default.state_message"),
+                                settings.field(
                                         "entity_display_name",
                                         "victorops.default.entity_display_name"),
-                                settings.standard(
+                                settings.field(
                                         "monitoring_tool", "victorops.default.monitoring_tool"),
                                 custom));
         settings.done("victorops");
-        return settings.notifier(victorOps);
+        return settings.build(victorOps);
     }
 }

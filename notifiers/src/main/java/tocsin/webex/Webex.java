@@ -2,11 +2,13 @@ package tocsin.webex;
 
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
-import tocsin.integration.Cut;
-import tocsin.integration.HttpNotifier;
 import tocsin.integration.JsonObject;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 
@@ -15,17 +17,16 @@ import java.net.URI;
 import java.time.Duration;
 
 /// Posts a message of Markdown to a Webex room.
-record Webex(HttpSender sender, URI url, String roomId, String message)
-        implements HttpNotifier.Attempt {
-    private static final int MESSAGE_BYTES = 7439;
+record Webex(HttpSender sender, URI url, String roomId, MessageField message) implements Provider {
+    private static final TextLimit MESSAGE = new TextLimit(7439, Unit.BYTES);
 
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         byte[] body =
                 new JsonObject()
-                        .with("markdown", Cut.toBytes(words.text(message), MESSAGE_BYTES))
-                        .some("roomId", words.text(roomId))
+                        .with("markdown", render.fit(render.required(message), MESSAGE))
+                        .some("roomId", render.exact(roomId).strip())
                         .bytes();
         return sender.deliver(Request.json(url, body, Duration.ZERO));
     }

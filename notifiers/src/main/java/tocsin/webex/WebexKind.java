@@ -34,8 +34,8 @@ public final class WebexKind implements IntegrationKind {
                         defaults.sender(http),
                         settings.url("api_url", "webex_api_url", API, ""),
                         settings.required("room_id", "missing room_id on webex_config"),
-                        settings.standard("message", "webex.default.message"));
+                        settings.field("message", "webex.default.message"));
         settings.done("webex");
-        return settings.notifier(webex);
+        return settings.build(webex);
     }
 }

@@ -3,14 +3,13 @@ package tocsin.webhook;
 import tocsin.http.HttpSender;
 import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
-import tocsin.integration.HttpNotifier;
 import tocsin.integration.Json;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
 import tocsin.integration.Structured;
 import tocsin.integration.Urls;
 import tocsin.integration.WebhookBody;
-import tocsin.integration.Wording;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 
@@ -30,15 +29,14 @@ record Webhook(
         long maxAlerts,
         Duration timeout,
         Optional<Structured> payload,
-        Wording wording,
         String externalUrl)
-        implements HttpNotifier.Attempt {
+        implements Provider {
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String target = url.reveal();
         if (target.contains("{{")) {
-            target = words.text(target);
+            target = render.exact(target);
         }
         if (target.isBlank()) {
             throw new UnsendableException("webhook URL is empty after templating");
@@ -47,7 +45,7 @@ record Webhook(
                 new HttpSender.Request(
                         "POST",
                         Urls.of(target),
-                        body(notification),
+                        body(notification, render),
                         Map.of(
                                 "Content-Type",
                                 "application/json",
@@ -56,10 +54,10 @@ record Webhook(
                         timeout));
     }
 
-    private byte[] body(Notification notification) throws WordingException {
+    private byte[] body(Notification notification, Renderer render) throws WordingException {
         var body = new WebhookBody(notification, maxAlerts, externalUrl);
         return payload.isPresent()
-                ? Json.encode(payload.get().render(wording.about(body.told())))
+                ? Json.encode(payload.get().renderPayload(render.about(body.told())))
                 : body.bytes("4");
     }
 }

@@ -33,10 +33,9 @@ public final class WebhookKind implements IntegrationKind {
                         settings.count("max_alerts"),
                         settings.duration("timeout", Duration.ZERO),
                         fields.node("payload").map(Structured::of),
-                        defaults.wording(),
                         defaults.externalUrl());
         settings.done("webhook");
-        return settings.notifier(webhook);
+        return settings.build(webhook);
     }
 
     private static Secret url(Settings settings) {

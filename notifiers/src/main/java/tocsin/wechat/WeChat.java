@@ -7,12 +7,16 @@ import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.HttpNotifier;
+import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
+import tocsin.integration.MessageField;
+import tocsin.integration.Provider;
+import tocsin.integration.Renderer;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
@@ -26,13 +30,25 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// Sends a message to people of a company, with a token that is good for two hours.
-final class WeChat implements HttpNotifier.Attempt {
+final class WeChat implements Provider {
     private static final Duration TOKEN_LIFE = Duration.ofHours(2);
-    private static final long TOKEN_EXPIRED = 42_001;
+    private static final TextLimit MESSAGE = new TextLimit(2_048, Unit.BYTES);
+    private static final Set<Long> INVALID_TOKEN = Set.of(40_001L, 40_014L, 42_001L);
+    private static final Map<Long, Reason> TEMPORARY =
+            Map.of(
+                    -1L,
+                    Reason.SERVER_ERROR,
+                    45_009L,
+                    Reason.RATE_LIMITED,
+                    45_033L,
+                    Reason.RATE_LIMITED);
     private static final Delivery NO_JSON =
             new TryLater(Duration.ZERO, Reason.OTHER, "the answer is no JSON");
 
@@ -51,7 +67,7 @@ final class WeChat implements HttpNotifier.Attempt {
     /// @param type `text` or `markdown`
     record Texts(
             String corpId,
-            String message,
+            MessageField message,
             String type,
             String toUser,
             String toParty,
@@ -67,12 +83,12 @@ final class WeChat implements HttpNotifier.Attempt {
     }
 
     @Override
-    public Delivery tell(Notification notification, Words words)
+    public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         Token held = token.get();
-        String corp = words.text(texts.corpId());
+        String corp = render.exact(texts.corpId()).strip();
         if (held == null || !clock.instant().isBefore(held.until())) {
-            Answer answer = askForToken(corp, words.text(secret.reveal()));
+            Answer answer = askForToken(corp, render.exact(secret.reveal()).strip());
             if (!answer.isSuccess()) {
                 return Answers.judge(answer);
             }
@@ -82,13 +98,17 @@ final class WeChat implements HttpNotifier.Attempt {
             }
             String text = Json.text(reply, "access_token");
             if (text.isEmpty()) {
-                return new Refused(Reason.AUTH_ERROR, "invalid APISecret for CorpID: " + corp);
+                return temporaryFailure(reply)
+                        .orElseGet(() ->
+                                new Refused(
+                                        Reason.AUTH_ERROR,
+                                        "invalid APISecret for CorpID: " + corp));
             }
             held = new Token(text, clock.instant().plus(TOKEN_LIFE));
             token.set(held);
         }
         URI url = Urls.below(api, "message/send?access_token=" + Urls.encoded(held.text()));
-        return judged(sender.send(Request.json(url, body(words), Duration.ZERO)));
+        return judged(sender.send(Request.json(url, body(render), Duration.ZERO)), render);
     }
 
     private Answer askForToken(String corp, String key) throws IOException, InterruptedException {
@@ -104,22 +124,22 @@ final class WeChat implements HttpNotifier.Attempt {
                         Duration.ZERO));
     }
 
-    private byte[] body(Words words) throws WordingException {
-        String message = words.text(texts.message());
+    private byte[] body(Renderer render) throws WordingException {
+        String message = render.fit(render.required(texts.message()), MESSAGE);
         boolean markdown = texts.type().equals("markdown");
         return new JsonObject()
                 .with("text", Map.of("content", markdown ? "" : message))
-                .some("touser", words.text(texts.toUser()))
-                .some("toparty", words.text(texts.toParty()))
-                .some("totag", words.text(texts.toTag()))
-                .some("agentid", words.text(texts.agentId()))
+                .some("touser", render.exact(texts.toUser()).strip())
+                .some("toparty", render.exact(texts.toParty()).strip())
+                .some("totag", render.exact(texts.toTag()).strip())
+                .some("agentid", render.exact(texts.agentId()).strip())
                 .with("safe", "0")
                 .with("msgtype", texts.type())
                 .with("markdown", Map.of("content", markdown ? message : ""))
                 .bytes();
     }
 
-    private Delivery judged(Answer answer) throws IOException {
+    private Delivery judged(Answer answer, Renderer render) throws IOException {
         if (!answer.isSuccess()) {
             return Answers.judge(answer);
         }
@@ -129,12 +149,25 @@ final class WeChat implements HttpNotifier.Attempt {
         }
         String message = Json.text(reply, "errmsg");
         if (code == 0) {
+            for (String field : List.of("invaliduser", "invalidparty", "invalidtag")) {
+                String rejected = Json.text(reply, field);
+                if (!rejected.isEmpty()) {
+                    render.report(Cause.REJECTED_RECIPIENT, field + ": " + rejected);
+                }
+            }
             return new Delivered(Map.of(), "ok");
         }
-        if (code == TOKEN_EXPIRED) {
+        if (INVALID_TOKEN.contains(code)) {
             token.set(null);
             return new TryLater(Duration.ZERO, Reason.AUTH_ERROR, message);
         }
-        return new Refused(Reason.CLIENT_ERROR, message);
+        return temporaryFailure(reply).orElseGet(() -> new Refused(Reason.CLIENT_ERROR, message));
+    }
+
+    private static Optional<Delivery> temporaryFailure(Map<String, Object> reply) {
+        Reason reason = reply.get("errcode") instanceof Long code ? TEMPORARY.get(code) : null;
+        return reason == null
+                ? Optional.empty()
+                : Optional.of(new TryLater(Duration.ZERO, reason, Json.text(reply, "errmsg")));
     }
 }

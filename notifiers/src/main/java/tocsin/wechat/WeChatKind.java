@@ -50,7 +50,7 @@ public final class WeChatKind implements IntegrationKind {
                         secret,
                         new Texts(
                                 corp,
-                                settings.standard("message", "wechat.default.message"),
+                                settings.field("message", "wechat.default.message"),
                                 type,
                                 settings.standard("to_user", "wechat.default.to_user"),
                                 settings.standard("to_party", "wechat.default.to_party"),
@@ -58,6 +58,6 @@ public final class WeChatKind implements IntegrationKind {
                                 settings.standard("agent_id", "wechat.default.agent_id")),
                         defaults.network().rules().clock());
         settings.done("wechat");
-        return settings.notifier(weChat);
+        return settings.build(weChat);
     }
 }

@@ -87,7 +87,7 @@ final class FindersTest {
                         new TargetGroup(
                                 List.of("am1:9093"),
                                 Labels.of("__meta_filepath", good.toString())));
-        assertThat(find(new Dns(List.of("nobody.invalid", "127.0.0.1"), Dns.Kind.A, 1, MINUTE)))
+        assertThat(find(new Dns(List.of("[not-an-address]", "127.0.0.1"), Dns.Kind.A, 1, MINUTE)))
                 .singleElement()
                 .matches(group -> group.targets().equals(List.of("127.0.0.1:1")));
     }

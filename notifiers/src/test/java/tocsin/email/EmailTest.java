@@ -13,9 +13,9 @@ import jakarta.mail.internet.MimeMultipart;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import tocsin.http.Destinations;
 import tocsin.http.Tls;
 import tocsin.integration.Fixtures;
+import tocsin.integration.MessageField;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Delivery.Reason;
@@ -223,16 +223,16 @@ final class EmailTest {
                         settings,
                         new EmailSettings.Login("", "", Optional.empty(), Optional.empty()),
                         new TreeMap<>(),
-                        "",
+                        new MessageField("html", "", ""),
                         "t",
                         EmailSettings.Threading.OFF);
-        return new Email(mail, Fixtures.WORDING, () -> Destinations.DEFAULT);
+        return Fixtures.notifier(new Email(mail, Fixtures.NETWORK));
     }
 
     @Test
-    void aTemplateThatFailsSendsNothing() throws Exception {
+    void aFailingRecipientTemplateSendsNothing() throws Exception {
         mail.start();
-        Delivery delivery = notifier("{to: 'a@example.org', html: '{{ fail }}'}").send(about());
+        Delivery delivery = notifier("{to: '{{ fail }}'}").send(about());
         assertThat(((Refused) delivery).reason()).isEqualTo(Reason.TEMPLATE_ERROR);
         assertThat(mail.getReceivedMessages()).isEmpty();
     }

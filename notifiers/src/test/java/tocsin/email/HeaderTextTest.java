@@ -18,13 +18,13 @@ final class HeaderTextTest {
                         text.codePoints().filter(c -> c < 0xd800 || c > 0xdfff).toArray(),
                         0,
                         (int) text.codePoints().filter(c -> c < 0xd800 || c > 0xdfff).count());
-        String encoded = HeaderText.encode(value);
+        String encoded = HeaderText.encode("Subject", value);
         assertThat(encoded).doesNotMatch("(?s).*\\r\\n[^ ].*").doesNotMatch("(?s).*[^\\r]\\n.*");
         if (encoded.startsWith("=?")) {
             assertThat(MimeUtility.decodeText(encoded)).isEqualTo(value);
             assertThat(encoded.lines()).allMatch(line -> line.length() <= 76);
         } else {
-            assertThat(encoded).isEqualTo(value);
+            assertThat(MimeUtility.unfold(encoded)).isEqualTo(value.stripTrailing());
         }
     }
 }

@@ -1,14 +1,18 @@
 package tocsin.integration;
 
 import tocsin.alert.Alert;
+import tocsin.gotemplate.Limits;
 import tocsin.http.Destinations;
 import tocsin.http.HttpSettings;
 import tocsin.http.Network;
+import tocsin.http.Redaction;
 import tocsin.http.TestNetworks;
 import tocsin.http.Tls;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.template.GoTemplates;
+import tocsin.template.TemplateException;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;
@@ -16,8 +20,11 @@ import tocsin.yaml.YamlReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /// What tests of integrations have in common: alerts, settings from YAML, and a wording that shows
 /// which template was asked for.
@@ -80,7 +87,7 @@ public final class Fixtures {
         return read(kind, defaults(Map.of(), network), yaml);
     }
 
-    private static Notifier read(IntegrationKind kind, Defaults defaults, String yaml) {
+    public static Notifier read(IntegrationKind kind, Defaults defaults, String yaml) {
         var problems = new Problems();
         Notifier notifier = read(kind, defaults, yaml, problems);
         if (!problems.isEmpty()) {
@@ -148,5 +155,48 @@ public final class Fixtures {
                 NOW,
                 receiverData,
                 "0123456789abcdef0123456789abcdef0123456789abcdef");
+    }
+
+    public static Notifier notifier(Provider provider) {
+        return new ProviderNotifier(provider, defaults(Map.of()), new Redaction(List.of()));
+    }
+
+    /// Defaults with the real template engine and these template files.
+    public static Defaults withTemplates(Path... files) throws TemplateException {
+        String url = "http://am.example:9093";
+        var templates = GoTemplates.load(List.of(files), InstantSource.fixed(NOW), Limits.DEFAULT);
+        return new Defaults(
+                HttpSettings.DEFAULT,
+                Tls.DEFAULT,
+                Map.of(),
+                Path.of("/nowhere"),
+                url,
+                NETWORK,
+                new TemplateWording(templates, url));
+    }
+
+    /// A group of alerts named `Alert0`, `Alert1` and so on, each with this description.
+    public static Notification group(int size, String description) {
+        var alerts = new Alert[size];
+        Arrays.setAll(
+                alerts,
+                i ->
+                        new Alert(
+                                Labels.of("alertname", "Alert" + i),
+                                Labels.of("description", description),
+                                NOW,
+                                NOW.plusSeconds(300),
+                                NOW,
+                                "",
+                                false));
+        return notification(alerts);
+    }
+
+    /// What a notifier has reported, as `cause: detail` lines.
+    public static String degradations(Notifier notifier) {
+        return ((ProviderNotifier) notifier)
+                .degradations().stream()
+                        .map(each -> each.cause().label() + ": " + each.detail())
+                        .collect(Collectors.joining("\n"));
     }
 }

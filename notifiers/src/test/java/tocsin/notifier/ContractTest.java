@@ -8,8 +8,11 @@ import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
+import tocsin.http.Cidr;
+import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.http.Sink;
+import tocsin.http.TestNetworks;
 import tocsin.integration.Fixtures;
 import tocsin.integration.IntegrationKind;
 import tocsin.notifier.Subjects.Subject;
@@ -42,10 +45,10 @@ final class ContractTest {
             204             | told | slack slack-bot: no clientError; \
                                      wechat telegram jira rocketchat: later other
             302 kept        | told
-            303             | no other
+            303             | told
             307             | told
             307 in a circle | later other
-            307 to metadata | no other
+            307 to denied   | no other
             400             | no clientError
             401             | no authError
             403             | no authError | pagerduty-v1: later rateLimited
@@ -106,7 +109,7 @@ final class ContractTest {
         QUICK.put("endless 200", Sink.flood(200));
         QUICK.put("endless 400", Sink.flood(400));
         QUICK.put("repeats it all", Sink.echo(400));
-        QUICK.put("307 to metadata", redirect(307, "http://169.254.169.254/latest"));
+
         QUICK.put("307 in a circle", redirect(307, "/again"));
         SLOW.put("hangs", Sink.hang());
         SLOW.put("dripping head", Sink.dripHead());
@@ -164,6 +167,7 @@ final class ContractTest {
             case "302 kept" -> redirected(subject, 302);
             case "303" -> redirected(subject, 303);
             case "307" -> redirected(subject, 307);
+            case "307 to denied" -> redirectedToDenied(subject);
             case "not there" -> {
                 var sink = new Sink(subject.taken());
                 sink.close();
@@ -211,7 +215,7 @@ final class ContractTest {
     }
 
     private static void check(String answer, String name) throws InterruptedException {
-        Delivery delivery = answer(subject(name), answer);
+        Delivery delivery = answer(Subjects.named(name), answer);
         assertThat(verdict(delivery)).isEqualTo(VERDICTS.get(answer).get(name));
         assertThat(delivery.toString()).doesNotContain("secret-token").hasSizeLessThan(3_000);
         if (QUICK.get(answer) != null
@@ -225,16 +229,9 @@ final class ContractTest {
         if (answer.equals("not there")) {
             assertThat(delivery.toString()).contains("<redacted>");
         }
-        if (answer.equals("307 to metadata")) {
-            assertThat(delivery.toString()).contains("169.254.169.254").contains("denied");
+        if (answer.equals("307 to denied")) {
+            assertThat(delivery.toString()).contains("127.0.0.1").contains("denied");
         }
-    }
-
-    private static Subject subject(String name) {
-        return Subjects.ALL.stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst()
-                .orElseThrow();
     }
 
     /// All at once, for each lasts as long as is waited for an answer.
@@ -323,6 +320,22 @@ final class ContractTest {
                         .isNotEmpty()
                         .allMatch(each -> each.header("User-Agent").equals("Alertmanager/0.34.0"));
             }
+        }
+    }
+
+    /// Denies loopback once the first request has arrived, then redirects to a second local server.
+    private static Delivery redirectedToDenied(Subject subject) throws InterruptedException {
+        try (var network = TestNetworks.network(Destinations.DEFAULT, Map.of());
+                var target = new Sink(subject.taken())) {
+            Sink.Reply denyAndRedirect =
+                    (socket, sink) -> {
+                        network.use(
+                                new Destinations(List.of(), List.of(Cidr.parse("127.0.0.0/8"))));
+                        redirect(307, target.url()).to(socket, sink);
+                    };
+            Delivery delivery = answer(subject, denyAndRedirect, network);
+            assertThat(target.requests()).isEmpty();
+            return delivery;
         }
     }
 }

@@ -4,6 +4,7 @@ import tocsin.discord.DiscordKind;
 import tocsin.http.Network;
 import tocsin.http.Sink;
 import tocsin.incidentio.IncidentIoKind;
+import tocsin.integration.Defaults;
 import tocsin.integration.Fixtures;
 import tocsin.integration.IntegrationKind;
 import tocsin.jira.JiraKind;
@@ -133,15 +134,26 @@ final class Subjects {
     ///
     /// @param kind its name in the configuration
     /// @param taken by what answer the provider says that it has taken a message
-    record Subject(String name, String kind, Maker maker, Sink.Reply taken) {
+    record Subject(
+            String name,
+            String kind,
+            Function<String, IntegrationKind> factory,
+            String settings,
+            Sink.Reply taken) {
         Notifier at(String url, Network network) {
-            return maker.at(url, network);
+            return Fixtures.read(factory.apply(url), network, settings.replace("URL", url));
         }
-    }
 
-    /// Makes a notifier that sends to a URL.
-    private interface Maker {
-        Notifier at(String url, Network network);
+        /// A notifier with real templates, and one field set or replaced.
+        Notifier with(String url, Defaults defaults, String field, String value) {
+            String others =
+                    settings.replace("URL", url)
+                            .replaceFirst("(?<=[{ ])" + field + ": [^,}]*,?", "");
+            return Fixtures.read(
+                    factory.apply(url),
+                    defaults,
+                    "{" + field + ": " + value + ", " + others.substring(1));
+        }
     }
 
     private static Subject of(
@@ -154,11 +166,10 @@ final class Subjects {
             Function<String, IntegrationKind> kind,
             String settings,
             Sink.Reply taken) {
-        return new Subject(
-                name,
-                kind.apply("http://x").name(),
-                (url, network) ->
-                        Fixtures.read(kind.apply(url), network, settings.replace("URL", url)),
-                taken);
+        return new Subject(name, kind.apply("http://x").name(), kind, settings, taken);
+    }
+
+    static Subject named(String name) {
+        return ALL.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
     }
 }

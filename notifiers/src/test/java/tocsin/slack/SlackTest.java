@@ -151,17 +151,6 @@ final class SlackTest {
     }
 
     @Test
-    void aTemplateThatFailsSendsNothing() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
-            Delivery delivery =
-                    bot(sink.url(), ", text: '{{ fail }}'")
-                            .send(Fixtures.notification(Fixtures.firing("a")));
-            assertThat(((Refused) delivery).reason()).isEqualTo(Reason.TEMPLATE_ERROR);
-            assertThat(sink.requests()).isEmpty();
-        }
-    }
-
-    @Test
     void aBotRemembersItsMessage() throws InterruptedException {
         try (var sink =
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"1.2\",\"channel\":\"C042\"}"))) {

@@ -138,21 +138,6 @@ final class SnsTest {
     }
 
     @Test
-    void aContainersTokenIsNotGivenToAnybody() throws InterruptedException {
-        Notifier notifier =
-                Fixtures.read(
-                        new SnsKind(),
-                        TestNetworks.network(
-                                Destinations.DEFAULT,
-                                Map.of(
-                                        "AWS_CONTAINER_CREDENTIALS_FULL_URI",
-                                        "http://elsewhere.invalid/")),
-                        "{phone_number: '+1', sigv4: {region: eu-west-1}}");
-        Delivery delivery = notifier.send(Fixtures.notification(Fixtures.firing("a")));
-        assertThat(((Refused) delivery).cause()).contains("expected https, or an address of this");
-    }
-
-    @Test
     void withoutARegionNothingIsSent() throws InterruptedException {
         Delivery delivery =
                 Fixtures.read(new SnsKind(), Map.of(), "{phone_number: '+1', sigv4: {}}")

@@ -44,27 +44,6 @@ final class TelegramTest {
     }
 
     @Test
-    void htmlThatIsTooLongIsNotCut() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
-            Fixtures.read(
-                            new TelegramKind(),
-                            Map.of(),
-                            "{api_url: '"
-                                    + sink.url()
-                                    + "', bot_token: t, chat_id: 1, message: '"
-                                    + "x".repeat(5000)
-                                    + "'}")
-                    .send(Fixtures.notification(Fixtures.firing("a")));
-            assertThat(sink.request().target()).isEqualTo("/bott/sendMessage");
-            assertThat(Json.text(sink.request().json(), "text"))
-                    .startsWith("Alertmanager notification could not be sent: message length")
-                    .endsWith(
-                            "\n\t\t\tPlease check the template used for producing the message"
-                                    + " content.");
-        }
-    }
-
-    @Test
     void aLimitsPauseStandsInTheBody() throws InterruptedException {
         try (var sink =
                 new Sink(

@@ -1,0 +1,69 @@
+package tocsin.email;
+
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.MimeBodyPart;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+
+import tocsin.integration.Degradation.Cause;
+import tocsin.integration.MessageField;
+import tocsin.integration.Renderer;
+
+import java.util.Map;
+
+/// The rendered parts of a mail. An empty part is omitted.
+record MailBody(String text, String html) {
+    /// The body is empty only if both templates are configured as empty.
+    static MailBody render(EmailSettings settings, Renderer render) {
+        var body =
+                new MailBody(render.textOrSummary(settings.text()), render.html(settings.html()));
+        if (!body.text.isBlank() || !body.html.isBlank()) {
+            return body;
+        }
+        if (!settings.html().template().isEmpty()) {
+            return new MailBody("", render.requiredHtml(settings.html()));
+        }
+        return settings.text().isEmpty()
+                ? body
+                : new MailBody(render.required(new MessageField("text", settings.text(), "")), "");
+    }
+
+    /// The replacement for a body that exceeds the server's size limit.
+    static MailBody summary(Renderer render) {
+        render.report(Cause.TRUNCATED, "the mail exceeds the server's size limit");
+        return new MailBody(
+                render.summary() + "\n\nThe full message exceeded the mail server's size limit.",
+                "");
+    }
+
+    MimeMessage toMessage(Session session, Map<String, String> headers) throws MessagingException {
+        var message =
+                new MimeMessage(session) {
+                    @Override
+                    protected void updateMessageID() {
+                        // The ID is among the headers. Generating one would look up the host name.
+                    }
+                };
+        var parts = new MimeMultipart("alternative");
+        if (!text.isEmpty() || html.isEmpty()) {
+            parts.addBodyPart(part(text, "plain"));
+        }
+        if (!html.isEmpty()) {
+            parts.addBodyPart(part(html, "html"));
+        }
+        message.setContent(parts);
+        message.saveChanges();
+        for (Map.Entry<String, String> header : headers.entrySet()) {
+            message.setHeader(header.getKey(), header.getValue());
+        }
+        return message;
+    }
+
+    private static MimeBodyPart part(String content, String subtype) throws MessagingException {
+        var part = new MimeBodyPart();
+        part.setText(content, "UTF-8", subtype);
+        part.setHeader("Content-Transfer-Encoding", "quoted-printable");
+        return part;
+    }
+}

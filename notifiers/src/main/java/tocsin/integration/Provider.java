@@ -1,0 +1,17 @@
+package tocsin.integration;
+
+import tocsin.notify.Delivery;
+import tocsin.notify.Notification;
+
+import java.io.IOException;
+
+/// Builds and sends the messages of one integration.
+@FunctionalInterface
+public interface Provider {
+    /// Makes one delivery attempt. Blocks.
+    ///
+    /// @throws WordingException if the template of a destination or credential fails
+    /// @throws IOException if the provider cannot be reached or a secret file cannot be read
+    Delivery send(Notification notification, Renderer render)
+            throws WordingException, IOException, InterruptedException;
+}

@@ -1,0 +1,78 @@
+package tocsin.integration;
+
+import tocsin.http.Redaction;
+import tocsin.integration.Degradation.Cause;
+import tocsin.notify.Delivery;
+import tocsin.notify.Delivery.Delivered;
+import tocsin.notify.Delivery.Reason;
+import tocsin.notify.Delivery.Refused;
+import tocsin.notify.Delivery.TryLater;
+import tocsin.notify.Notification;
+import tocsin.notify.Notifier;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+
+/// Runs a [Provider]: maps its exceptions to results, removes secrets from them, and records
+/// degraded notifications.
+public final class ProviderNotifier implements Notifier {
+    private static final int MAX_DETAIL_CHARACTERS = 1_000;
+
+    private final Provider provider;
+    private final Defaults defaults;
+    private final Redaction redaction;
+    private final Map<Cause, Degradation> latest = new ConcurrentSkipListMap<>();
+    private volatile Consumer<Degradation> listener = _ -> {};
+
+    ProviderNotifier(Provider provider, Defaults defaults, Redaction redaction) {
+        this.provider = provider;
+        this.defaults = defaults;
+        this.redaction = redaction;
+    }
+
+    /// Sets the listener, which is called on the sending thread once for each cause and attempt.
+    public void onDegradation(Consumer<Degradation> listener) {
+        this.listener = listener;
+    }
+
+    /// The latest degradation of each cause since the configuration was loaded, most serious first.
+    public List<Degradation> degradations() {
+        return List.copyOf(latest.values());
+    }
+
+    @Override
+    public Delivery send(Notification notification) throws InterruptedException {
+        Map<Cause, Set<String>> details = new TreeMap<>();
+        var render =
+                new Renderer(
+                        notification,
+                        defaults,
+                        (cause, detail) ->
+                                details.computeIfAbsent(cause, _ -> new LinkedHashSet<>())
+                                        .add(detail));
+        Delivery result =
+                HttpNotifier.run(
+                        (_, _) -> provider.send(notification, render), notification, render);
+        details.forEach(this::record);
+        return switch (result) {
+            case Delivered(Map<String, String> data, String reply) ->
+                    new Delivered(data, redaction.of(reply));
+            case TryLater later -> later.saying(redaction.of(later.cause()));
+            case Refused(Reason reason, String cause) -> new Refused(reason, redaction.of(cause));
+        };
+    }
+
+    private void record(Cause cause, Set<String> details) {
+        String detail =
+                Cut.toRunes(redaction.of(String.join("; ", details)), MAX_DETAIL_CHARACTERS);
+        var degradation =
+                new Degradation(defaults.network().rules().clock().instant(), cause, detail);
+        latest.put(cause, degradation);
+        listener.accept(degradation);
+    }
+}

@@ -1,0 +1,160 @@
+package tocsin.integration;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.integration.Degradation.Cause;
+import tocsin.integration.TextLimit.Unit;
+import tocsin.notify.Notification;
+
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/// Renders the fields of one delivery attempt. Content that fails, is missing or is too long is
+/// replaced and reported, so that the message is still sent. Only [#exact] throws. Not thread-safe.
+public final class Renderer implements Words {
+    private static final TextLimit SUMMARY = new TextLimit(4_000, Unit.JSON_BYTES);
+
+    private final Notification notification;
+    private final Defaults defaults;
+    private final BiConsumer<Cause, String> listener;
+    private final AlertSummary summary;
+    private @Nullable Words words;
+
+    /// [Words#text] or [Words#html].
+    private interface Mode {
+        String render(Words words, String template) throws WordingException;
+    }
+
+    Renderer(Notification notification, Defaults defaults, BiConsumer<Cause, String> listener) {
+        this.notification = notification;
+        this.defaults = defaults;
+        this.listener = listener;
+        this.summary = new AlertSummary(notification, defaults.externalUrl());
+    }
+
+    /// Builds the template data on first use, because most webhooks have no templates.
+    private Words words() {
+        if (words == null) {
+            words = defaults.wording().about(notification);
+        }
+        return words;
+    }
+
+    /// A renderer for other alerts within the same attempt.
+    public Renderer about(Notification other) {
+        return new Renderer(other, defaults, listener);
+    }
+
+    /// Reports that the message differs from what was configured.
+    public void report(Cause cause, String detail) {
+        listener.accept(cause, detail);
+    }
+
+    /// Renders a destination or credential, for which no substitute is safe.
+    public String exact(String template) throws WordingException {
+        try {
+            return words().text(template);
+        } catch (WordingException e) {
+            report(Cause.TEMPLATE_ERROR, String.valueOf(e.getMessage()));
+            throw e;
+        }
+    }
+
+    /// Renders a field without a default. It is empty if its template fails.
+    @Override
+    public String text(String template) {
+        return attempt(Words::text, words(), template, "").orElse("");
+    }
+
+    /// Renders a field, or its default if the template fails.
+    public String text(MessageField field) {
+        return render(Words::text, field);
+    }
+
+    @Override
+    public String html(String template) {
+        return attempt(Words::html, words(), template, "").orElse("");
+    }
+
+    /// Renders a field as HTML, or its default if the template fails.
+    public String html(MessageField field) {
+        return render(Words::html, field);
+    }
+
+    /// Renders a field that has no default, or the [#summary] if the template fails.
+    public String textOrSummary(String template) {
+        return attempt(Words::text, words(), template, "").orElseGet(this::summary);
+    }
+
+    /// Renders a field that must not be blank.
+    public String required(MessageField field) {
+        String text = text(field);
+        return text.isBlank() ? replaceEmpty(Words::text, field, Markup.PLAIN) : text;
+    }
+
+    /// Renders an HTML field that must have visible text.
+    public String requiredHtml(MessageField field) {
+        String html = html(field);
+        return HtmlMarkup.toText(html).isBlank()
+                ? replaceEmpty(Words::html, field, HtmlMarkup.INSTANCE)
+                : html;
+    }
+
+    /// Renders a title, which is required only if the rest of the message is blank.
+    public String title(MessageField field, String rest) {
+        return rest.isBlank() ? required(field) : text(field);
+    }
+
+    /// The default of a field.
+    public String fallback(MessageField field) {
+        return fallback(Words::text, field);
+    }
+
+    private String fallback(Mode mode, MessageField field) {
+        return attempt(mode, words().builtIn(), field.fallback(), field.name() + ": ").orElse("");
+    }
+
+    private String render(Mode mode, MessageField field) {
+        return attempt(mode, words(), field.template(), field.name() + ": ")
+                .orElseGet(() -> fallback(mode, field));
+    }
+
+    private String replaceEmpty(Mode mode, MessageField field, Markup markup) {
+        report(Cause.EMPTY_FIELD, field.name() + " rendered empty");
+        String text = fallback(mode, field);
+        return text.isBlank() ? summary.within(SUMMARY, markup) : text;
+    }
+
+    private Optional<String> attempt(Mode mode, Words templates, String template, String prefix) {
+        try {
+            return Optional.of(mode.render(templates, template));
+        } catch (WordingException e) {
+            report(Cause.TEMPLATE_ERROR, prefix + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /// The status, the alert names and a link, as plain text.
+    public String summary() {
+        return summary.within(SUMMARY, Markup.PLAIN);
+    }
+
+    /// Fits a plain message body into a limit.
+    public String fit(String body, TextLimit limit) {
+        return fit(body, limit, Markup.PLAIN);
+    }
+
+    /// Fits a message body into a limit. A truncated body ends with the alert names and a link,
+    /// which may use up to three quarters of the space.
+    public String fit(String body, TextLimit limit, Markup markup) {
+        if (limit.allows(body)) {
+            return body;
+        }
+        report(
+                Cause.TRUNCATED,
+                "message length " + limit.length(body) + " exceeds the limit of " + limit.max());
+        String footer =
+                "\n\n" + summary.within(new TextLimit(limit.max() / 4 * 3, limit.unit()), markup);
+        return markup.cut(body, limit.minus(footer)) + footer;
+    }
+}

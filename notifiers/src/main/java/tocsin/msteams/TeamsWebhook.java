@@ -1,0 +1,64 @@
+package tocsin.msteams;
+
+import tocsin.http.Answer;
+import tocsin.http.Answers;
+import tocsin.http.HttpSender;
+import tocsin.http.HttpSender.Request;
+import tocsin.http.Secret;
+import tocsin.integration.Renderer;
+import tocsin.integration.TextLimit;
+import tocsin.integration.TextLimit.Unit;
+import tocsin.integration.Urls;
+import tocsin.notify.Delivery;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Posts cards within the 28 KB limit of Teams, and interprets the responses.
+record TeamsWebhook(HttpSender sender, Secret url) {
+    static final TextLimit TITLE = new TextLimit(1_024, Unit.JSON_BYTES);
+    private static final TextLimit TEXT = new TextLimit(25_000, Unit.JSON_BYTES);
+    private static final TextLimit SHORT_TEXT = new TextLimit(6_000, Unit.JSON_BYTES);
+    private static final int TOO_LARGE = 413;
+    private static final int BAD_GATEWAY = 502;
+    private static final Pattern EMBEDDED_STATUS =
+            Pattern.compile("endpoint returned HTTP error ([45]\\d\\d)");
+
+    /// Posts the card that `card` builds around a text. Teams measures a card after converting it,
+    /// so it can still be too large; it is then sent once more with less text.
+    Delivery post(String text, Function<String, byte[]> card, Renderer render)
+            throws IOException, InterruptedException {
+        Answer response = send(card.apply(render.fit(text, TEXT)));
+        if (response.status() == TOO_LARGE && !SHORT_TEXT.allows(text)) {
+            response = send(card.apply(render.fit(text, SHORT_TEXT)));
+        }
+        return Answers.judge(response);
+    }
+
+    private Answer send(byte[] card) throws IOException, InterruptedException {
+        Answer response = sender.send(Request.json(Urls.of(url), card, Duration.ZERO));
+        return new Answer(
+                status(response),
+                response.contentType(),
+                response.whole(),
+                response.retryAfter(),
+                response.broken());
+    }
+
+    /// Connectors report failures, including throttling, in the body of a 200 response.
+    private static int status(Answer response) {
+        Matcher embedded = EMBEDDED_STATUS.matcher(response.body());
+        if (!response.isSuccess()) {
+            return response.status();
+        }
+        if (embedded.find()) {
+            return Integer.parseInt(embedded.group(1));
+        }
+        return response.body().startsWith("Webhook message delivery failed")
+                ? BAD_GATEWAY
+                : response.status();
+    }
+}
