@@ -42,7 +42,12 @@ public final class HttpSender {
 
     /// The headers that identify us, and do not go along to another host.
     private static final Set<String> OURS =
-            Set.of("authorization", "x-auth-token", "x-user-id", "x-amz-security-token");
+            Set.of(
+                    "authorization",
+                    "x-auth-token",
+                    "x-user-id",
+                    "x-amz-security-token",
+                    "x-amz-sso_bearer_token");
 
     private static final Pattern HEADER = Pattern.compile("[\\t\\x20-\\x7e\\x80-\\xff]*");
 

@@ -8,7 +8,8 @@ import java.util.Map;
 /// Networks with a fixed clock and environment.
 public final class TestNetworks {
     public static final Instant NOW = Instant.parse("2026-08-16T10:00:30Z");
-    public static final Network NETWORK = network(Destinations.DEFAULT, Map.of());
+    public static final Network NETWORK =
+            network(Destinations.DEFAULT, Map.of("AWS_EC2_METADATA_DISABLED", "true"));
 
     private TestNetworks() {}
 

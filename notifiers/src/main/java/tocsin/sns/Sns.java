@@ -1,9 +1,13 @@
 package tocsin.sns;
 
+import org.jspecify.annotations.Nullable;
+
 import tocsin.http.Answer;
 import tocsin.http.Answers;
+import tocsin.http.FileVersion;
 import tocsin.http.HttpSender;
-import tocsin.http.HttpSender.Request;
+import tocsin.http.Network;
+import tocsin.http.Secret;
 import tocsin.integration.Cut;
 import tocsin.integration.GroupHash;
 import tocsin.integration.MessageField;
@@ -23,16 +27,16 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Publishes to a topic, a phone or an endpoint of Amazon SNS.
-record Sns(HttpSender sender, AwsLogin login, Texts texts, InstantSource clock)
-        implements Provider {
+final class Sns implements Provider {
     private static final int MAX_BYTES = 256 * 1024;
     private static final int MAX_PHONE_BYTES = 1600;
     private static final int SUBJECT_RUNES = 99;
@@ -40,6 +44,13 @@ record Sns(HttpSender sender, AwsLogin login, Texts texts, InstantSource clock)
     /// Error codes that AWS sends with a 4xx status although a retry can succeed.
     private static final Set<String> THROTTLED =
             Set.of("Throttling", "Throttled", "ThrottlingException", "KMSThrottling");
+
+    private final HttpSender sender;
+    private final SigV4Settings sigv4;
+    private final Texts texts;
+    private final AwsEnvironment environment;
+    private final InstantSource clock;
+    private volatile @Nullable CachedSigner cached;
 
     /// Where and what, as templates.
     record Texts(
@@ -56,27 +67,48 @@ record Sns(HttpSender sender, AwsLogin login, Texts texts, InstantSource clock)
         }
     }
 
+    /// A signer, and the version of the files that it was built from.
+    private record CachedSigner(String version, AwsSigner signer) {}
+
+    Sns(HttpSender sender, SigV4Settings sigv4, Texts texts, Network.Rules rules) {
+        this.sender = sender;
+        this.sigv4 = sigv4;
+        this.texts = texts;
+        this.environment = new AwsEnvironment(rules.environment());
+        this.clock = rules.clock();
+    }
+
+    /// Creates the signer on first use, and again when keys on disk are rotated.
+    private AwsSigner signer() throws IOException {
+        String version =
+                environment.version()
+                        + sigv4.secretKey().flatMap(Secret::file).map(FileVersion::of).orElse("");
+        CachedSigner current = cached;
+        if (current == null || !current.version().equals(version)) {
+            current = new CachedSigner(version, new AwsSigner(sigv4, environment, sender));
+            cached = current;
+        }
+        return current.signer();
+    }
+
     @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
-        String region = login.region();
+        AwsSigner signer = signer();
         String apiUrl = render.exact(texts.apiUrl());
-        String base =
-                apiUrl.isEmpty() ? "https://" + TokenService.host("sns", region) + "/" : apiUrl;
-        URI url = Settings.folder(Urls.of(base));
+        URI url = Settings.folder(Urls.of(apiUrl.isEmpty() ? signer.endpoint() : apiUrl));
         byte[] body = Urls.form(form(notification, render)).getBytes(StandardCharsets.UTF_8);
-        Instant now = clock.instant();
-        Map<String, String> headers =
-                new SigV4(region, "sns", login.credentials(now))
-                        .headers(url, TokenService.FORM, body, now);
-        Answer answer = sender.send(new Request("POST", url, body, headers, Duration.ZERO));
+        return judged(sender.send(signer.sign(url, body, clock.instant())));
+    }
+
+    private static Delivery judged(Answer answer) throws IOException {
         if (answer.isSuccess()
                 && !answer.text().isBlank()
                 && !answer.text().contains("<PublishResult")) {
             return new TryLater(Duration.ZERO, Reason.OTHER, "the answer is no PublishResult");
         }
-        String said = TokenService.element(answer.body(), "Message");
-        if (THROTTLED.contains(TokenService.element(answer.body(), "Code"))) {
+        String said = element(answer.body(), "Message");
+        if (THROTTLED.contains(element(answer.body(), "Code"))) {
             return new TryLater(
                     Answers.pause(answer),
                     Reason.RATE_LIMITED,
@@ -148,5 +180,10 @@ record Sns(HttpSender sender, AwsLogin login, Texts texts, InstantSource clock)
         if (!value.isEmpty()) {
             form.put(name, value);
         }
+    }
+
+    private static String element(String xml, String name) {
+        Matcher found = Pattern.compile("<" + name + ">([^<]*)</" + name + ">").matcher(xml);
+        return found.find() ? found.group(1) : "";
     }
 }

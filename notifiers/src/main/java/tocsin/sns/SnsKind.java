@@ -8,7 +8,6 @@ import tocsin.notify.Notifier;
 import tocsin.sns.Sns.Texts;
 import tocsin.yaml.Fields;
 
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,25 +45,19 @@ public final class SnsKind implements IntegrationKind {
                     "must provide either a Target ARN, Topic ARN, or Phone Number for SNS config");
         }
         settings.flag("use_aws_http_client");
-        AwsLogin.Settings login =
+        SigV4Settings sigv4 =
                 fields.fields("sigv4")
-                        .map(found -> login(found, defaults))
-                        .orElse(new AwsLogin.Settings("", "", Optional.empty(), "", "", "", false));
-        Map<String, String> environment = defaults.network().rules().environment();
-        var sns =
-                new Sns(
-                        sender,
-                        new AwsLogin(sender, login, environment),
-                        texts,
-                        defaults.network().rules().clock());
+                        .map(found -> sigv4(found, defaults))
+                        .orElse(new SigV4Settings("", "", Optional.empty(), "", "", "", false));
+        var sns = new Sns(sender, sigv4, texts, defaults.network().rules());
         settings.done("sns");
         return settings.build(sns);
     }
 
-    private static AwsLogin.Settings login(Fields fields, Defaults defaults) {
+    private static SigV4Settings sigv4(Fields fields, Defaults defaults) {
         var settings = new Settings(fields, defaults);
-        var login =
-                new AwsLogin.Settings(
+        var sigv4 =
+                new SigV4Settings(
                         settings.text("region"),
                         settings.text("access_key"),
                         settings.secret("secret_key"),
@@ -73,15 +66,15 @@ public final class SnsKind implements IntegrationKind {
                         settings.text("external_id"),
                         settings.flag("use_fips_sts_endpoint"));
         settings.text("service_name");
-        if (login.accessKey().isEmpty() != login.secretKey().isEmpty()) {
+        if (sigv4.accessKey().isEmpty() != sigv4.secretKey().isEmpty()) {
             settings.missing(
                     "must provide a AWS SigV4 Access key and Secret Key if credentials are"
                             + " specified in the SigV4 config");
         }
-        if (!login.externalId().isEmpty() && login.roleArn().isEmpty()) {
+        if (!sigv4.externalId().isEmpty() && sigv4.roleArn().isEmpty()) {
             fields.problem("external_id", "external_id can only be used with role_arn");
         }
         fields.done("sigv4");
-        return login;
+        return sigv4;
     }
 }
