@@ -1,96 +1,130 @@
 package tocsin.mesh;
 
+import org.jspecify.annotations.Nullable;
+
+import tocsin.replica.WriteResult;
+
 import java.util.concurrent.CompletableFuture;
 
-/// Waits for a write, or for several that are answered together, to be safe: here, and at one peer
-/// if any can be reached. Confined to the loop of the map.
+/// Tracks a write, or a batch of writes, until the local disk and the peers have answered. Confined
+/// to the loop of the map.
 final class Confirmation {
     private final CompletableFuture<Void> stage = new CompletableFuture<>();
+    private final CompletableFuture<WriteResult> result = new CompletableFuture<>();
     private final long deadlineNanos;
-    private boolean durableHere;
-    private boolean heard;
+    private final boolean awaitsAllPeers;
+    private @Nullable Exception diskError;
+    private boolean durable;
+    private boolean replicated;
+    private boolean timedOut;
+    private boolean plainAck;
     private int asked;
+    private int pending;
 
-    Confirmation(long deadlineNanos) {
+    Confirmation(long deadlineNanos, boolean awaitsAllPeers) {
         this.deadlineNanos = deadlineNanos;
+        this.awaitsAllPeers = awaitsAllPeers;
     }
 
+    /// For `ReplicatedMap.put`: waits for the disk however long it takes.
     CompletableFuture<Void> stage() {
         return stage;
     }
 
-    /// A peer is asked.
-    ///
-    /// @param keys that it has to acknowledge
+    /// For `ReplicatedMap.write`: completes by the deadline.
+    CompletableFuture<WriteResult> result() {
+        return result;
+    }
+
+    /// Whether a peer answered in time, but without reporting conflicting entries.
+    boolean mayHideConflicts() {
+        return plainAck && !timedOut;
+    }
+
+    /// Registers a peer that must acknowledge this many keys. Call it before the disk answers.
     Asked asked(int keys) {
         asked++;
+        pending++;
         return new Asked(keys);
     }
 
-    void nobodyToAsk() {
-        if (asked == 0) {
-            heard = true;
-            check();
-        }
-    }
-
     void durable() {
-        durableHere = true;
+        durable = true;
         check();
     }
 
     void failed(Exception failure) {
+        diskError = failure;
         stage.completeExceptionally(failure);
-    }
-
-    private void heard() {
-        heard = true;
         check();
     }
 
-    /// What one peer was asked.
+    /// The outstanding acknowledgements of one peer.
     final class Asked {
         private int left;
-        private boolean lost;
 
         private Asked(int keys) {
             this.left = keys;
         }
 
-        /// The peer has one of the keys.
-        void heard() {
-            left--;
-            if (left == 0 && !lost) {
-                Confirmation.this.heard();
+        /// The peer answered for one key.
+        void acknowledged(boolean stored, boolean reportsConflicts) {
+            plainAck |= !reportsConflicts;
+            if (!stored) {
+                lost();
+            } else if (left > 0 && --left == 0) {
+                replicated = true;
+                pending--;
+                check();
             }
         }
 
-        /// The peer will not say so of one of the keys, and so not of all.
+        /// The peer will not store one of the keys.
         void lost() {
-            if (!lost) {
-                lost = true;
-                asked--;
-                nobodyToAsk();
+            if (left > 0) {
+                left = 0;
+                pending--;
+                check();
             }
         }
     }
 
-    /// Whether the peers took too long. Then it counts as safe: fails towards going on.
-    boolean givenUp(long nowNanos) {
-        if (!heard && nowNanos - deadlineNanos >= 0) {
-            heard();
-            return true;
+    /// Stops waiting if the deadline has passed. Returns whether peers were asked and none has
+    /// confirmed.
+    boolean expire(long nowNanos) {
+        if (!isOpen() || nowNanos - deadlineNanos < 0) {
+            return false;
         }
-        return false;
+        timedOut = true;
+        check();
+        return pending > 0 && !replicated;
     }
 
     boolean isOpen() {
-        return !heard;
+        return !result.isDone();
     }
 
     private void check() {
-        if (durableHere && heard) {
-            stage.complete(null);
+        if (!timedOut && pending > 0 && (awaitsAllPeers || !replicated)) {
+            return;
         }
+        if (durable) {
+            stage.complete(null);
+            result.complete(
+                    replicated
+                            ? new WriteResult.Replicated()
+                            : new WriteResult.LocalOnly(reason()));
+        } else if (diskError != null) {
+            result.complete(new WriteResult.Failed(String.valueOf(diskError.getMessage())));
+        } else if (timedOut) {
+            result.complete(new WriteResult.Failed("timed out waiting for the disk"));
+        }
+    }
+
+    private WriteResult.Reason reason() {
+        if (asked == 0) {
+            return WriteResult.Reason.NO_PEERS;
+        }
+        return pending == 0 ? WriteResult.Reason.PEERS_FAILED : WriteResult.Reason.TIMEOUT;
     }
 }

@@ -1,5 +1,7 @@
 package tocsin.mesh;
 
+import tocsin.cluster.ClusterTiming;
+
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,7 +19,7 @@ final class Feed<K> {
     static final int LIMIT = 200_000;
 
     /// What a peer knows is waited for at most so long.
-    static final Duration HEAR_OUT_WITHIN = Duration.ofSeconds(5);
+    static final Duration HEAR_OUT_WITHIN = ClusterTiming.DEFAULT.syncTimeout();
 
     private static final int LARGEST_DELTA = 512 << 10;
     private static final int MOST_ENTRIES = 2_000;
@@ -165,7 +167,7 @@ final class Feed<K> {
         number++;
         sentAtNanos = nowNanos;
         if (entries.isEmpty()) {
-            acknowledged(number, true, nowNanos);
+            acknowledged(number, true, true, nowNanos);
         }
         return entries;
     }
@@ -176,12 +178,11 @@ final class Feed<K> {
 
     /// The peer has a delta; not `whole` when it could not read all of it, and then nobody may
     /// count on it.
-    void acknowledged(long acknowledged, boolean whole, long nowNanos) {
+    void acknowledged(long acknowledged, boolean whole, boolean reportsConflicts, long nowNanos) {
         if (acknowledged == number) {
             underWay.values()
                     .forEach(all ->
-                            all.forEach(
-                                    whole ? Confirmation.Asked::heard : Confirmation.Asked::lost));
+                            all.forEach(asked -> asked.acknowledged(whole, reportsConflicts)));
             underWay = Map.of();
             delta = List.of();
             patience = 1;

@@ -30,6 +30,8 @@ final class Feeds<K> {
     /// Whether whoever does not acknowledge it is in trouble: members of before may not know it.
     private final boolean known;
 
+    private final boolean contended;
+
     private final EventLoop loop;
     private final Links links;
     private final MeshTiming timing;
@@ -49,6 +51,7 @@ final class Feeds<K> {
     Feeds(MapSchema<K, ?> schema, EventLoop loop, MapReplica.Shared with) {
         this.map = schema.name();
         this.known = schema.isAwaited();
+        this.contended = schema.isContended();
         this.loop = loop;
         this.links = with.links();
         this.timing = with.timing();
@@ -66,7 +69,7 @@ final class Feeds<K> {
 
     /// Writes of this member.
     void tell(List<K> keys, Confirmation confirmation) {
-        for (String peer : relay.next(links.self())) {
+        for (String peer : contended ? relay.members() : relay.next(links.self())) {
             Feed<K> feed = live.get(peer);
             if (feed != null) {
                 busy.add(peer);
@@ -135,10 +138,10 @@ final class Feeds<K> {
         }
     }
 
-    void acknowledged(String peer, Frame.Ack ack) {
+    void acknowledged(String peer, Frame.Ack ack, boolean reportsConflicts) {
         Feed<K> feed = live.get(peer);
         if (feed != null) {
-            feed.acknowledged(ack.number(), ack.whole(), loop.monotonicNanos());
+            feed.acknowledged(ack.number(), ack.whole(), reportsConflicts, loop.monotonicNanos());
         }
     }
 

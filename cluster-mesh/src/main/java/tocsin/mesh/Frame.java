@@ -22,6 +22,16 @@ sealed interface Frame {
     /// @param whole whether every entry could be read
     record Ack(String map, long number, boolean whole) implements Frame {}
 
+    /// Acknowledges a delta of a contended map. Sent only to peers with [Mesh#CONFLICT_REPLIES].
+    ///
+    /// @param winners the sender's entries that won the merge against entries of the delta
+    record ConflictReply(Ack ack, List<byte[]> winners) implements Frame {
+        @Override
+        public String map() {
+            return ack.map();
+        }
+    }
+
     /// The sum of a map's digest, entries that ended by `horizon` left out.
     ///
     /// @param horizon in minutes since 1970
@@ -87,6 +97,16 @@ sealed interface Frame {
                 }
                 yield out.bytes();
             }
+            case ConflictReply(var ack, var winners) -> {
+                FieldWriter out =
+                        new FieldWriter(7)
+                                .text(ack.map())
+                                .number(ack.number())
+                                .flag(ack.whole())
+                                .number(winners.size());
+                winners.forEach(out::block);
+                yield out.bytes();
+            }
             case Items items -> encode(items);
             case Want(var map, var places) ->
                     fixed(new FieldWriter(6).text(map).number(places.length), places).bytes();
@@ -123,7 +143,7 @@ sealed interface Frame {
     ///
     /// @throws IllegalArgumentException when it is none
     static Frame decode(byte[] bytes) {
-        var in = new FieldReader(bytes, 6);
+        var in = new FieldReader(bytes, 7);
         String map = in.text();
         Frame frame =
                 switch (in.version()) {
@@ -141,6 +161,7 @@ sealed interface Frame {
                     case 4 -> new Nodes(map, in.signed(), nodes(in));
                     case 5 -> new Items(map, in.signed(), in.flag(), in.flag(), listings(in));
                     case 6 -> new Want(map, fixed(in, in.count(Long.BYTES)));
+                    case 7 -> new ConflictReply(new Ack(map, in.number(), in.flag()), entries(in));
                     default -> throw new IllegalArgumentException("no such frame: " + in.version());
                 };
         in.end();

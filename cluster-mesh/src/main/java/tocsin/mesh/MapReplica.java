@@ -11,6 +11,7 @@ import tocsin.loop.Heartbeat;
 import tocsin.replica.MapSchema;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Versioned;
+import tocsin.replica.WriteResult;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -121,6 +122,27 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     }
 
     @Override
+    public CompletionStage<WriteResult> write(K key, V value) {
+        Optional<String> refusal = refusal();
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(new WriteResult.Failed(refusal.get()));
+        }
+        shelf.write(key, value);
+        Confirmation first = replicate(List.of(key));
+        if (!schema.isContended()) {
+            return first.result();
+        }
+        // A 0.1.0 peer sends its competing entry separately. A second round trip lets it arrive.
+        return first.result()
+                .thenCompose(
+                        _ -> (first.mayHideConflicts() ? replicate(List.of(key)) : first).result());
+    }
+
+    private Optional<String> refusal() {
+        return schema.isRefusedWithoutDisk() ? shelf.trouble() : Optional.empty();
+    }
+
+    @Override
     public Writes<K, V> writes() {
         return new Together();
     }
@@ -131,8 +153,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
         @Override
         public void put(K key, V value) {
-            Optional<String> trouble =
-                    schema.isRefusedWithoutDisk() ? shelf.trouble() : Optional.empty();
+            Optional<String> trouble = refusal();
             if (trouble.isPresent()) {
                 refused = trouble;
                 return;
@@ -148,25 +169,26 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
                 pumpSoon();
                 return CompletableFuture.failedFuture(new NotDurableException(refused.get()));
             }
-            return keys.isEmpty() ? CompletableFuture.completedFuture(null) : confirmed(keys);
+            return keys.isEmpty()
+                    ? CompletableFuture.completedFuture(null)
+                    : replicate(keys).stage();
         }
     }
 
     private Confirmation confirmation() {
-        return new Confirmation(loop.monotonicNanos() + with.timing().confirmWithin().toNanos());
+        return new Confirmation(
+                loop.monotonicNanos() + with.timing().confirmWithin().toNanos(),
+                schema.isContended());
     }
 
-    private CompletionStage<Void> confirmed(List<K> keys) {
+    private Confirmation replicate(List<K> keys) {
         Confirmation confirmation = confirmation();
         feeds.tell(keys, confirmation);
-        confirmation.nobodyToAsk();
-        if (confirmation.isOpen()) {
-            waiting.add(confirmation);
-        }
+        waiting.add(confirmation);
         shelf.whenSafe(
                 failure -> failure.ifPresentOrElse(confirmation::failed, confirmation::durable));
         pumpSoon();
-        return confirmation.stage();
+        return confirmation;
     }
 
     /// At the end of the turn, so that what is written together travels together.
@@ -197,7 +219,12 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         switch (frame) {
             case Frame.Delta delta -> receive(from, delta);
             case Frame.Ack ack -> {
-                feeds.acknowledged(from, ack);
+                feeds.acknowledged(from, ack, false);
+                feeds.pump(from, shelf::encoded);
+            }
+            case Frame.ConflictReply reply -> {
+                merge(from, reply.winners(), new ArrayList<>());
+                feeds.acknowledged(from, reply.ack(), true);
                 feeds.pump(from, shelf::encoded);
             }
             case Frame.Root root -> {
@@ -217,39 +244,58 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private void receive(String from, Frame.Delta delta) {
         metrics.received.labelValues(schema.name()).inc(delta.entries().size());
         long before = shelf.changes();
+        var conflicts = new ArrayList<K>();
+        boolean readable = merge(from, delta.entries(), conflicts);
+        feeds.heardFrom(from, shelf.changes() != before);
+        acknowledge(from, delta.number(), readable, conflicts);
+        pumpSoon();
+    }
+
+    /// Merges a peer's entries and returns whether all were readable. In a contended map, adds the
+    /// keys where the local entry won to `conflicts`.
+    private boolean merge(String from, List<byte[]> entries, List<K> conflicts) {
         boolean whole = true;
-        for (byte[] bytes : delta.entries()) {
+        for (byte[] bytes : entries) {
             try {
                 if (bytes.length > LARGEST_ENTRY) {
                     throw new IllegalArgumentException("an entry of " + bytes.length + " bytes");
                 }
-                whole &= take(Entry.decode(schema, bytes));
+                whole &= take(Entry.decode(schema, bytes), conflicts);
             } catch (IllegalArgumentException e) {
                 whole = false;
                 refused(from, e.getMessage());
             }
         }
-        boolean readable = whole;
-        feeds.heardFrom(from, shelf.changes() != before);
-        acknowledge(from, delta.number(), readable);
-        pumpSoon();
+        return whole;
     }
 
     /// Also what was known already must be on this disk before the peer counts on it. A disk that
     /// refuses, or does not answer, keeps the peer from counting on this member, and not from
     /// telling it more.
-    private void acknowledge(String peer, long number, boolean readable) {
+    private void acknowledge(String peer, long number, boolean readable, List<K> conflicts) {
         EventLoop.Timer patience =
-                loop.after(with.timing().confirmWithin(), () -> acknowledged(peer, number, false));
+                loop.after(
+                        with.timing().confirmWithin(),
+                        () -> acknowledged(peer, number, false, conflicts));
         shelf.whenSafe(failure -> {
             patience.cancel();
-            acknowledged(peer, number, readable && failure.isEmpty());
+            acknowledged(peer, number, readable && failure.isEmpty(), conflicts);
         });
     }
 
-    private void acknowledged(String peer, long number, boolean whole) {
+    private void acknowledged(String peer, long number, boolean whole, List<K> conflicts) {
         if (!closed) {
-            with.links().send(peer, Frame.encode(new Frame.Ack(schema.name(), number, whole)));
+            var ack = new Frame.Ack(schema.name(), number, whole);
+            Frame reply =
+                    schema.isContended() && with.links().supports(peer, Mesh.CONFLICT_REPLIES)
+                            ? new Frame.ConflictReply(
+                                    ack,
+                                    conflicts.stream()
+                                            .map(shelf::encoded)
+                                            .filter(entry -> entry.length > 0)
+                                            .toList())
+                            : ack;
+            with.links().send(peer, Frame.encode(reply));
         }
     }
 
@@ -262,7 +308,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
                 .log("A peer sent an entry that cannot be read");
     }
 
-    private boolean take(Entry<K, V> entry) {
+    private boolean take(Entry<K, V> entry, List<K> conflicts) {
         return switch (entry) {
             case Entry.Written<K, V>(K key, Versioned<V> value) -> {
                 long wall = loop.now().toEpochMilli();
@@ -271,6 +317,8 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
                 }
                 if (shelf.merge(key, value)) {
                     feeds.passOn(key, value.stamp().member());
+                } else if (schema.isContended()) {
+                    conflicts.add(key);
                 }
                 yield true;
             }
@@ -334,7 +382,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private void giveUp(long now) {
         while (!waiting.isEmpty()) {
             Confirmation oldest = waiting.element();
-            if (oldest.givenUp(now)) {
+            if (oldest.expire(now)) {
                 metrics.unconfirmed.labelValues(schema.name()).inc();
             } else if (oldest.isOpen()) {
                 return;

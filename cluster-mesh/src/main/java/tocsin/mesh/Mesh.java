@@ -27,6 +27,10 @@ import java.util.concurrent.RejectedExecutionException;
 /// The maps of a member and the links they share. Thread-safe; each map belongs to the loop that
 /// opened it.
 public final class Mesh implements Replication, AutoCloseable {
+    /// The capability to announce on the links: acknowledgements of a contended map carry the
+    /// entries that won against the write.
+    public static final String CONFLICT_REPLIES = "conflict-replies";
+
     private static final Logger LOG = LoggerFactory.getLogger(Mesh.class);
 
     private final Links links;

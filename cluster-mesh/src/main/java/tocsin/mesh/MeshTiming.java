@@ -1,5 +1,7 @@
 package tocsin.mesh;
 
+import tocsin.cluster.ClusterTiming;
+
 import java.time.Duration;
 
 /// The beats of replication.
@@ -14,6 +16,9 @@ public record MeshTiming(
     /// For members in one data centre.
     public static MeshTiming defaults() {
         return new MeshTiming(
-                Duration.ofMillis(250), 20, Duration.ofMillis(750), Duration.ofSeconds(1));
+                Duration.ofMillis(250),
+                20,
+                Duration.ofMillis(750),
+                ClusterTiming.DEFAULT.ackTimeout());
     }
 }

@@ -35,7 +35,7 @@ final class FeedTest {
         feed.next(0, FeedTest::bytes);
         feed.add("b", 0);
         assertThat(feed.next(0, FeedTest::bytes)).isEmpty();
-        feed.acknowledged(feed.number(), true, 0);
+        feed.acknowledged(feed.number(), true, false, 0);
         assertThat(texts(feed.next(0, FeedTest::bytes))).containsExactly("b");
     }
 
@@ -55,10 +55,10 @@ final class FeedTest {
     void anOldAcknowledgementChangesNothing() {
         feed.add("a", 0);
         feed.next(0, FeedTest::bytes);
-        feed.acknowledged(feed.number() - 1, true, 0);
+        feed.acknowledged(feed.number() - 1, true, false, 0);
         assertThat(feed.isIdle()).isFalse();
         assertThat(feed.behindNanos(SECOND)).isEqualTo(SECOND);
-        feed.acknowledged(feed.number(), true, SECOND);
+        feed.acknowledged(feed.number(), true, false, SECOND);
         assertThat(feed.isIdle()).isTrue();
         assertThat(feed.behindNanos(SECOND)).isZero();
     }
@@ -72,47 +72,47 @@ final class FeedTest {
 
     @Test
     void aWriteIsHeardWhenThePeerHasItAndNotWhenItCouldNotReadIt() {
-        var heard = new Confirmation(SECOND);
+        var heard = new Confirmation(SECOND, false);
         feed.add("a", heard.asked(1), 0);
         heard.durable();
         feed.next(0, FeedTest::bytes);
         assertThat(heard.stage()).isNotDone();
-        feed.acknowledged(feed.number(), true, 0);
+        feed.acknowledged(feed.number(), true, false, 0);
         assertThat(heard.stage()).isCompleted();
     }
 
     @Test
     void writesThatAreAnsweredTogetherAreHeardWhenThePeerHasAllOfThem() {
-        var all = new Confirmation(SECOND);
-        all.durable();
+        var all = new Confirmation(SECOND, false);
         Confirmation.Asked asked = all.asked(2);
+        all.durable();
         feed.add("a", asked, 0);
         feed.next(0, FeedTest::bytes);
         feed.add("b", asked, 0);
-        feed.acknowledged(feed.number(), true, 0);
+        feed.acknowledged(feed.number(), true, false, 0);
         assertThat(all.stage()).isNotDone();
         feed.next(0, FeedTest::bytes);
-        feed.acknowledged(feed.number(), true, 0);
+        feed.acknowledged(feed.number(), true, false, 0);
         assertThat(all.stage()).isCompleted();
     }
 
     @Test
     void aPeerThatCouldNotReadOneOfThemHasNotHeardThem() {
-        var all = new Confirmation(SECOND);
-        all.durable();
+        var all = new Confirmation(SECOND, false);
         Confirmation.Asked here = all.asked(2);
         Confirmation.Asked elsewhere = all.asked(2);
+        all.durable();
         here.lost();
-        here.heard();
-        elsewhere.heard();
+        here.acknowledged(true, false);
+        elsewhere.acknowledged(true, false);
         assertThat(all.stage()).isNotDone();
-        elsewhere.heard();
+        elsewhere.acknowledged(true, false);
         assertThat(all.stage()).isCompleted();
     }
 
     @Test
     void whoIsGoneIsNotWaitedForAndToldLater() {
-        var confirmation = new Confirmation(SECOND);
+        var confirmation = new Confirmation(SECOND, false);
         feed.add("a", confirmation.asked(1), 0);
         confirmation.durable();
         feed.next(0, FeedTest::bytes);
@@ -140,7 +140,7 @@ final class FeedTest {
         feed.next(0, FeedTest::bytes);
         feed.add("written", 0);
         feed.add("k2000", 0);
-        feed.acknowledged(feed.number(), true, 0);
+        feed.acknowledged(feed.number(), true, false, 0);
         assertThat(texts(feed.next(0, FeedTest::bytes)))
                 .startsWith("written", "k2000", "k2001")
                 .doesNotHaveDuplicates();
@@ -152,7 +152,7 @@ final class FeedTest {
             feed.add("k" + i, 0);
         }
         assertThat(feed.next(0, FeedTest::bytes)).hasSizeLessThanOrEqualTo(2_000);
-        feed.acknowledged(feed.number(), true, 0);
+        feed.acknowledged(feed.number(), true, false, 0);
         List<byte[]> large = feed.next(0, _ -> new byte[200_000]);
         assertThat(large).hasSizeLessThanOrEqualTo(3);
     }

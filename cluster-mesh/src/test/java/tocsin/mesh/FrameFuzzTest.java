@@ -15,6 +15,8 @@ final class FrameFuzzTest {
             List.of(
                     new Frame.Delta("m", 3, List.of(new byte[] {1, 2}, new byte[0])),
                     new Frame.Ack("m", 3, true),
+                    new Frame.ConflictReply(
+                            new Frame.Ack("m", 3, true), List.of(new byte[] {1, 2})),
                     new Frame.Root("m", 29_000_000, 42, 7, 1_700_000_000_000L, false, true),
                     new Frame.Nodes(
                             "m",

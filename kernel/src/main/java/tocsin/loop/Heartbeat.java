@@ -1,5 +1,7 @@
 package tocsin.loop;
 
+import tocsin.cluster.ClusterTiming;
+
 import java.time.Duration;
 import java.time.Instant;
 
@@ -8,7 +10,7 @@ import java.time.Instant;
 /// that beats.
 public final class Heartbeat {
     /// A loop that is only busy is never so late.
-    private static final Duration STANDSTILL = Duration.ofSeconds(5);
+    private static final Duration STANDSTILL = ClusterTiming.DEFAULT.pauseThreshold();
 
     private final EventLoop loop;
     private long beatNanos;

@@ -44,4 +44,11 @@ public interface MapSchema<K, V> {
     default boolean isRefusedWithoutDisk() {
         return false;
     }
+
+    /// Whether members compete for keys, as they do for leases. [ReplicatedMap#write] then waits
+    /// for every live peer, and each replies with its own entry if that wins the merge. Of
+    /// concurrent writers that get all replies, only one still finds its own value in the map.
+    default boolean isContended() {
+        return false;
+    }
 }

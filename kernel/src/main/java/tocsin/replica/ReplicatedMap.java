@@ -27,9 +27,20 @@ public interface ReplicatedMap<K, V> {
     /// The number of entries.
     int size();
 
-    /// Writes a value. The stage completes, on this loop, once the write is on this member's disk
-    /// and, when any peer is reachable, on at least one more; it fails when the disk refuses.
+    /// Writes a value. The stage completes on this loop once the write is on this member's disk and
+    /// a peer has confirmed it or none did in time. It fails if the disk refuses. Use [#write] to
+    /// learn whether a peer confirmed.
     CompletionStage<Void> put(K key, V value);
+
+    /// Writes a value and reports how far it got. The stage completes on this loop and never fails.
+    /// The default is for maps without peers.
+    default CompletionStage<WriteResult> write(K key, V value) {
+        return put(key, value)
+                .handle((_, error) ->
+                        error == null
+                                ? new WriteResult.LocalOnly(WriteResult.Reason.NO_PEERS)
+                                : new WriteResult.Failed(String.valueOf(error.getMessage())));
+    }
 
     /// Several writes that are to be safe together; each is visible at once. One answer for all
     /// costs less than one for each.

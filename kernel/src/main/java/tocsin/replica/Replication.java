@@ -1,5 +1,6 @@
 package tocsin.replica;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.loop.EventLoop;
 
 import java.time.Duration;
@@ -8,7 +9,7 @@ import java.time.Duration;
 public interface Replication {
     /// How far the clocks of members may be apart without harm: NTP keeps them within a fraction of
     /// that. What depends on the order of what two members heard allows for it.
-    Duration CLOCKS_APART = Duration.ofSeconds(5);
+    Duration CLOCKS_APART = ClusterTiming.DEFAULT.maxMemberClockSkew();
 
     /// How long a member may be away and still count what it holds. What was ended early is
     /// remembered at least as long, or who comes back would bring it back to life.

@@ -7,6 +7,7 @@ import tocsin.replica.MapSchema;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.replica.Versioned;
+import tocsin.replica.WriteResult;
 import tocsin.testkit.HomeReplication.HomeMap;
 
 import java.time.Duration;
@@ -193,6 +194,18 @@ public final class PeerNetwork {
         @Override
         public int size() {
             return map.size();
+        }
+
+        @Override
+        public CompletionStage<WriteResult> write(K key, V value) {
+            if (peers(member).isEmpty()) {
+                return map.write(key, value);
+            }
+            WriteResult result =
+                    unheard.contains(member)
+                            ? new WriteResult.LocalOnly(WriteResult.Reason.TIMEOUT)
+                            : new WriteResult.Replicated();
+            return put(key, value).thenApply(_ -> result);
         }
 
         @Override

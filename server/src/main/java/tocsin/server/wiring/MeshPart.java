@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.ClusterView;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
@@ -40,6 +41,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
@@ -48,10 +50,10 @@ import java.util.function.Consumer;
 /// The mesh of a member: its name, its links, its maps and their logs.
 public final class MeshPart {
     private static final Logger LOG = LoggerFactory.getLogger(MeshPart.class);
-    private static final Duration MISSING_AFTER = Duration.ofSeconds(5);
+    private static final Duration MISSING_AFTER = ClusterTiming.DEFAULT.syncTimeout();
     private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(5);
     private static final Duration LOOK_EVERY = Duration.ofMillis(50);
-    private static final Duration HEARD_WITHIN = Duration.ofSeconds(2);
+    private static final Duration HEARD_WITHIN = ClusterTiming.DEFAULT.ackTimeout().multipliedBy(2);
 
     private final Links links;
     private final Mesh mesh;
@@ -219,7 +221,7 @@ public final class MeshPart {
     private static AtomixLinks join(Consumer<String> refusals, AtomixSettings settings)
             throws StartException, InterruptedException {
         try {
-            return AtomixLinks.join(refusals, settings);
+            return AtomixLinks.join(refusals, settings, Set.of(Mesh.CONFLICT_REPLIES));
         } catch (MeshException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }
