@@ -63,17 +63,18 @@ public final class GroupTemplate {
     }
 
     private static boolean isWord(char c) {
-        return c == '_' || (c < 128 && Character.isLetterOrDigit(c));
+        return c == '_' || Character.isLetterOrDigit(c);
     }
 
     private static String group(String name, Matcher match, Pattern pattern) {
         String found = null;
-        if (name.chars().allMatch(Character::isDigit) && name.length() <= MOST_DIGITS) {
+        if (name.chars().allMatch(Character::isDigit) && name.length() <= MOST_DIGITS && (name.length() == 1 || name.charAt(0) != '0')) {
             int number = Integer.parseInt(name);
             found = number <= match.groupCount() ? match.group(number) : null;
-        } else if (pattern.namedGroups().containsKey(name)) {
-            found = match.group(name);
-        }
+        } else {
+// Of several groups with one name, the first that took part in the match counts.
+String candidate = name;
+for (int i = 1; found == null && pattern.namedGroups().containsKey(candidate); i++) { found = match.group(candidate); candidate = name + RegexRewriter.DUPLICATE + i; } }
         return found == null ? "" : found;
     }
 }

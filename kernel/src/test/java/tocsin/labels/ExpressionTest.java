@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 final class ExpressionTest {
     private static final String[] PIECES = {
@@ -48,7 +46,7 @@ final class ExpressionTest {
             String value = text(random, PIECES.length);
             Pattern whole;
             try {
-                whole = Pattern.compile("^(?:" + value + ")$");
+                whole = Patterns.compile("^(?:" + value + ")$");
             } catch (PatternSyntaxException e) {
                 assertThatThrownBy(() -> Expression.of("^(?:", value))
                         .as(value)

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.re2j.PatternSyntaxException;
-
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Patterns that are short to write and would take a member's memory.
 class PatternsTest {
@@ -33,7 +31,7 @@ class PatternsTest {
                 "(a?){900}"
             })
     void whatGoTakesIsTaken(String text) {
-        assertThat(Patterns.compile(text).pattern()).isEqualTo(text);
+        assertThat(Patterns.compile(text).programSize()).isPositive();
     }
 
     @ParameterizedTest
@@ -105,4 +103,8 @@ class PatternsTest {
         small.join();
         assertThat(found).containsExactly(false, false);
     }
+
+@ParameterizedTest @CsvSource(delimiter = ' ', value = {"P[12]|[Pp]age page p1", "[Pp]age|P[12] P1 p1", "P[12]|(?:P|p)age page p1", "A.|(?i)a\\d a1 ab", "(?i)[a-z\\x{00a1}-\\x{ffff}]+ Größe 1", "(?i)в ᲀ b", "(?i)k K ᲀ", "\\x{2603}{2} ☃☃ ☃", "[[:alpha:]{2000}]+ a{2 1", "a{+ a{{ a", "a{01001} a{01001} a", "a[](]|b b a", "a[[:digit:](]|b b a", "\\p{Uppercase_Letter} É é", "\\p{So} 🦊 a", "(?P<n>a)|(?P<n>b) b c"})
+void matchesAsGoDoes(String expression, String matching, String other) { var matcher = Matcher.of(MatchType.MATCHES, "a", expression);
+assertThat(matcher.matches(matching)).isTrue(); assertThat(matcher.matches(other)).isFalse(); }
 }
