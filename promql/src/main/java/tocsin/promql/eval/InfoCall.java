@@ -1,15 +1,7 @@
 package tocsin.promql.eval;
 
-import org.jspecify.annotations.Nullable;
-
-import tocsin.labels.Labels;
-import tocsin.labels.LabelsBuilder;
-import tocsin.labels.MatchType;
-import tocsin.labels.Matcher;
-import tocsin.promql.ast.Expr;
-import tocsin.promql.value.FloatHistogram;
-
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tocsin.labels.Labels;
+import tocsin.labels.LabelsBuilder;
+import tocsin.labels.MatchType;
+import tocsin.labels.Matcher;
+import tocsin.promql.ast.Expr;
+import tocsin.promql.value.FloatHistogram;
 
 /// `info`: adds the labels of info metrics to series of the same instance and job.
 final class InfoCall implements VectorNode {
@@ -27,12 +26,12 @@ final class InfoCall implements VectorNode {
     private final List<Matcher> names = new ArrayList<>();
     private final List<Matcher> data = new ArrayList<>();
     private final Set<String> wanted = new HashSet<>();
-    private final Expr.@Nullable VectorSelector first;
+    private final Expr argument;
 
     InfoCall(Compiler compiler, Expr.Call call) {
         this.compiler = compiler;
         this.base = compiler.vector(call.argument(0));
-        this.first = firstSelector(call.argument(0));
+        this.argument = call.argument(0);
         if (call.arguments().size() > 1
                 && call.argument(1) instanceof Expr.VectorSelector selector) {
             for (Matcher matcher : selector.matchers()) {
@@ -54,30 +53,7 @@ final class InfoCall implements VectorNode {
         return matcher.type() == MatchType.NOT_EQUAL || matcher.type() == MatchType.NOT_MATCHES;
     }
 
-    /// The selector whose modifiers say when info metrics are looked up.
-    private static Expr.@Nullable VectorSelector firstSelector(Expr expr) {
-        return switch (expr) {
-            case Expr.VectorSelector selector -> selector;
-            case Expr.MatrixSelector(var selector, _) -> selector;
-            case Expr.Subquery subquery -> firstSelector(subquery.inner());
-            case Expr.Unary unary -> firstSelector(unary.inner());
-            case Expr.Parenthesized inner -> firstSelector(inner.inner());
-            case Expr.Aggregate aggregate -> firstSelector(aggregate.operand());
-            case Expr.Binary binary -> {
-                Expr.VectorSelector left = firstSelector(binary.left());
-                yield left == null ? firstSelector(binary.right()) : left;
-            }
-            case Expr.Call call -> {
-                Expr.VectorSelector found = null;
-                for (Expr argument : call.arguments()) {
-                    found = found == null ? firstSelector(argument) : found;
-                }
-                yield found;
-            }
-            case Expr.NumberLiteral _ -> null;
-            case Expr.StringLiteral _ -> null;
-        };
-    }
+
 
     @Override
     public Vector vector(Run run, Grid grid) {
@@ -88,8 +64,7 @@ final class InfoCall implements VectorNode {
             run.budget().labels(1);
             Labels labels = input.shape().labels(row);
             ignored[row] = Matcher.all(names, labels.retain(List.of(Labels.METRIC_NAME)));
-            for (String name : IDENTIFYING) {
-                if (!ignored[row] && labels.has(name)) {
+            boolean identified = IDENTIFYING.stream().anyMatch(labels::has); for (String name : IDENTIFYING) { if (!ignored[row] && identified) {
                     values.computeIfAbsent(name, _ -> new java.util.TreeSet<>())
                             .add(labels.get(name));
                 }
@@ -110,21 +85,19 @@ final class InfoCall implements VectorNode {
             var quoted = found.stream().map(com.google.re2j.Pattern::quote).toList();
             matchers.add(Matcher.promql(MatchType.MATCHES, name, String.join("|", quoted)));
         });
-        matchers.addAll(data);
+        matchers.addAll(data); InfoTime time = InfoTime.of(argument, run);
         var selector =
                 new Expr.VectorSelector(
                         "",
                         matchers,
-                        first == null ? Expr.Modifiers.NONE : first.modifiers(),
+                        time.modifiers(),
                         Expr.Extension.NONE,
                         0);
         try (var standing = new Standing(compiler.source(), matchers, false)) {
             Vector samples =
-                    new InstantSelector(selector, standing, InstantSelector.Takes.VALUE)
-                            .vector(run, grid);
+                    new InstantSelector(selector, standing, InstantSelector.Takes.VALUE).vector(run, time.shift(grid));
             Vector times =
-                    new InstantSelector(selector, standing, InstantSelector.Takes.TIME)
-                            .vector(run, grid);
+                    new InstantSelector(selector, standing, InstantSelector.Takes.TIME).vector(run, time.shift(grid));
             return new Infos(samples, times);
         }
     }
@@ -142,7 +115,7 @@ final class InfoCall implements VectorNode {
         var histograms = new ArrayList<@Nullable FloatHistogram[]>();
         for (int step = 0; step < steps; step++) {
             budget.labels(infos.values().rows());
-            budget.work(input.rows());
+            budget.work(input.rows()); var filled = new BitSet();
             Map<Labels, Map<String, Integer>> found = byIdentity(infos, step);
             for (int row = 0; row < input.rows(); row++) {
                 int index = row * steps + step;
@@ -167,7 +140,7 @@ final class InfoCall implements VectorNode {
                                     histograms.add(new FloatHistogram[steps]);
                                     return rows.add(each.labels(), each.drops());
                                 });
-                columns.get(place)[step] = input.values()[index];
+                if (filled.get(place)) { throw new QueryException("vector cannot contain metrics with the same labelset"); } filled.set(place); columns.get(place)[step] = input.values()[index];
                 histograms.get(place)[step] = input.histogram(index);
             }
         }
@@ -238,15 +211,10 @@ final class InfoCall implements VectorNode {
         for (int row : metrics.values()) {
             infos.values()
                     .shape()
-                    .labels(row)
-                    .forEachLabel((name, value) -> add(name, value, added));
+                    .labels(row).filter(name -> !labels.has(name)).forEachLabel((name, value) -> add(name, value, added));
         }
         LabelsBuilder builder = labels.toBuilder();
-        added.forEach((name, value) -> {
-            if (!labels.has(name)) {
-                builder.set(name, value);
-            }
-        });
+        added.forEach(builder::set);
         return builder.build();
     }
 

@@ -1,8 +1,7 @@
 package tocsin.promql.eval;
 
-import tocsin.promql.ast.Expr;
-
 import java.util.Set;
+import tocsin.promql.ast.Expr;
 
 /// Which expressions give the same at each step, and so are evaluated once.
 final class Invariance {
@@ -13,7 +12,7 @@ final class Invariance {
                     "day_of_week",
                     "day_of_year",
                     "end",
-                    "hour",
+                    "hour", "info",
                     "minute",
                     "month",
                     "predict_linear",

@@ -1,5 +1,9 @@
 package tocsin.promql.parse;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import tocsin.labels.Matcher;
 import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Expr;
@@ -10,11 +14,6 @@ import tocsin.promql.ast.Function;
 import tocsin.promql.ast.Functions;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.parse.Token.Kind;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
 /// Reads PromQL by recursive descent.
 public final class Parser {
@@ -84,7 +83,7 @@ public final class Parser {
         if (parser.cursor.peek().kind() != Kind.EOF) {
             throw parser.cursor.unexpected("", "");
         }
-        return found.matchers();
+        new TypeCheck(text).check(found); return found.matchers();
     }
 
     private Expr expression(int above) {

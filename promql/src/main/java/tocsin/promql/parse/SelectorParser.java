@@ -1,5 +1,7 @@
 package tocsin.promql.parse;
 
+import java.util.ArrayList;
+import java.util.List;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
@@ -7,9 +9,6 @@ import tocsin.promql.ast.Expr.Extension;
 import tocsin.promql.ast.Expr.Modifiers;
 import tocsin.promql.ast.Expr.VectorSelector;
 import tocsin.promql.parse.Token.Kind;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /// Selectors: a metric name, matchers in braces, or both.
 final class SelectorParser {
@@ -38,9 +37,6 @@ final class SelectorParser {
                 }
             }
             matchers.add(Matcher.promql(MatchType.EQUAL, Labels.METRIC_NAME, name));
-        } else if (matchers.stream().allMatch(matcher -> matcher.matches(""))) {
-            throw cursor.error(
-                    position, "vector selector must contain at least one non-empty matcher");
         }
         return new VectorSelector(name, matchers, Modifiers.NONE, Extension.NONE, position);
     }
