@@ -92,12 +92,15 @@ public final class AlertMerge {
                         ? older.endsAt()
                         : newer.endsAt();
         return new Alert(
-                newer.labels(),
-                newer.annotations(),
-                start,
-                end,
-                newer.updatedAt(),
-                newer.generatorUrl(),
-                newer.timedOut());
+                        newer.labels(),
+                        newer.annotations(),
+                        start,
+                        end,
+                        newer.updatedAt(),
+                        newer.generatorUrl(),
+                        newer.timedOut())
+                .withOffsets(
+                        (start.equals(newer.startsAt()) ? newer : older).offsets().start(),
+                        (end.equals(newer.endsAt()) ? newer : older).offsets().end());
     }
 }

@@ -8,9 +8,11 @@ import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.Versioned;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 
 /// The replicated map `alerts`. Each register has one writer, so the newest write is simply the
 /// writer's last word. An alert is kept for a while after its end, so that its end can still be
@@ -24,16 +26,23 @@ public final class AlertSchema implements MapSchema<AlertKey, Alert> {
 
     private final Duration keepResolved;
     private final AlertPool pool;
+    private final boolean keepsPresentation;
 
-    /// A schema that keeps alerts for `keepResolved` after their end.
+    /// A schema that keeps alerts for `keepResolved` after their end, and writes exactly the bytes
+    /// of release 0.1.0: no UTC offsets and no empty annotations. Other maps can embed its values.
     public AlertSchema(Duration keepResolved) {
-        this(keepResolved, AlertPool.small());
+        this(keepResolved, AlertPool.small(), false);
     }
 
     /// A schema that keeps alerts for `keepResolved` after their end.
     ///
     /// @param pool gives what is read the labels and annotations that are there already
     public AlertSchema(Duration keepResolved, AlertPool pool) {
+        this(keepResolved, pool, true);
+    }
+
+    private AlertSchema(Duration keepResolved, AlertPool pool, boolean keepsPresentation) {
+        this.keepsPresentation = keepsPresentation;
         this.keepResolved = keepResolved;
         this.pool = pool;
     }
@@ -50,7 +59,26 @@ public final class AlertSchema implements MapSchema<AlertKey, Alert> {
 
     @Override
     public Codec<Alert> values() {
-        return new Values(pool);
+        return new Values(pool, keepsPresentation);
+    }
+
+    /// A 0.1.0 member drops offsets and empty annotations from the entries that it relays. Its copy
+    /// of a write wins, or the digests of a mixed cluster would never agree.
+    @Override
+    public Versioned<Alert> merge(Versioned<Alert> a, Versioned<Alert> b) {
+        if (a.stamp().equals(b.stamp()) && isPlain(a.value()) != isPlain(b.value())) {
+            return isPlain(a.value()) ? a : b;
+        }
+        return MapSchema.super.merge(a, b);
+    }
+
+    private static boolean isPlain(Alert alert) {
+        return alert.offsets().equals(Alert.Offsets.UTC)
+                && nonEmpty(alert.annotations()).size() == alert.annotations().size();
+    }
+
+    private static Labels nonEmpty(Labels annotations) {
+        return annotations.filter(name -> !annotations.get(name).isEmpty());
     }
 
     @Override
@@ -84,7 +112,7 @@ public final class AlertSchema implements MapSchema<AlertKey, Alert> {
         }
     }
 
-    private record Values(AlertPool pool) implements Codec<Alert> {
+    private record Values(AlertPool pool, boolean keepsPresentation) implements Codec<Alert> {
         @Override
         public byte[] encode(Alert alert) {
             var fields = new FieldWriter(VERSION, EXPECTED);
@@ -97,34 +125,42 @@ public final class AlertSchema implements MapSchema<AlertKey, Alert> {
             into.inner(VERSION, fields -> fields(alert, fields));
         }
 
-        private static void fields(Alert alert, FieldWriter into) {
+        private void fields(Alert alert, FieldWriter into) {
+            Alert.Offsets offsets = keepsPresentation ? alert.offsets() : Alert.Offsets.UTC;
             into.labels(alert.labels())
-                    .labels(alert.annotations())
-                    .instant(alert.startsAt())
-                    .instant(alert.endsAt())
-                    .instant(alert.updatedAt())
-                    .text(alert.generatorUrl())
-                    .flag(alert.timedOut());
+                    .labels(
+                            keepsPresentation
+                                    ? alert.annotations()
+                                    : nonEmpty(alert.annotations()));
+            new StoredTime(alert.startsAt(), offsets.start()).write(into);
+            new StoredTime(alert.endsAt(), offsets.end()).write(into);
+            into.instant(alert.updatedAt()).text(alert.generatorUrl()).flag(alert.timedOut());
+        }
+
+        private Labels annotations(FieldReader fields) {
+            var pairs = new String[2 * fields.count(2)];
+            Arrays.setAll(pairs, _ -> fields.text(pool.texts()));
+            return Labels.annotations(pairs);
         }
 
         @Override
         public Alert decode(byte[] bytes) {
             var fields = new FieldReader(bytes, VERSION);
             Labels labels = fields.labels(pool.texts());
-            Labels annotations = fields.labels(pool.texts());
-            Instant startsAt = fields.instant();
-            Instant endsAt = fields.instant();
+            Labels annotations = annotations(fields);
+            StoredTime start = StoredTime.read(fields);
+            StoredTime end = StoredTime.read(fields);
             Instant updatedAt = fields.instant();
             String url = fields.text(pool.texts());
             var alert =
                     new Alert(
                             pool.keep(labels, annotations, url),
-                            startsAt,
-                            endsAt,
+                            start.instant(),
+                            end.instant(),
                             updatedAt,
                             fields.flag());
             fields.end();
-            return alert;
+            return alert.withOffsets(start.offset(), end.offset());
         }
     }
 }

@@ -4,6 +4,8 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 
 /// An alert: labels that identify it, annotations that describe it, and the stretch of time in
 /// which its condition held. It is resolved from `endsAt` on; `updatedAt` says when it was last
@@ -13,6 +15,7 @@ import java.time.Instant;
 /// shall stop believing in it: "expired, not heard of" is told apart from "resolved".
 ///
 /// @param generatorUrl where the alert comes from, as sent; may be empty
+/// @param offsets the UTC offsets in which the client wrote the start and the end
 public record Alert(
         Labels labels,
         Labels annotations,
@@ -20,7 +23,8 @@ public record Alert(
         Instant endsAt,
         Instant updatedAt,
         String generatorUrl,
-        boolean timedOut) {
+        boolean timedOut,
+        Offsets offsets) {
 
     /// Refuses what cannot be: an alert without labels, or one that ends before it starts.
     public Alert {
@@ -31,6 +35,24 @@ public record Alert(
             throw new IllegalArgumentException(
                     "alert ends at " + endsAt + ", before it starts at " + startsAt);
         }
+    }
+
+    /// The UTC offsets of an alert's times. They affect only how the times are shown.
+    public record Offsets(ZoneOffset start, ZoneOffset end) {
+        /// Both times in UTC.
+        public static final Offsets UTC = new Offsets(ZoneOffset.UTC, ZoneOffset.UTC);
+    }
+
+    /// An alert whose times are shown in UTC.
+    public Alert(
+            Labels labels,
+            Labels annotations,
+            Instant startsAt,
+            Instant endsAt,
+            Instant updatedAt,
+            String generatorUrl,
+            boolean timedOut) {
+        this(labels, annotations, startsAt, endsAt, updatedAt, generatorUrl, timedOut, Offsets.UTC);
     }
 
     /// An alert of this description.
@@ -67,22 +89,50 @@ public record Alert(
 
     /// The same under other labels.
     public Alert labelled(Labels others) {
-        return new Alert(others, annotations, startsAt, endsAt, updatedAt, generatorUrl, timedOut);
+        return new Alert(
+                others, annotations, startsAt, endsAt, updatedAt, generatorUrl, timedOut, offsets);
     }
 
     /// The same, heard of at another time.
     public Alert heardAt(Instant time) {
-        return new Alert(labels, annotations, startsAt, endsAt, time, generatorUrl, timedOut);
+        return new Alert(
+                labels, annotations, startsAt, endsAt, time, generatorUrl, timedOut, offsets);
     }
 
     /// The same with another end.
     public Alert endingAt(Instant end) {
-        return new Alert(labels, annotations, startsAt, end, updatedAt, generatorUrl, timedOut);
+        return new Alert(
+                labels, annotations, startsAt, end, updatedAt, generatorUrl, timedOut, offsets);
     }
 
     /// Whether it has ended at `at` because nobody spoke of it again, and not because somebody said
     /// so: when it was last heard of, its end was still to come.
     public boolean isExpired(Instant at) {
         return isResolved(at) && endsAt.isAfter(updatedAt);
+    }
+
+    /// The same alert, with its times shown in these offsets.
+    public Alert withOffsets(ZoneOffset start, ZoneOffset end) {
+        return start.equals(offsets.start()) && end.equals(offsets.end())
+                ? this
+                : new Alert(
+                        labels,
+                        annotations,
+                        startsAt,
+                        endsAt,
+                        updatedAt,
+                        generatorUrl,
+                        timedOut,
+                        new Offsets(start, end));
+    }
+
+    /// The start as the client wrote it.
+    public ZonedDateTime zonedStart() {
+        return startsAt.atZone(offsets.start());
+    }
+
+    /// The end as the client wrote it.
+    public ZonedDateTime zonedEnd() {
+        return endsAt.atZone(offsets.end());
     }
 }

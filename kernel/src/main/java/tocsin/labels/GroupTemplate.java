@@ -68,13 +68,19 @@ public final class GroupTemplate {
 
     private static String group(String name, Matcher match, Pattern pattern) {
         String found = null;
-        if (name.chars().allMatch(Character::isDigit) && name.length() <= MOST_DIGITS && (name.length() == 1 || name.charAt(0) != '0')) {
+        if (name.chars().allMatch(Character::isDigit)
+                && name.length() <= MOST_DIGITS
+                && (name.length() == 1 || name.charAt(0) != '0')) {
             int number = Integer.parseInt(name);
             found = number <= match.groupCount() ? match.group(number) : null;
         } else {
-// Of several groups with one name, the first that took part in the match counts.
-String candidate = name;
-for (int i = 1; found == null && pattern.namedGroups().containsKey(candidate); i++) { found = match.group(candidate); candidate = name + RegexRewriter.DUPLICATE + i; } }
+            // Of several groups with one name, the first that took part in the match counts.
+            String candidate = name;
+            for (int i = 1; found == null && pattern.namedGroups().containsKey(candidate); i++) {
+                found = match.group(candidate);
+                candidate = name + RegexRewriter.DUPLICATE + i;
+            }
+        }
         return found == null ? "" : found;
     }
 }

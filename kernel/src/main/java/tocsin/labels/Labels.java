@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /// An immutable label set, sorted by name in byte order of its UTF-8 form. A label with an empty
-/// value is the same as no label, so none is ever kept.
+/// value is the same as no label, so only [#annotations] keeps one.
 ///
 /// Names and values stand in one array, and the hash is computed once: label sets are compared and
 /// looked up far more often than they are made.
@@ -53,6 +53,29 @@ public final class Labels implements Comparable<Labels> {
             builder.set(namesAndValues[i], namesAndValues[i + 1]);
         }
         return builder.build();
+    }
+
+    /// Annotations from alternating names and values. Empty values are kept, and the last of two
+    /// equal names wins. The caller must not change the array afterwards.
+    public static Labels annotations(String... pairs) {
+        boolean sorted = true;
+        for (int i = 2; sorted && i < pairs.length; i += 2) {
+            sorted = compareUtf8(pairs[i - 2], pairs[i]) < 0;
+        }
+        if (sorted) {
+            return ofSorted(pairs);
+        }
+        var byName = new TreeMap<String, String>(BYTE_ORDER);
+        for (int i = 0; i < pairs.length; i += 2) {
+            byName.put(pairs[i], pairs[i + 1]);
+        }
+        var ordered = new String[2 * byName.size()];
+        int next = 0;
+        for (var pair : byName.entrySet()) {
+            ordered[next++] = pair.getKey();
+            ordered[next++] = pair.getValue();
+        }
+        return ofSorted(ordered);
     }
 
     /// Labels from a map of names to values.

@@ -1,9 +1,10 @@
 package tocsin.labels;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /// What can be told of a regular expression without running it, for most of those in use say little
 /// more than a list of words or a beginning.
@@ -120,8 +121,12 @@ public record RegexShape(@Nullable Set<String> words, String prefix, Rest rest) 
             char letter = expression.charAt(i);
             boolean ends = depth == 0 && !inClass && (letter == '|' || letter == ')');
             // In these classes the first closing bracket is not the end.
-boolean unclearClass = letter == '[' && (inClass || expression.startsWith("[]", i) || expression.startsWith("[^]", i));
-if (ends || unclearClass || expression.startsWith("\\Q", i)) {
+            boolean unclearClass =
+                    letter == '['
+                            && (inClass
+                                    || expression.startsWith("[]", i)
+                                    || expression.startsWith("[^]", i));
+            if (ends || unclearClass || expression.startsWith("\\Q", i)) {
                 return false;
             }
             switch (letter) {

@@ -8,20 +8,22 @@ import tocsin.labels.Quoting;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /// Decodes the body of `POST /api/v2/alerts`. Missing times get their defaults, and an invalid
 /// alert does not prevent the others from being accepted.
 final class AlertPosts {
     private static final String[] NO_PAIRS = {};
+    private static final Pattern SCHEME = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]*:");
 
     private final Instant now;
     private final Instant defaultEnd;
@@ -72,8 +74,9 @@ final class AlertPosts {
     }
 
     private void accept(int index, Post post) {
-        Instant startsAt = post.startsAt.orElse(post.endsAt.orElse(now));
-        Instant endsAt = post.endsAt.orElse(defaultEnd);
+        Optional<OffsetDateTime> start = post.startsAt.isPresent() ? post.startsAt : post.endsAt;
+        Instant startsAt = start.isPresent() ? start.get().toInstant() : now;
+        Instant endsAt = post.endsAt.isPresent() ? post.endsAt.get().toInstant() : defaultEnd;
         if (endsAt.isBefore(startsAt)) {
             refusals.invalid("start time must be before end time");
             return;
@@ -83,7 +86,7 @@ final class AlertPosts {
             refusals.invalid("at least one label pair required");
             return;
         }
-        if (!checkNames("label set", post.labels) || !checkNames("annotations", post.annotations)) {
+        if (!checkNames("label set", labels) || !checkNames("annotations", post.annotations)) {
             return;
         }
         Description known = pool.last(labels.fingerprintBits());
@@ -98,13 +101,20 @@ final class AlertPosts {
         }
         // Only accepted alerts enter the pool: nothing would remove a rejected one.
         Description pooled = pool.keep(alert.labels(), alert.annotations(), alert.generatorUrl());
-        alerts.add(new Alert(pooled, startsAt, endsAt, now, timedOut));
+        alerts.add(
+                new Alert(pooled, startsAt, endsAt, now, timedOut)
+                        .withOffsets(offset(start), offset(post.endsAt)));
     }
 
-    private boolean checkNames(String kind, String[] pairs) {
-        for (int i = 0; i < pairs.length; i += 2) {
-            if (!names.test(pairs[i])) {
-                refusals.invalid("invalid " + kind + ": invalid name " + Quoting.quote(pairs[i]));
+    private static ZoneOffset offset(Optional<OffsetDateTime> time) {
+        return time.isPresent() ? time.get().getOffset() : ZoneOffset.UTC;
+    }
+
+    private boolean checkNames(String kind, Labels labels) {
+        for (int i = 0; i < labels.size(); i++) {
+            if (!names.test(labels.name(i))) {
+                refusals.invalid(
+                        "invalid " + kind + ": invalid name " + Quoting.quote(labels.name(i)));
                 return false;
             }
         }
@@ -114,13 +124,13 @@ final class AlertPosts {
     private static boolean isRefresh(Description known, Labels labels, Post post) {
         return known.labels().equals(labels)
                 && known.generatorUrl().equals(post.generatorUrl)
-                && known.annotations().equals(labels(post.annotations));
+                && known.annotations().equals(post.annotations);
     }
 
     /// Describes a new or changed alert, sharing strings with other alerts.
     private Description describe(Labels labels, Post post) {
         return new Description(
-                interned(labels), interned(labels(post.annotations)), interned(post.generatorUrl));
+                interned(labels), interned(post.annotations), interned(post.generatorUrl));
     }
 
     private String interned(String text) {
@@ -152,9 +162,9 @@ final class AlertPosts {
     private static final class Post {
         private String[] labels = NO_PAIRS;
         private boolean labelled;
-        private String[] annotations = NO_PAIRS;
-        private Optional<Instant> startsAt = Optional.empty();
-        private Optional<Instant> endsAt = Optional.empty();
+        private Labels annotations = Labels.EMPTY;
+        private Optional<OffsetDateTime> startsAt = Optional.empty();
+        private Optional<OffsetDateTime> endsAt = Optional.empty();
         private String generatorUrl = "";
     }
 
@@ -206,7 +216,7 @@ final class AlertPosts {
                     post.labelled = !reader.isNull();
                     post.labels = reader.pairs();
                 }
-                case "annotations" -> post.annotations = reader.pairs();
+                case "annotations" -> post.annotations = Labels.annotations(reader.pairs());
                 case "startsat" -> post.startsAt = startsAt.read(reader);
                 case "endsat" -> post.endsAt = endsAt.read(reader);
                 case "generatorurl" -> post.generatorUrl = reader.rawText().orElse("");
@@ -221,9 +231,9 @@ final class AlertPosts {
     /// Reads a time, and remembers the last one.
     private static final class TimeField {
         private Optional<String> text = Optional.empty();
-        private Optional<Instant> time = Optional.empty();
+        private Optional<OffsetDateTime> time = Optional.empty();
 
-        Optional<Instant> read(BodyReader reader) throws IOException {
+        Optional<OffsetDateTime> read(BodyReader reader) throws IOException {
             Optional<String> next = reader.rawText();
             if (!next.equals(text)) {
                 time = next.flatMap(reader::parseTime);
@@ -233,36 +243,17 @@ final class AlertPosts {
         }
     }
 
+    /// Accepts at least what Go's `url.ParseRequestURI` does: an absolute path, or a scheme
+    /// followed by anything but control characters.
     private static boolean isUri(String text) {
-        if (text.isEmpty() || text.startsWith("/") || isPlainUrl(text)) {
+        if (text.isEmpty() || text.startsWith("/") || text.equals("*")) {
             return true;
         }
-        try {
-            return new URI(text).isAbsolute();
-        } catch (URISyntaxException _) {
-            // Go takes characters that Java refuses, such as { and |: the scheme decides.
-            return text.matches("[a-zA-Z][a-zA-Z0-9+.-]*:[^\\x00-\\x20\\x7f]*");
-        }
-    }
-
-    /// Whether it is one that need not be taken apart: nearly all are.
-    private static boolean isPlainUrl(String text) {
-        int at = text.startsWith("http://") ? 7 : text.startsWith("https://") ? 8 : text.length();
-        if (at == text.length() || !Character.isLetterOrDigit(text.charAt(at))) {
-            return false;
-        }
-        for (; at < text.length(); at++) {
-            char c = text.charAt(at);
-            boolean letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-            if (c == '%' && at + 2 < text.length()) {
-                if (Character.digit(text.charAt(at + 1), 16) < 0
-                        || Character.digit(text.charAt(at + 2), 16) < 0) {
-                    return false;
-                }
-            } else if (!letter && (c < '0' || c > '9') && "-._/?&=+:".indexOf(c) < 0) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) == 0x7f) {
                 return false;
             }
         }
-        return true;
+        return SCHEME.matcher(text).lookingAt();
     }
 }

@@ -68,7 +68,7 @@ final class AlertWriter {
         Alert alert = view.alert();
         json.writeStartObject();
         labels("annotations", alert.annotations());
-        json.writeStringField("endsAt", Timestamps.format(alert.endsAt()));
+        json.writeStringField("endsAt", Timestamps.format(alert.endsAt(), alert.offsets().end()));
         json.writeStringField(
                 "fingerprint", HexFormat.of().toHexDigits(alert.labels().fingerprintBits()));
         json.writeArrayFieldStart("receivers");
@@ -76,7 +76,8 @@ final class AlertWriter {
             receiver(name);
         }
         json.writeEndArray();
-        json.writeStringField("startsAt", Timestamps.format(alert.startsAt()));
+        json.writeStringField(
+                "startsAt", Timestamps.format(alert.startsAt(), alert.offsets().start()));
         status(view.status());
         json.writeStringField("updatedAt", Timestamps.format(alert.updatedAt()));
         if (!alert.generatorUrl().isEmpty()) {

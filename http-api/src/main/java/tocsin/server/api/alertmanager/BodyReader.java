@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -45,7 +46,7 @@ final class BodyReader implements AutoCloseable {
     /// Reads `body`; `name` is what messages call it.
     BodyReader(String name, InputStream body) throws IOException {
         this.name = name;
-        this.parser = JSON.createParser(new BoundedInput(body, MAX_BYTES));
+        this.parser = JSON.createParser(new LenientUtf8(new BoundedInput(body, MAX_BYTES)));
     }
 
     /// A part of the body that may fail to be JSON.
@@ -54,14 +55,14 @@ final class BodyReader implements AutoCloseable {
         T read() throws IOException;
     }
 
-    /// Reads the whole body as `part` says, and refuses what is no JSON or has more behind it.
+    /// Reads the body with `part`, and rejects malformed JSON.
     <T> T all(Part<T> part) {
         try {
             if (parser.nextToken() == null) {
                 throw required("");
             }
             T value = part.read();
-            if (parser.nextToken() != null) {
+            if (hasSecondDocument()) {
                 throw malformed("invalid data after top-level value");
             }
             return value;
@@ -71,6 +72,17 @@ final class BodyReader implements AutoCloseable {
             throw ApiException.framework(413, 413, String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw malformed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Alertmanager ignores whatever follows the first value. So does this reader, unless that
+    /// would silently drop a second batch or silence.
+    private boolean hasSecondDocument() throws IOException {
+        try {
+            JsonToken next = parser.nextToken();
+            return next != null && next.isStructStart();
+        } catch (JsonProcessingException _) {
+            return false;
         }
     }
 
@@ -159,10 +171,10 @@ final class BodyReader implements AutoCloseable {
     }
 
     Optional<Instant> time() throws IOException {
-        return text().flatMap(this::parseTime);
+        return text().flatMap(this::parseTime).map(OffsetDateTime::toInstant);
     }
 
-    Optional<Instant> parseTime(String text) {
+    Optional<OffsetDateTime> parseTime(String text) {
         try {
             return Timestamps.parse(text);
         } catch (DateTimeException _) {

@@ -19,7 +19,17 @@ final class JsonErrors {
         if (e instanceof JsonEOFException) {
             return "unexpected EOF";
         }
-        String text = String.valueOf(e.getOriginalMessage());
+        String line =
+                e.getLocation() == null || e.getLocation().getLineNr() < 2
+                        ? ""
+                        : " (line " + e.getLocation().getLineNr() + ")";
+        return cause(String.valueOf(e.getOriginalMessage())) + line;
+    }
+
+    private static String cause(String text) {
+        if (text.contains("character ('/'") || text.contains("character ('#'")) {
+            return "invalid character: JSON does not allow comments";
+        }
         for (Pattern pattern : new Pattern[] {TOKEN, CHARACTER}) {
             Matcher matcher = pattern.matcher(text);
             if (matcher.find()) {

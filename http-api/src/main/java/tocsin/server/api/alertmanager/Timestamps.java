@@ -6,21 +6,32 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Points in time as the API reads and writes them.
 final class Timestamps {
-    private static final DateTimeFormatter LOCAL =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm[:ss[.SSSSSSSSS][.SSSSSS][.SSS]]");
+    private static final Pattern TIME =
+            Pattern.compile(
+                    "(?<date>[+-]?\\d{4,9}-\\d\\d-\\d\\d)"
+                            + "(?:(?:T| +)(?<hour>\\d\\d?):(?<minute>\\d\\d)"
+                            + "(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d*))?)?"
+                            + "(?:Z|(?<sign>[+-])(?<offsetHour>[01]\\d|2[0-4])"
+                            + "(?::?(?<offsetMinute>[0-5]\\d|60)(?::(?<offsetSecond>[0-5]\\d))?)?)?)?",
+                    Pattern.CASE_INSENSITIVE);
     private static final Instant UNSET = Instant.parse("0001-01-01T00:00:00Z");
 
     private Timestamps() {}
 
-    /// By hand: it is done three times for each of a hundred thousand alerts, and a formatter takes
-    /// longer for it than for all the rest.
     static String format(Instant instant) {
-        var time = instant.atOffset(ZoneOffset.UTC);
+        return format(instant, ZoneOffset.UTC);
+    }
+
+    /// Avoids `DateTimeFormatter`, which would take most of the time of listing many alerts.
+    static String format(Instant instant, ZoneOffset offset) {
+        var time = instant.atOffset(offset);
         var text = new StringBuilder(24);
         if (time.getYear() > 9999 || time.getYear() < 0) {
             text.append(time.getYear());
@@ -33,7 +44,7 @@ final class Timestamps {
         digits(text.append(':'), time.getMinute(), 10);
         digits(text.append(':'), time.getSecond(), 10);
         digits(text.append('.'), time.getNano() / 1_000_000, 100);
-        return text.append('Z').toString();
+        return text.append(offset.getId()).toString();
     }
 
     private static void digits(StringBuilder text, int value, int first) {
@@ -42,22 +53,41 @@ final class Timestamps {
         }
     }
 
-    /// Reads RFC 3339, or an ISO variant without zone, which then is UTC. Go's zero time is the
-    /// same as none. An empty text is the epoch, as upstream's library has it.
+    /// Reads RFC 3339 and the ISO 8601 variants that Alertmanager accepts. A time without a zone is
+    /// UTC, an empty text is the epoch, and Go's zero time means none.
     ///
-    /// @throws DateTimeException when it is none of these
-    static Optional<Instant> parse(String text) {
-        Instant instant = text.isEmpty() ? Instant.EPOCH : instant(text);
-        return instant.equals(UNSET) ? Optional.empty() : Optional.of(instant);
+    /// @throws DateTimeException if the text is not such a time
+    static Optional<OffsetDateTime> parse(String text) {
+        OffsetDateTime time = text.isEmpty() ? Instant.EPOCH.atOffset(ZoneOffset.UTC) : time(text);
+        return time.toInstant().equals(UNSET) ? Optional.empty() : Optional.of(time);
     }
 
-    private static Instant instant(String text) {
-        try {
-            return OffsetDateTime.parse(text).toInstant();
-        } catch (DateTimeException _) {
-            return text.length() == 10
-                    ? LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC)
-                    : LocalDateTime.parse(text, LOCAL).toInstant(ZoneOffset.UTC);
+    private static OffsetDateTime time(String text) {
+        Matcher parts = TIME.matcher(text);
+        if (!parts.matches()) {
+            throw new DateTimeException("not a time");
         }
+        String nanos = Objects.requireNonNullElse(parts.group("fraction"), "") + "000000000";
+        LocalDateTime local =
+                LocalDate.parse(parts.group("date"))
+                        .atTime(
+                                number(parts, "hour"),
+                                number(parts, "minute"),
+                                number(parts, "second"),
+                                Integer.parseInt(nanos, 0, 9, 10));
+        int seconds =
+                3600 * number(parts, "offsetHour")
+                        + 60 * number(parts, "offsetMinute")
+                        + number(parts, "offsetSecond");
+        int offset = "-".equals(parts.group("sign")) ? -seconds : seconds;
+        // Java has no offsets above 18 hours, and RFC 3339 has none with seconds.
+        return seconds <= ZoneOffset.MAX.getTotalSeconds() && seconds % 60 == 0
+                ? local.atOffset(ZoneOffset.ofTotalSeconds(offset))
+                : local.minusSeconds(offset).atOffset(ZoneOffset.UTC);
+    }
+
+    private static int number(Matcher parts, String group) {
+        String digits = parts.group(group);
+        return digits == null ? 0 : Integer.parseInt(digits);
     }
 }

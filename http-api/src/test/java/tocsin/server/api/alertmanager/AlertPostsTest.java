@@ -18,12 +18,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 
 final class AlertPostsTest {
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05.678Z");
@@ -90,37 +92,74 @@ final class AlertPostsTest {
     }
 
     private static Optional<Alert> expected(JsonNode node) {
-        Labels labels = labels(node.path("labels"));
-        Optional<Instant> end = time(node.path("endsAt"));
-        Instant startsAt = time(node.path("startsAt")).orElse(end.orElse(NOW));
-        Instant endsAt = end.orElse(NOW.plus(TIMEOUT));
+        Labels labels = Labels.of(pairs(node.path("labels")));
+        Labels annotations = Labels.annotations(pairs(node.path("annotations")));
+        Optional<OffsetDateTime> end = time(node.path("endsAt"));
+        OffsetDateTime now = NOW.atOffset(ZoneOffset.UTC);
+        OffsetDateTime startsAt = time(node.path("startsAt")).orElse(end.orElse(now));
+        OffsetDateTime endsAt = end.orElse(now.plus(TIMEOUT));
         boolean validNames =
-                List.of("labels", "annotations").stream()
-                        .flatMap(field -> node.path(field).propertyStream())
-                        .allMatch(pair -> LabelNames.isUtf8(pair.getKey()));
+                Stream.of(labels, annotations)
+                        .flatMap(set -> set.toMap().keySet().stream())
+                        .allMatch(LabelNames::isUtf8);
         if (!validNames || labels.isEmpty() || endsAt.isBefore(startsAt)) {
             return Optional.empty();
         }
         return Optional.of(
                 new Alert(
-                        labels,
-                        labels(node.path("annotations")),
-                        startsAt,
-                        endsAt,
-                        NOW,
-                        node.path("generatorURL").asText(),
-                        end.isEmpty()));
+                                labels,
+                                annotations,
+                                startsAt.toInstant(),
+                                endsAt.toInstant(),
+                                NOW,
+                                node.path("generatorURL").asText(),
+                                end.isEmpty())
+                        .withOffsets(startsAt.getOffset(), endsAt.getOffset()));
     }
 
-    private static Optional<Instant> time(JsonNode node) {
+    private static Optional<OffsetDateTime> time(JsonNode node) {
         return Optional.ofNullable(node.textValue()).flatMap(Timestamps::parse);
     }
 
-    private static Labels labels(JsonNode node) {
-        var pairs = new HashMap<String, String>();
-        node.forEachEntry(
-                (name, value) -> pairs.put(name, value.asText("").replaceAll("\\p{Cs}", "\ufffd")));
-        return Labels.of(pairs);
+    private static String[] pairs(JsonNode node) {
+        return node.propertyStream()
+                .flatMap(pair ->
+                        Stream.of(
+                                pair.getKey(),
+                                pair.getValue().asText("").replaceAll("\\p{Cs}", "\ufffd")))
+                .toArray(String[]::new);
+    }
+
+    @Test
+    void untidyInputThatAlertmanagerAcceptsIsKept() throws IOException {
+        String body =
+                "[{'labels':{'a':'café'},'annotations':{'b':''},'generatorURL':'http://g/?q=a b'}] ;"
+                        .replace('\'', '"');
+        Alert alert =
+                read(body.getBytes(StandardCharsets.ISO_8859_1), AlertBounds.NONE)
+                        .alerts()
+                        .getFirst();
+        assertThat(alert.labels().get("a")).isEqualTo("caf\ufffd");
+        assertThat(alert.annotations().toMap()).containsEntry("b", "");
+        assertThat(alert.generatorUrl()).isEqualTo("http://g/?q=a b");
+    }
+
+    @Test
+    void charactersSplitBetweenReadsSurvive() throws IOException {
+        String value = "é日🔔".repeat(9_000);
+        assertThat(read("[{\"labels\":{\"a\":\"" + value + "\"}}]").getFirst().labels().get("a"))
+                .isEqualTo(value);
+    }
+
+    @Test
+    void aCommentIsReportedWithItsLine() {
+        assertThatThrownBy(() -> read("[\n// note\n]"))
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        e ->
+                                assertThat(e.getResponse().getEntity())
+                                        .asString()
+                                        .contains("comments (line 2)"));
     }
 
     private static String body(Random random) {

@@ -6,6 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Instant;
+import java.time.OffsetDateTime;
 
 class TimestampsTest {
     @ParameterizedTest
@@ -20,5 +21,19 @@ class TimestampsTest {
     })
     void formatsUtcWithMilliseconds(Instant time, String expected) {
         assertThat(Timestamps.format(time)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2024-03-04T10:00:00.000+0200, 2024-03-04T10:00+02:00",
+        "2024-03-04 10:00:00.12, 2024-03-04T10:00:00.12Z",
+        "'2024-03-04T10:00:00,5-01:00', 2024-03-04T10:00:00.5-01:00",
+        "2024-03-04T9:00Z, 2024-03-04T09:00Z",
+        "2024-03-04T10:00:00.1234567891Z, 2024-03-04T10:00:00.123456789Z",
+        "2024-03-04T23:00:00+23:00, 2024-03-04T00:00Z",
+        "2024-03-04, 2024-03-04T00:00Z"
+    })
+    void readsTheSpellingsOfAlertmanager(String text, OffsetDateTime expected) {
+        assertThat(Timestamps.parse(text)).contains(expected);
     }
 }
