@@ -77,7 +77,9 @@ public final class AlertmanagerFile {
     /// The same with fields of receivers that are written in Mustache.
     public Optional<Read> read(Path file, String text, MustacheFields mustache, Problems problems) {
         int before = problems.all().size();
-        Optional<YamlNode> top = YamlReader.read(file.toString(), text, problems);
+        Optional<YamlNode> top =
+                YamlReader.read(file.toString(), text, problems)
+                        .map(node -> ZeroValues.apply(node, problems));
         if (problems.all().size() > before) {
             return Optional.empty();
         }
@@ -98,6 +100,7 @@ public final class AlertmanagerFile {
         var wording = new TemplateWording(templates.get(), externalUrl);
         Optional<PipelineConfig> pipeline = pipeline(fields, base, wording);
         pipeline.ifPresent(found -> warnings.addAll(RouteReader.warnings(found)));
+        problems.warnings().forEach(warning -> warnings.add(warning.toString()));
         return pipeline.filter(_ -> problems.isEmpty())
                 .map(found ->
                         new Read(
@@ -105,9 +108,21 @@ public final class AlertmanagerFile {
                                 ConfigPrinter.print(top.get(), matchers),
                                 warnings,
                                 wording,
-                                fields.texts("templates").stream()
-                                        .map(each -> base.resolve(each).toString())
-                                        .toList()));
+                                templateGlobs(file, fields)));
+    }
+
+    /// The patterns of the template files that a text names, even if it has errors.
+    public static List<String> templateGlobs(Path file, String text) {
+        var ignored = new Problems();
+        return YamlReader.read(file.toString(), text, ignored)
+                .map(top -> templateGlobs(file, Fields.of(top, ignored)))
+                .orElse(List.of());
+    }
+
+    private static List<String> templateGlobs(Path file, Fields top) {
+        return top.texts("templates").stream()
+                .map(glob -> file.toAbsolutePath().resolveSibling(glob).toString())
+                .toList();
     }
 
     private Optional<PipelineConfig> pipeline(Fields fields, Path folder, TemplateWording wording) {

@@ -54,10 +54,18 @@ final class GlobalRules {
     }
 
     private static void checkSlack(Fields global) {
-        boolean token = global.has("slack_app_token") || global.has("slack_app_token_file");
-        boolean url = global.has("slack_api_url") || global.has("slack_api_url_file");
+        boolean token =
+                global.node("slack_app_token").isPresent()
+                        || global.node("slack_app_token_file").isPresent();
+        boolean url =
+                global.node("slack_api_url").isPresent()
+                        || global.node("slack_api_url_file").isPresent();
         String apiUrl = global.text("slack_api_url", "");
-        boolean same = !apiUrl.isEmpty() && apiUrl.equals(global.text("slack_app_url", ""));
+        boolean same =
+                !apiUrl.isEmpty()
+                        && apiUrl.equals(
+                                global.text(
+                                        "slack_app_url", "https://slack.com/api/chat.postMessage"));
         if (token && url && !same) {
             global.problem(
                     "slack_app_token",

@@ -40,6 +40,15 @@ final class MatcherFields {
                 .forEach((name, value) -> {
                     if (isName(fields, regex, name)) {
                         add(all, fields, regex, name, value);
+                        fields.fields(regex)
+                                .filter(map -> map.node(name).isEmpty())
+                                .ifPresent(map ->
+                                        fields.problems()
+                                                .tolerate(
+                                                        map.node(),
+                                                        "invalid regexp value for \""
+                                                                + name
+                                                                + "\": it is null, which matches only alerts without this label"));
                     }
                 });
         return all;

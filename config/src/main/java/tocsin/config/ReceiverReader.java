@@ -8,12 +8,14 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.yaml.Fields;
+import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Reads `receivers`.
@@ -76,6 +78,9 @@ final class ReceiverReader {
 
     private void integration(
             IntegrationKind kind, int index, Fields fields, List<Integration> all) {
+        if (kind.name().equals("telegram")) {
+            checkChatId(fields);
+        }
         boolean sendResolved = fields.bool("send_resolved").orElse(kind.sendsResolved());
         try {
             Notifier notifier = kind.read(fields, defaults);
@@ -110,5 +115,19 @@ final class ReceiverReader {
                                     each.getKey().hashCode() ^ 31 * hash(each.getValue().value()))
                             .sum();
         };
+    }
+
+    private static void checkChatId(Fields telegram) {
+        // The integration's own reader reports a malformed number.
+        boolean isZero =
+                Fields.of(telegram.node(), new Problems())
+                        .integer("chat_id")
+                        .equals(Optional.of(0L));
+        if (isZero && telegram.node("chat_id_file").isEmpty()) {
+            telegram.problems()
+                    .tolerate(
+                            telegram.node(),
+                            "missing chat_id or chat_id_file on telegram_config: 0 is not a chat");
+        }
     }
 }

@@ -1,15 +1,18 @@
 package tocsin.config;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import tocsin.files.Globs;
+import tocsin.files.TextFiles;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
 
+import java.io.CharConversionException;
 import java.io.IOException;
-import java.nio.charset.MalformedInputException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +22,8 @@ import java.util.TreeSet;
 
 /// Finds rule files by their globs, and reads them.
 public final class RuleFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(RuleFiles.class);
+
     private RuleFiles() {}
 
     /// The groups of all files, in the order of their names. Where something is wrong a problem is
@@ -89,6 +94,11 @@ public final class RuleFiles {
             String text = text(file, own);
             List<RuleGroupSpec> groups =
                     own.isEmpty() ? RuleFile.read(file.toString(), text, syntax, own) : List.of();
+            own.warnings()
+                    .forEach(warning ->
+                            LOG.atWarn()
+                                    .addKeyValue("warning", warning)
+                                    .log("Part of a rule file is ignored"));
             all.add(new FileRead(file, text, groups, own.all()));
         }
         return all;
@@ -96,9 +106,9 @@ public final class RuleFiles {
 
     private static String text(Path file, Problems problems) {
         try {
-            return Files.readString(file);
-        } catch (MalformedInputException e) {
-            problems.add(new Problem(file.toString(), 0, "", "is not UTF-8 text"));
+            return TextFiles.read(file);
+        } catch (CharConversionException e) {
+            problems.add(new Problem(file.toString(), 0, "", String.valueOf(e.getMessage())));
         } catch (IOException e) {
             problems.add(new Problem(file.toString(), 0, "", "cannot be read: " + e));
         }

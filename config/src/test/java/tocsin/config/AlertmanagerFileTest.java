@@ -10,6 +10,7 @@ import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
 import tocsin.labels.MatcherParser;
+import tocsin.notify.Integration;
 import tocsin.routing.Route;
 import tocsin.yaml.Problems;
 
@@ -242,5 +243,36 @@ final class AlertmanagerFileTest {
                 .contains("expected tracing client type to be to be http or grpc, but got udp")
                 .contains("tracing endpoint must be set")
                 .contains("invalid compression type zip provided, valid options: gzip");
+    }
+
+    @Test
+    void nullClearsADefault() {
+        Read read =
+                read("""
+                route: {receiver: a}
+                receivers:
+                - name: a
+                  webhook_configs: [{url: 'http://a', url_file: '', send_resolved: null}]
+                  slack_configs: [{api_url: 'http://a', title: ~, title_link: }]
+                """)
+                        .orElseThrow();
+        assertThat(read.pipeline().receivers().getFirst().integrations())
+                .noneMatch(Integration::sendResolved);
+        assertThat(read.printed())
+                .contains("slack.default.text")
+                .doesNotContain("slack.default.title");
+    }
+
+    @Test
+    void mistakesThatTheReleaseAcceptedLoadWithAWarning() {
+        Read read =
+                read("""
+                global: {slack_app_token: t, slack_api_url: 'https://slack.com/api/chat.postMessage'}
+                route: {receiver: a, routes: [{match_re: {team: null}}]}
+                receivers: [{name: a, telegram_configs: [{bot_token: t, chat_id: 0}]}]
+                """)
+                        .orElseThrow();
+        assertThat(problems.tolerated()).hasSize(2);
+        assertThat(read.warnings().toString()).contains("missing chat_id", "invalid regexp value");
     }
 }

@@ -5,11 +5,13 @@ import tocsin.yaml.YamlNode.Mapping;
 import tocsin.yaml.YamlNode.Scalar;
 import tocsin.yaml.YamlNode.Sequence;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -129,18 +131,25 @@ public final class Fields {
         };
     }
 
-    /// A whole number.
+    /// A whole number, in any notation of YAML 1.1. Helm writes large ones with an exponent.
     public Optional<Long> integer(String key) {
-        return parsed(
-                key,
-                text -> {
-                    try {
-                        return Long.decode(text.replace("_", ""));
-                    } catch (NumberFormatException e) {
-                        throw new IllegalArgumentException(
-                                "expected a whole number, found \"" + text + "\"", e);
-                    }
-                });
+        return parsed(key, Fields::parseInteger);
+    }
+
+    private static long parseInteger(String text) {
+        String digits = text.replace("_", "").toLowerCase(Locale.ROOT);
+        try {
+            if (digits.matches("[+-]?0b[01]+")) {
+                return Long.parseLong(digits.replace("0b", ""), 2);
+            }
+            if (digits.matches("[+-]?(0o?[0-7]+|(0x|#)[0-9a-f]+)")) {
+                return Long.decode(digits.replace("o", ""));
+            }
+            return new BigDecimal(digits).longValueExact();
+        } catch (NumberFormatException | ArithmeticException e) {
+            throw new IllegalArgumentException(
+                    "expected a whole number, found \"" + text + "\"", e);
+        }
     }
 
     /// The items of a list; none when the key is absent.

@@ -8,6 +8,8 @@ import java.util.List;
 /// Every problem of a reading, gathered so that one report names them all.
 public final class Problems {
     private final List<Problem> problems = new ArrayList<>();
+    private final List<Problem> warnings = new ArrayList<>();
+    private final List<Problem> tolerated = new ArrayList<>();
 
     /// One problem.
     ///
@@ -52,5 +54,28 @@ public final class Problems {
             text.append(problem).append('\n');
         }
         return text.toString();
+    }
+
+    /// Adds a warning about something valid that is probably not intended.
+    public void warn(Problem warning) {
+        warnings.add(warning);
+    }
+
+    /// Adds a mistake that upstream rejects but release 0.1.0 accepted. It fails a configuration
+    /// check, and is only a warning to the server.
+    public void tolerate(YamlNode at, String message) {
+        var problem = new Problem(at.file(), at.line(), at.path(), message);
+        tolerated.add(problem);
+        warnings.add(problem);
+    }
+
+    /// The warnings, including the tolerated mistakes.
+    public List<Problem> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /// The mistakes added by [#tolerate].
+    public List<Problem> tolerated() {
+        return List.copyOf(tolerated);
     }
 }

@@ -19,6 +19,11 @@ public sealed interface YamlNode {
     /// What kind of thing this is, in the user's words.
     String kind();
 
+    /// Whether this is YAML's null.
+    default boolean isNull() {
+        return false;
+    }
+
     /// One value. `text` is as written without quotes; `plain` says that there were none, so that
     /// `yes` and `null` may be meant.
     record Scalar(String file, int line, String path, String text, boolean plain)
@@ -29,8 +34,12 @@ public sealed interface YamlNode {
         }
 
         /// Whether nothing was written: empty, `~` or `null` without quotes.
+        @Override
         public boolean isNull() {
-            return plain && (text.isEmpty() || text.equals("~") || text.equalsIgnoreCase("null"));
+            return plain
+                    && (text.isEmpty()
+                            || text.equals("~")
+                            || List.of("null", "Null", "NULL").contains(text));
         }
     }
 

@@ -1,5 +1,7 @@
 package tocsin.yaml;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.composer.Composer;
@@ -10,19 +12,23 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 import tocsin.yaml.Problems.Problem;
 
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/// Reads one YAML document into nodes. Merge keys (`<<`) and aliases work as in Go's YAML; the
-/// depth, the size and the number of aliases are bounded, so that a file cannot fill the memory.
+/// Reads YAML into nodes as Go's libraries do, with merge keys (`<<`) and aliases. The depth and
+/// the size after expanding aliases are limited, so that a file cannot fill the memory.
 public final class YamlReader {
     private static final int MAX_DEPTH = 100;
     private static final int MAX_CHARACTERS = 64 * 1024 * 1024;
@@ -30,70 +36,122 @@ public final class YamlReader {
 
     private final String file;
     private final Problems problems;
+    private final GoEscapes escapes;
     private int nodes;
 
-    private YamlReader(String file, Problems problems) {
+    private YamlReader(String file, String text, Problems problems) {
+        this.escapes = new GoEscapes(text);
         this.file = file;
         this.problems = problems;
     }
 
-    /// The document's top node; empty, with a problem added, when the text is not YAML, and empty
-    /// without one when there is no document at all.
+    /// The top node of the first document. It is empty if there is no document, or if the text is
+    /// not YAML, which adds a problem. Further documents are ignored with a warning.
     public static Optional<YamlNode> read(String file, String text, Problems problems) {
-        return new YamlReader(file, problems).read(text);
+        return read(file, text, _ -> false, problems).stream().findFirst();
     }
 
-    private Optional<YamlNode> read(String text) {
+    /// The documents of a text.
+    ///
+    /// @param readsAll decides from the first document whether the others are read, or ignored with
+    ///   a warning
+    public static List<YamlNode> read(
+            String file, String text, Predicate<YamlNode> readsAll, Problems problems) {
+        try {
+            return readRepairing(file, text, readsAll, problems);
+        } catch (YamlEngineException e) {
+            problems.add(SyntaxErrors.describe(file, text, e));
+        } catch (StackOverflowError e) {
+            problems.add(new Problem(file, 0, "", "not valid YAML: too many levels"));
+        }
+        return List.of();
+    }
+
+    private static List<YamlNode> readRepairing(
+            String file, String text, Predicate<YamlNode> readsAll, Problems problems) {
+        String current = text;
+        for (long parsed = 0; ; parsed += text.length()) {
+            try {
+                return new YamlReader(file, current, problems).documents(readsAll);
+            } catch (MarkedYamlEngineException e) {
+                // Each repair parses the text again, so their number is limited.
+                if (parsed > MAX_CHARACTERS) {
+                    throw e;
+                }
+                current = GoSpacing.repair(current, e).orElseThrow(() -> e);
+            }
+        }
+    }
+
+    private List<YamlNode> documents(Predicate<YamlNode> readsAll) {
         var settings =
                 LoadSettings.builder()
                         .setLabel(file)
-                        .setMaxAliasesForCollections(1_000)
+                        .setMaxAliasesForCollections(MAX_NODES)
                         .setCodePointLimit(MAX_CHARACTERS)
                         .setAllowDuplicateKeys(true)
                         .setAllowNonScalarKeys(true)
                         .build();
-        try {
-            var composer =
-                    new Composer(
-                            settings, new ParserImpl(settings, new StreamReader(settings, text)));
-            if (!composer.hasNext()) {
-                return Optional.empty();
+        var composer =
+                new Composer(
+                        settings,
+                        new ParserImpl(settings, new StreamReader(settings, escapes.hidden())));
+        var documents = new ArrayList<YamlNode>();
+        while (composer.hasNext()) {
+            documents.add(convert(composer.next(), "", 0));
+            if (!readsAll.test(documents.getFirst())) {
+                warnOfOthers(composer);
+                break;
             }
-            YamlNode document = convert(composer.next(), "", 0);
+        }
+        return documents;
+    }
+
+    private void warnOfOthers(Composer composer) {
+        String warning = "more than one document; only the first is used";
+        try {
             while (composer.hasNext()) {
-                // A marker at the end begins a document that is not there.
-                if (!(convert(composer.next(), "", 0)
-                                instanceof YamlNode.Scalar(_, _, _, var rest, _)
-                        && rest.isEmpty())) {
-                    throw new YamlEngineException("more than one document");
+                Node next = composer.next();
+                if (!(next instanceof ScalarNode scalar && scalar.getValue().isEmpty())) {
+                    problems.warn(new Problem(file, line(next), "", warning));
+                    return;
                 }
             }
-            return Optional.of(document);
         } catch (MarkedYamlEngineException e) {
-            int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
-            problems.add(new Problem(file, line, "", "not valid YAML: " + e.getProblem()));
-        } catch (YamlEngineException e) {
-            problems.add(new Problem(file, 0, "", "not valid YAML: " + e.getMessage()));
-        } catch (StackOverflowError e) {
-            problems.add(new Problem(file, 0, "", "not valid YAML: too many levels"));
+            problems.warn(
+                    new Problem(
+                            file,
+                            e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0),
+                            "",
+                            "the text after the first document is not valid YAML, and is ignored"));
         }
-        return Optional.empty();
+    }
+
+    private static int line(Node node) {
+        return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
+    }
+
+    private YamlNode scalar(ScalarNode scalar, int line, String path) {
+        String text = escapes.value(scalar);
+        if (scalar.getTag().equals(Tag.BINARY)) {
+            try {
+                text = new String(Base64.getDecoder().decode(text.replaceAll("\\s", "")), UTF_8);
+            } catch (IllegalArgumentException _) {
+                problems.add(new Problem(file, line, path, "!!binary value is not valid base64"));
+            }
+        }
+        return new YamlNode.Scalar(
+                file, line, path, text, scalar.getScalarStyle() == ScalarStyle.PLAIN);
     }
 
     private YamlNode convert(Node node, String path, int depth) {
-        int line = node.getStartMark().map(mark -> mark.getLine() + 1).orElse(0);
+        int line = line(node);
         if (depth > MAX_DEPTH || ++nodes > MAX_NODES) {
             throw new YamlEngineException(
                     "more than " + MAX_DEPTH + " levels or " + MAX_NODES + " values");
         }
         return switch (node) {
-            case ScalarNode scalar ->
-                    new YamlNode.Scalar(
-                            file,
-                            line,
-                            path,
-                            scalar.getValue(),
-                            scalar.getScalarStyle() == ScalarStyle.PLAIN);
+            case ScalarNode scalar -> scalar(scalar, line, path);
             case SequenceNode sequence -> list(sequence, line, path, depth);
             case MappingNode mapping -> mapping(mapping, line, path, depth);
             default -> throw new YamlEngineException("a node of unknown kind at line " + line);
@@ -124,7 +182,7 @@ public final class YamlReader {
                                         + " quotes"));
                 continue;
             }
-            String name = key.getValue();
+            String name = escapes.value(key);
             if (name.equals("<<")) {
                 merge(convert(tuple.getValueNode(), path, depth + 1), merged);
                 continue;

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.re2j.PatternSyntaxException;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Patterns that are short to write and would take a member's memory.
 class PatternsTest {
@@ -104,7 +106,30 @@ class PatternsTest {
         assertThat(found).containsExactly(false, false);
     }
 
-@ParameterizedTest @CsvSource(delimiter = ' ', value = {"P[12]|[Pp]age page p1", "[Pp]age|P[12] P1 p1", "P[12]|(?:P|p)age page p1", "A.|(?i)a\\d a1 ab", "(?i)[a-z\\x{00a1}-\\x{ffff}]+ Größe 1", "(?i)в ᲀ b", "(?i)k K ᲀ", "\\x{2603}{2} ☃☃ ☃", "[[:alpha:]{2000}]+ a{2 1", "a{+ a{{ a", "a{01001} a{01001} a", "a[](]|b b a", "a[[:digit:](]|b b a", "\\p{Uppercase_Letter} É é", "\\p{So} 🦊 a", "(?P<n>a)|(?P<n>b) b c"})
-void matchesAsGoDoes(String expression, String matching, String other) { var matcher = Matcher.of(MatchType.MATCHES, "a", expression);
-assertThat(matcher.matches(matching)).isTrue(); assertThat(matcher.matches(other)).isFalse(); }
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ' ',
+            value = {
+                "P[12]|[Pp]age page p1",
+                "[Pp]age|P[12] P1 p1",
+                "P[12]|(?:P|p)age page p1",
+                "A.|(?i)a\\d a1 ab",
+                "(?i)[a-z\\x{00a1}-\\x{ffff}]+ Größe 1",
+                "(?i)в ᲀ b",
+                "(?i)k K ᲀ",
+                "\\x{2603}{2} ☃☃ ☃",
+                "[[:alpha:]{2000}]+ a{2 1",
+                "a{+ a{{ a",
+                "a{01001} a{01001} a",
+                "a[](]|b b a",
+                "a[[:digit:](]|b b a",
+                "\\p{Uppercase_Letter} É é",
+                "\\p{So} 🦊 a",
+                "(?P<n>a)|(?P<n>b) b c"
+            })
+    void matchesAsGoDoes(String expression, String matching, String other) {
+        var matcher = Matcher.of(MatchType.MATCHES, "a", expression);
+        assertThat(matcher.matches(matching)).isTrue();
+        assertThat(matcher.matches(other)).isFalse();
+    }
 }

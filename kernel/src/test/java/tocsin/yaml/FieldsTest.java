@@ -3,6 +3,9 @@ package tocsin.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 
@@ -44,8 +47,8 @@ class FieldsTest {
         assertThat(read("---\na: 1\n---\n").text("a")).contains("1");
         assertThat(read("a: 1\n---\n# the end\n...\n").text("a")).contains("1");
         assertThat(problems.report()).isEmpty();
-        assertThat(YamlReader.read("a.yml", "a: 1\n---\nb: 1\n", problems)).isEmpty();
-        assertThat(problems.report()).contains("a.yml", "more than one document");
+        assertThat(YamlReader.read("a.yml", "a: 1\n---\nb: 1\n", problems)).isPresent();
+        assertThat(problems.warnings().toString()).contains("a.yml:3", "more than one document");
         assertThat(YamlReader.read("a.yml", "# nothing\n", new Problems())).isEmpty();
     }
 
@@ -115,5 +118,43 @@ class FieldsTest {
         }
         assertThat(YamlReader.read("a.yml", text.toString(), problems)).isEmpty();
         assertThat(problems.report()).contains("not valid YAML");
+    }
+
+    @Test
+    void goEscapesApplyOnlyInDoubleQuotes() {
+        Fields fields = read("a: [\"it\\'s\\L\", \"\\\\'\", 'C:\\', it\\'s \\PL]");
+        assertThat(fields.texts("a")).containsExactly("it's\u2028", "\\'", "C:\\", "it\\'s \\PL");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.2e+1", "12.0", "0o14", "014", "0b1100", "0xC", "+1_2"})
+    void wholeNumbersHaveManyNotations(String number) {
+        assertThat(read("a: " + number).integer("a")).contains(12L);
+    }
+
+    @Test
+    void anAnchorMayBeUsedThousandsOfTimes() {
+        assertThat(read("a: &a {x: 1}\nb:\n" + "- *a\n".repeat(5_000)).items("b")).hasSize(5_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "b: {{ $labels.x }} is down, needs quotes",
+        "b: x\by, U+0008",
+        "b: down: yes, quote a text",
+        "b: \"\\d\", single quotes"
+    })
+    void syntaxErrorsNameTheLineAndTheCause(String line, String cause) {
+        YamlReader.read("a.yml", "a: 1\n" + line + "\n", problems);
+        assertThat(problems.report()).contains("a.yml:2:", cause);
+    }
+
+    @Test
+    void spacingThatGoAcceptsIsAccepted() {
+        Fields fields =
+                read("a: up\n  \tand down\n  \t> 1\nb: |#note\n  x\n  \ty\nc: &k d\n*k: e\n");
+        assertThat(fields.text("a")).contains("up and down > 1");
+        assertThat(fields.text("b")).contains("x\n\ty\n");
+        assertThat(fields.text("d")).contains("e");
     }
 }

@@ -4,17 +4,15 @@ import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
-import tocsin.yaml.YamlNode;
-import tocsin.yaml.YamlReader;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 
 /// Reads a file of rules as Prometheus has it, and reports every problem at once.
 public final class RuleFile {
@@ -49,18 +47,41 @@ public final class RuleFile {
     public static List<RuleGroupSpec> read(
             String file, String text, ExpressionSyntax syntax, Unknown unknown, Problems problems) {
         var reader = new RuleFile(file, syntax, unknown, problems);
-        return YamlReader.read(file, text, problems).map(reader::groups).orElse(List.of());
+        return reader.groups(RuleDocuments.read(file, text, problems));
     }
 
-    private List<RuleGroupSpec> groups(YamlNode top) {
-        Fields fields = Fields.of(top, problems);
+    private List<RuleGroupSpec> groups(List<RuleDocuments.Section> sections) {
         var groups = new ArrayList<RuleGroupSpec>();
-        var names = new HashSet<String>();
-        for (YamlNode item : fields.items("groups")) {
-            groups.add(group(Fields.of(item, problems), names));
+        var owners = new HashMap<String, String>();
+        for (RuleDocuments.Section section : sections) {
+            for (Fields group : entries(section.fields(), "groups")) {
+                groups.add(group(group, uniqueName(group, section.owner(), owners)));
+            }
+            done(section.fields(), "a rule file");
         }
-        done(fields, "a rule file");
         return groups;
+    }
+
+    /// The items of a list. Prometheus skips empty ones, such as a dash before a comment.
+    private List<Fields> entries(Fields fields, String key) {
+        return fields.items(key).stream()
+                .filter(item -> !item.isNull())
+                .map(item -> Fields.of(item, problems))
+                .toList();
+    }
+
+    /// A group is identified by its file and name, so a name that another resource in the file has
+    /// taken gets its owner as a prefix.
+    private static String uniqueName(Fields group, String owner, Map<String, String> owners) {
+        String written = group.text("name", "");
+        String name =
+                owners.getOrDefault(written, owner).equals(owner) ? written : owner + "/" + written;
+        if (written.isEmpty()) {
+            group.problem("name", "Groupname must not be empty");
+        } else if (owners.put(name, owner) != null) {
+            group.problem("name", "groupname: \"" + written + "\" is repeated in the same file");
+        }
+        return name;
     }
 
     private void done(Fields fields, String what) {
@@ -69,21 +90,18 @@ public final class RuleFile {
         }
     }
 
-    private RuleGroupSpec group(Fields fields, Set<String> names) {
-        String name = fields.text("name", "");
-        if (name.isEmpty()) {
-            fields.problem("name", "Groupname must not be empty");
-        } else if (!names.add(name)) {
-            fields.problem("name", "groupname: \"" + name + "\" is repeated in the same file");
-        }
+    private RuleGroupSpec group(Fields fields, String name) {
         Optional<Duration> interval = fields.duration("interval").filter(Duration::isPositive);
-        Optional<Duration> offset = fields.duration("query_offset");
+        Optional<Duration> offset = RuleDialects.queryOffset(fields);
         long limit = fields.integer("limit").orElse(0L);
         SequencedMap<String, String> labels = labels(fields);
         var rules = new ArrayList<RuleSpec>();
-        for (YamlNode item : fields.items("rules")) {
+        for (Fields rule : entries(fields, "rules")) {
             String where = "group \"" + name + "\", rule " + (rules.size() + 1);
-            rules.add(rule(Fields.of(item, problems), where, labels));
+            rules.add(rule(rule, where, labels));
+        }
+        if (unknown == Unknown.REFUSED) {
+            RuleDialects.checkGroup(fields);
         }
         done(fields, "a rule group");
         int bounded = Math.clamp(limit, 0, Integer.MAX_VALUE);
@@ -109,6 +127,9 @@ public final class RuleFile {
         if (rule instanceof RuleSpec.Alerting alerting) {
             templates(fields, place + "label", alerting.name(), labels);
             templates(fields, place + "annotation", alerting.name(), alerting.annotations());
+        }
+        if (unknown == Unknown.REFUSED) {
+            RuleDialects.checkRule(fields);
         }
         done(fields, "a rule");
         return rule;

@@ -1,6 +1,7 @@
 package tocsin.config.prometheus;
 
 import tocsin.files.Globs;
+import tocsin.files.TextFiles;
 import tocsin.labels.LabelNames;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
@@ -8,7 +9,6 @@ import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -123,7 +123,7 @@ record Discoveries(Place place, String owner, boolean relabels) {
                 place.warnings().add(text);
             }
             for (Path file : files) {
-                String text = Files.readString(file);
+                String text = TextFiles.read(file);
                 YamlReader.read(file.toString(), text, problems)
                         .ifPresent(node -> groups(listed(node, problems), problems));
             }

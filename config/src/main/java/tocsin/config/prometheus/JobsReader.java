@@ -2,13 +2,13 @@ package tocsin.config.prometheus;
 
 import tocsin.config.prometheus.PrometheusFile.Job;
 import tocsin.files.Globs;
+import tocsin.files.TextFiles;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class JobsReader {
     private void files(YamlNode at, String path, Problems problems) {
         try {
             for (Path file : Globs.matching(place.resolve(path).toString(), Path.of(""))) {
-                YamlReader.read(file.toString(), Files.readString(file), problems)
+                YamlReader.read(file.toString(), TextFiles.read(file), problems)
                         .map(node -> Fields.of(node, problems))
                         .ifPresent(fields -> {
                             jobs(fields, place.in(file));

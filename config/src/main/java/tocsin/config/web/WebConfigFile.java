@@ -4,6 +4,7 @@ import tocsin.config.web.WebConfig.ClientAuth;
 import tocsin.config.web.WebConfig.RateLimit;
 import tocsin.config.web.WebConfig.Tls;
 import tocsin.duration.GoDuration;
+import tocsin.files.TextFiles;
 import tocsin.http.Pem;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
@@ -11,7 +12,6 @@ import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -75,7 +75,7 @@ public final class WebConfigFile {
 
     private static WebConfig read(Path file, Consumer<Place> onTls) throws BadFileException {
         try {
-            return new WebConfigFile(file, onTls).read(Files.readString(file));
+            return new WebConfigFile(file, onTls).read(TextFiles.read(file));
         } catch (IOException e) {
             throw new BadFileException("cannot read " + file + ": " + e);
         }

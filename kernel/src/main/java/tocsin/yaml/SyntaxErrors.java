@@ -1,0 +1,56 @@
+package tocsin.yaml;
+
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+import java.util.regex.Pattern;
+
+/// Turns the parser's exceptions into problems that name the line and the likely cause. The line is
+/// never quoted, because it may hold a secret.
+final class SyntaxErrors {
+    private static final Pattern UNQUOTED_TEMPLATE = Pattern.compile("(^|[:-]\\s)\\s*\\{\\{");
+
+    private SyntaxErrors() {}
+
+    static Problems.Problem describe(String file, String text, YamlEngineException error) {
+        int line = 0;
+        String cause = String.valueOf(error.getMessage());
+        if (error instanceof MarkedYamlEngineException marked) {
+            line = marked.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
+            cause =
+                    marked.getProblem()
+                            + hint(text.lines().skip(line - 1).findFirst().orElse(""), marked);
+        } else if (error instanceof ReaderException unreadable) {
+            int c = unreadable.getCodePoint();
+            line = (int) text.substring(0, text.indexOf(c) + 1).lines().count();
+            cause = "the control character U+%04X is not allowed".formatted(c);
+        }
+        return new Problems.Problem(file, line, "", "not valid YAML: " + cause);
+    }
+
+    private static String hint(String line, MarkedYamlEngineException error) {
+        String problem = String.valueOf(error.getProblem());
+        if (problem.contains("escape")) {
+            return "; use single quotes, or double the backslash";
+        }
+        if (UNQUOTED_TEMPLATE.matcher(line).find()) {
+            return "; a text that begins with {{ needs quotes";
+        }
+        if (line.contains("\u00a0")) {
+            return "; the line contains a no-break space (U+00A0)";
+        }
+        if (problem.startsWith("mapping values")) {
+            return "; check the indentation, and quote a text that contains \": \"";
+        }
+        return error.getContextMark()
+                .filter(_ -> error.getContext() != null)
+                .map(mark ->
+                        " ("
+                                + error.getContext()
+                                + " that starts on line "
+                                + (mark.getLine() + 1)
+                                + ")")
+                .orElse("");
+    }
+}

@@ -1,0 +1,78 @@
+package tocsin.rules;
+
+import tocsin.yaml.Fields;
+import tocsin.yaml.Problems;
+import tocsin.yaml.YamlNode;
+import tocsin.yaml.YamlReader;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// Finds the lists of rule groups in a Prometheus rule file, in Mimir's namespace files and in
+/// Kubernetes manifests.
+final class RuleDocuments {
+    private static final Set<String> RULE_KINDS = Set.of("PrometheusRule", "VMRule");
+
+    /// A mapping with the key `groups`.
+    ///
+    /// @param owner the resource or namespace that it belongs to; empty in a plain rule file
+    record Section(String owner, Fields fields) {}
+
+    private RuleDocuments() {}
+
+    static List<Section> read(String file, String text, Problems problems) {
+        var sections = new ArrayList<Section>();
+        // Helm's output can start with a document that holds only a comment.
+        List<YamlNode> documents =
+                YamlReader.read(
+                        file,
+                        text,
+                        first -> first.isNull() || has(first, "kind") || has(first, "namespace"),
+                        problems);
+        documents.forEach(document -> collect(document, problems, sections));
+        if (sections.isEmpty()) {
+            documents.stream()
+                    .filter(document -> has(document, "kind") && !has(document, "items"))
+                    .findFirst()
+                    .ifPresent(document ->
+                            problems.add(document, "the manifest contains no PrometheusRule"));
+        }
+        return sections;
+    }
+
+    private static boolean has(YamlNode node, String key) {
+        return node instanceof YamlNode.Mapping mapping && mapping.find(key).isPresent();
+    }
+
+    private static void collect(YamlNode document, Problems problems, List<Section> into) {
+        if (document.isNull()) {
+            return;
+        }
+        Fields fields = Fields.of(document, problems);
+        String kind = fields.text("kind", "");
+        if (kind.isEmpty() || has(document, "groups")) {
+            into.add(new Section(fields.text("namespace", ""), fields));
+        } else if (RULE_KINDS.contains(kind)) {
+            String owner = fields.fields("metadata").map(RuleDocuments::resourceName).orElse("");
+            fields.fields("spec")
+                    .ifPresentOrElse(
+                            spec -> into.add(new Section(owner, spec)),
+                            () -> fields.problem("spec", kind + " has no spec"));
+        } else if (kind.endsWith("List")) {
+            fields.items("items").forEach(item -> collect(item, problems, into));
+        } else {
+            problems.warn(
+                    new Problems.Problem(
+                            document.file(),
+                            document.line(),
+                            document.path(),
+                            "skipped a resource of kind " + kind));
+        }
+    }
+
+    private static String resourceName(Fields metadata) {
+        return metadata.text("namespace").map(namespace -> namespace + "/").orElse("")
+                + metadata.text("name", "");
+    }
+}

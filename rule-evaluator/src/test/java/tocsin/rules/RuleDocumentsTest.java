@@ -1,0 +1,79 @@
+package tocsin.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import tocsin.yaml.Problems;
+
+import java.time.Duration;
+import java.util.List;
+
+class RuleDocumentsTest {
+    private static final String GROUPS = "groups: [{name: g, rules: [{alert: A, expr: up}, ~]}, ~]";
+    private final Problems problems = new Problems();
+
+    private List<RuleGroupSpec> read(String text) {
+        return RuleFile.read("r.yml", text, _ -> {}, problems);
+    }
+
+    private static String manifest(String name) {
+        return "{apiVersion: monitoring.coreos.com/v1, kind: PrometheusRule, metadata: {name: %s}, spec: {%s}}"
+                .formatted(name, GROUPS);
+    }
+
+    static List<String> filesWithTwoOwners() {
+        return List.of(
+                "---\n# empty\n---\n"
+                        + manifest("a")
+                        + "\n---\nkind: Service\n---\n"
+                        + manifest("b"),
+                "kind: List\nitems: [" + manifest("a") + ", " + manifest("b") + "]",
+                "namespace: a\n" + GROUPS + "\n---\nnamespace: b\n" + GROUPS);
+    }
+
+    @ParameterizedTest
+    @MethodSource("filesWithTwoOwners")
+    void everyResourceAndNamespaceLoads(String text) {
+        assertThat(read(text)).extracting(RuleGroupSpec::name).containsExactly("g", "b/g");
+        assertThat(problems.report()).isEmpty();
+    }
+
+    @Test
+    void aPlainFileLoadsItsFirstDocumentAndWarns() {
+        assertThat(read(GROUPS + "\n---\n" + GROUPS))
+                .flatExtracting(RuleGroupSpec::rules)
+                .hasSize(1);
+        assertThat(problems.report()).isEmpty();
+        assertThat(problems.warnings().toString()).contains("r.yml:3", "only the first");
+    }
+
+    @Test
+    void aManifestWithoutRulesIsAnError() {
+        read("kind: ConfigMap");
+        assertThat(problems.report()).contains("no PrometheusRule");
+    }
+
+    @Test
+    void keysWithAnEquivalentAreHonoured() {
+        var groups =
+                read(
+                        "groups: [{name: g, eval_delay: 30s, type: prometheus, partial_response_strategy: ABORT}]");
+        assertThat(groups.getFirst().queryOffset()).contains(Duration.ofSeconds(30));
+        assertThat(problems.report()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "partial_response_strategy: warn, Thanos",
+        "type: graphite, vmalert",
+        "source_tenants: [a], Mimir"
+    })
+    void otherKeysAreRefusedWithTheirDialect(String key, String dialect) {
+        read("groups: [{name: g, " + key + "}]");
+        assertThat(problems.all()).singleElement().asString().contains(dialect);
+    }
+}
