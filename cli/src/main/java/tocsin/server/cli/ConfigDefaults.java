@@ -6,6 +6,7 @@ import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
+import tocsin.files.TextFiles;
 import tocsin.server.cli.command.CommandException;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -59,7 +60,7 @@ final class ConfigDefaults implements IDefaultValueProvider {
         var flags = new HashMap<String, String>();
         var problems = new Problems();
         try {
-            var top = YamlReader.read(file.toString(), Files.readString(file), problems);
+            var top = YamlReader.read(file.toString(), TextFiles.read(file), problems);
             if (top.isPresent() && top.get() instanceof YamlNode.Mapping mapping) {
                 mapping.entries()
                         .forEach((key, entry) -> {

@@ -1,5 +1,14 @@
 package tocsin.promql.eval;
 
+import org.jspecify.annotations.Nullable;
+
+import tocsin.labels.Labels;
+import tocsin.labels.LabelsBuilder;
+import tocsin.labels.MatchType;
+import tocsin.labels.Matcher;
+import tocsin.promql.ast.Expr;
+import tocsin.promql.value.FloatHistogram;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -9,13 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import tocsin.labels.Labels;
-import tocsin.labels.LabelsBuilder;
-import tocsin.labels.MatchType;
-import tocsin.labels.Matcher;
-import tocsin.promql.ast.Expr;
-import tocsin.promql.value.FloatHistogram;
 
 /// `info`: adds the labels of info metrics to series of the same instance and job.
 final class InfoCall implements VectorNode {
@@ -53,8 +55,6 @@ final class InfoCall implements VectorNode {
         return matcher.type() == MatchType.NOT_EQUAL || matcher.type() == MatchType.NOT_MATCHES;
     }
 
-
-
     @Override
     public Vector vector(Run run, Grid grid) {
         Vector input = base.vector(run, grid);
@@ -64,7 +64,9 @@ final class InfoCall implements VectorNode {
             run.budget().labels(1);
             Labels labels = input.shape().labels(row);
             ignored[row] = Matcher.all(names, labels.retain(List.of(Labels.METRIC_NAME)));
-            boolean identified = IDENTIFYING.stream().anyMatch(labels::has); for (String name : IDENTIFYING) { if (!ignored[row] && identified) {
+            boolean identified = IDENTIFYING.stream().anyMatch(labels::has);
+            for (String name : IDENTIFYING) {
+                if (!ignored[row] && identified) {
                     values.computeIfAbsent(name, _ -> new java.util.TreeSet<>())
                             .add(labels.get(name));
                 }
@@ -85,19 +87,17 @@ final class InfoCall implements VectorNode {
             var quoted = found.stream().map(com.google.re2j.Pattern::quote).toList();
             matchers.add(Matcher.promql(MatchType.MATCHES, name, String.join("|", quoted)));
         });
-        matchers.addAll(data); InfoTime time = InfoTime.of(argument, run);
+        matchers.addAll(data);
+        InfoTime time = InfoTime.of(argument, run);
         var selector =
-                new Expr.VectorSelector(
-                        "",
-                        matchers,
-                        time.modifiers(),
-                        Expr.Extension.NONE,
-                        0);
+                new Expr.VectorSelector("", matchers, time.modifiers(), Expr.Extension.NONE, 0);
         try (var standing = new Standing(compiler.source(), matchers, false)) {
             Vector samples =
-                    new InstantSelector(selector, standing, InstantSelector.Takes.VALUE).vector(run, time.shift(grid));
+                    new InstantSelector(selector, standing, InstantSelector.Takes.VALUE)
+                            .vector(run, time.shift(grid));
             Vector times =
-                    new InstantSelector(selector, standing, InstantSelector.Takes.TIME).vector(run, time.shift(grid));
+                    new InstantSelector(selector, standing, InstantSelector.Takes.TIME)
+                            .vector(run, time.shift(grid));
             return new Infos(samples, times);
         }
     }
@@ -115,7 +115,8 @@ final class InfoCall implements VectorNode {
         var histograms = new ArrayList<@Nullable FloatHistogram[]>();
         for (int step = 0; step < steps; step++) {
             budget.labels(infos.values().rows());
-            budget.work(input.rows()); var filled = new BitSet();
+            budget.work(input.rows());
+            var filled = new BitSet();
             Map<Labels, Map<String, Integer>> found = byIdentity(infos, step);
             for (int row = 0; row < input.rows(); row++) {
                 int index = row * steps + step;
@@ -140,7 +141,12 @@ final class InfoCall implements VectorNode {
                                     histograms.add(new FloatHistogram[steps]);
                                     return rows.add(each.labels(), each.drops());
                                 });
-                if (filled.get(place)) { throw new QueryException("vector cannot contain metrics with the same labelset"); } filled.set(place); columns.get(place)[step] = input.values()[index];
+                if (filled.get(place)) {
+                    throw new QueryException(
+                            "vector cannot contain metrics with the same labelset");
+                }
+                filled.set(place);
+                columns.get(place)[step] = input.values()[index];
                 histograms.get(place)[step] = input.histogram(index);
             }
         }
@@ -211,7 +217,9 @@ final class InfoCall implements VectorNode {
         for (int row : metrics.values()) {
             infos.values()
                     .shape()
-                    .labels(row).filter(name -> !labels.has(name)).forEachLabel((name, value) -> add(name, value, added));
+                    .labels(row)
+                    .filter(name -> !labels.has(name))
+                    .forEachLabel((name, value) -> add(name, value, added));
         }
         LabelsBuilder builder = labels.toBuilder();
         added.forEach(builder::set);

@@ -1,7 +1,8 @@
 package tocsin.promql.eval;
 
-import java.util.Set;
 import tocsin.promql.ast.Expr;
+
+import java.util.Set;
 
 /// Which expressions give the same at each step, and so are evaluated once.
 final class Invariance {
@@ -12,7 +13,8 @@ final class Invariance {
                     "day_of_week",
                     "day_of_year",
                     "end",
-                    "hour", "info",
+                    "hour",
+                    "info",
                     "minute",
                     "month",
                     "predict_linear",

@@ -7,25 +7,32 @@ import tocsin.labels.LabelsBuilder;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.histogram.Histograms;
 import tocsin.promql.histogram.Tally;
-import tocsin.promql.maths.GoNumber;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.StaleMarker;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Reads a series and its values: `up{job="x"} 1 _ 0+1x10 stale {{count:3 sum:2}}`.
 public final class SeriesNotation {
     private static final Pattern REPEATED =
-            Pattern.compile("^(.+?)(?:([+-])([^+-].*|[+-].*))?x(\\d+)$");
+            Pattern.compile("^(.+?)(?:(?<![0-9.][eE])([+-])(.+))?x(\\d+)$");
+    private static final String DECIMAL = "[0-9.][0-9._]*(?:[eE][+-]?\\d+|[smhdwy][0-9smhdwy]*)?";
+    private static final Pattern ITEM =
+            Pattern.compile(
+                    "stale|_(?:x\\d+)?|[+-]?(?:%1$sx\\d+|(?:%1$s|(?i:inf|nan))(?:[+-]%1$sx\\d+)?)"
+                            .formatted(DECIMAL));
     private static final Pattern TAIL = Pattern.compile("^(?:([+-])(\\{\\{.*?}}))?(?:x(\\d+))?$");
     private static final Pattern LABEL_NAME = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
 
     private final String text;
+    private final Set<String> names = new HashSet<>();
     private int at;
 
     private SeriesNotation(String text) {
@@ -50,6 +57,9 @@ public final class SeriesNotation {
     public static Described parse(String line) {
         var notation = new SeriesNotation(line.strip());
         Labels labels = notation.labels();
+        if (notation.at > 0 && notation.peek() != 0 && !Character.isWhitespace(notation.peek())) {
+            throw notation.error("a space before the values");
+        }
         return new Described(labels, notation.values());
     }
 
@@ -57,7 +67,12 @@ public final class SeriesNotation {
     ///
     /// @throws IllegalArgumentException when they are not well formed
     public static Labels labels(String text) {
-        return new SeriesNotation(text.strip()).labels();
+        var notation = new SeriesNotation(text.strip().replaceFirst("^([\\w:]+)\\s+\\{", "$1{"));
+        Labels labels = notation.labels();
+        if (notation.at < notation.text.length()) {
+            throw notation.error("the end of the labels");
+        }
+        return labels;
     }
 
     /// Reads values alone.
@@ -88,8 +103,9 @@ public final class SeriesNotation {
         while (at < text.length() && " \t{@".indexOf(text.charAt(at)) < 0) {
             at++;
         }
-        if (at > start) {
-            builder.set(Labels.METRIC_NAME, text.substring(start, at));
+        String metric = text.substring(start, at);
+        if (!metric.isEmpty() && !LABEL_NAME.matcher(metric.replace(':', '_')).matches()) {
+            throw error("a metric name instead of " + metric);
         }
         if (peek() == '{' && !text.startsWith("{{", at)) {
             at++;
@@ -97,7 +113,7 @@ public final class SeriesNotation {
                 skipSpaces();
             }
         }
-        return builder.build();
+        return (metric.isEmpty() ? builder : builder.set(Labels.METRIC_NAME, metric)).build();
     }
 
     /// Reads a label, or the end of them.
@@ -107,14 +123,20 @@ public final class SeriesNotation {
             at++;
             return false;
         }
-        String name = isQuote(peek()) ? quoted() : name();
+        boolean isQuoted = isQuote(peek());
+        String name = isQuoted ? quoted() : name();
+        if (!names.add(name)) {
+            throw error("the label " + name + " only once");
+        }
         skipSpaces();
         if (peek() == '=') {
             at++;
             skipSpaces();
             into.set(name, quoted());
-        } else {
+        } else if (isQuoted) {
             into.set(Labels.METRIC_NAME, name);
+        } else {
+            throw error("\"=\"");
         }
         skipSpaces();
         if (peek() == ',') {
@@ -176,6 +198,9 @@ public final class SeriesNotation {
     }
 
     private void numbers(String item, List<@Nullable Value> into) {
+        if (!ITEM.matcher(item).matches()) {
+            throw error("a value such as 1, 1x5, 1+2x5, _ or stale instead of " + item);
+        }
         if (item.equals("_")) {
             into.add(null);
             return;
@@ -207,10 +232,7 @@ public final class SeriesNotation {
     }
 
     private double number(String item) {
-        Double plain = GoNumber.parse(item);
-        if (plain != null) {
-            return plain;
-        }
+
         Expr expr;
         try {
             expr = Parser.parse(item, ParserOptions.ALL);

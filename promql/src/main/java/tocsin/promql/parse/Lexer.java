@@ -1,14 +1,16 @@
 package tocsin.promql.parse;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
+
 import tocsin.labels.Quoting;
 import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.parse.Token.Kind;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 
 /// Cuts a query into tokens. An error ends the stream; the parser meets it when it gets there, so
 /// that of two errors the first in the text is told.
@@ -192,11 +194,16 @@ final class Lexer {
         if (index >= query.length()) {
             return "'\\x00'";
         }
-        int c = query.codePointAt(index); String escaped = Quoting.quote(Character.toString(c));
-String shown = c == '"' ? "\"" : escaped.substring(1, escaped.length() - 1).replace("'", "\\'");
-// Pasted text brings invisible characters, and look-alikes of quotes and dashes.
-boolean needsName = c > 0x7f && !Character.isLetter(c) && Character.isDefined(c);
-return "'" + shown + "'" + (needsName ? " (" + Character.getName(c).toLowerCase(Locale.ROOT) + ")" : "");
+        int c = query.codePointAt(index);
+        String escaped = Quoting.quote(Character.toString(c));
+        String shown =
+                c == '"' ? "\"" : escaped.substring(1, escaped.length() - 1).replace("'", "\\'");
+        // Pasted text brings invisible characters, and look-alikes of quotes and dashes.
+        boolean needsName = c > 0x7f && !Character.isLetter(c) && Character.isDefined(c);
+        return "'"
+                + shown
+                + "'"
+                + (needsName ? " (" + Character.getName(c).toLowerCase(Locale.ROOT) + ")" : "");
     }
 
     private void word() {

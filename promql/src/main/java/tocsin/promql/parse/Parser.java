@@ -1,9 +1,5 @@
 package tocsin.promql.parse;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import tocsin.labels.Matcher;
 import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Expr;
@@ -14,6 +10,11 @@ import tocsin.promql.ast.Function;
 import tocsin.promql.ast.Functions;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.parse.Token.Kind;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /// Reads PromQL by recursive descent.
 public final class Parser {
@@ -83,7 +84,8 @@ public final class Parser {
         if (parser.cursor.peek().kind() != Kind.EOF) {
             throw parser.cursor.unexpected("", "");
         }
-        new TypeCheck(text).check(found); return found.matchers();
+        new TypeCheck(text).check(found);
+        return found.matchers();
     }
 
     private Expr expression(int above) {

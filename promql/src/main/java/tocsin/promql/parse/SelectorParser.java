@@ -1,7 +1,5 @@
 package tocsin.promql.parse;
 
-import java.util.ArrayList;
-import java.util.List;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
@@ -9,6 +7,9 @@ import tocsin.promql.ast.Expr.Extension;
 import tocsin.promql.ast.Expr.Modifiers;
 import tocsin.promql.ast.Expr.VectorSelector;
 import tocsin.promql.parse.Token.Kind;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /// Selectors: a metric name, matchers in braces, or both.
 final class SelectorParser {

@@ -1,11 +1,12 @@
 package tocsin.promql.parse;
 
-import java.util.List;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Expr.Cardinality;
 import tocsin.promql.ast.Expr.Matching;
 import tocsin.promql.ast.Function;
 import tocsin.promql.ast.ValueType;
+
+import java.util.List;
 
 /// Checks what the grammar cannot: types, arity, matching. The first error in depth-first order is
 /// told.
@@ -41,9 +42,18 @@ final class TypeCheck {
             case Expr.Subquery subquery -> check(subquery.inner());
             case Expr.NumberLiteral _ -> {}
             case Expr.StringLiteral _ -> {}
-            case Expr.VectorSelector selector -> checkSelector(selector); case Expr.MatrixSelector(var selector, _) -> checkSelector(selector); } }
+            case Expr.VectorSelector selector -> checkSelector(selector);
+            case Expr.MatrixSelector(var selector, _) -> checkSelector(selector);
+        }
+    }
 
-private void checkSelector(Expr.VectorSelector selector) { if (selector.matchers().stream().allMatch(matcher -> matcher.matches(""))) { throw error(selector.position(), "vector selector must contain at least one non-empty matcher"); } }
+    private void checkSelector(Expr.VectorSelector selector) {
+        if (selector.matchers().stream().allMatch(matcher -> matcher.matches(""))) {
+            throw error(
+                    selector.position(),
+                    "vector selector must contain at least one non-empty matcher");
+        }
+    }
 
     private void expect(Expr expr, ValueType wanted, String context) {
         check(expr);
@@ -84,10 +94,13 @@ private void checkSelector(Expr.VectorSelector selector) { if (selector.matchers
                 throw arity(call, "expected at most " + most, given);
             }
         }
-        // The second argument of info() filters labels, so all its matchers may match the empty string.
-boolean hasLabelFilter = function.name().equals("info") && given == 2;
-if (hasLabelFilter) { checkInfo(call.argument(1)); }
-for (int i = 0; i < (hasLabelFilter ? 1 : given); i++) {
+        // The second argument of info() filters labels, so all its matchers may match the empty
+        // string.
+        boolean hasLabelFilter = function.name().equals("info") && given == 2;
+        if (hasLabelFilter) {
+            checkInfo(call.argument(1));
+        }
+        for (int i = 0; i < (hasLabelFilter ? 1 : given); i++) {
             expect(
                     call.arguments().get(i),
                     function.argument(i),

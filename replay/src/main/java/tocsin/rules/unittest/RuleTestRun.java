@@ -9,6 +9,7 @@ import tocsin.loop.VirtualLoop;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
+import tocsin.promql.source.SeriesSource;
 import tocsin.replica.LoneReplication;
 import tocsin.rules.AlertState;
 import tocsin.rules.GroupOwnership;
@@ -36,6 +37,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /// Runs one test in virtual time: input up to each step, then all groups, then what is asserted for
 /// the time until the next step.
@@ -133,9 +135,31 @@ public final class RuleTestRun {
     /// @return what was not as expected; empty when all was
     public static List<Failure> run(
             RuleTestFile file, Test test, List<RuleGroupSpec> groups, Surroundings with) {
+        return run(file, test, groups, with, _ -> {});
+    }
+
+    /// Runs a test, then passes its input and recorded series to `inspect`.
+    public static List<Failure> run(
+            RuleTestFile file,
+            Test test,
+            List<RuleGroupSpec> groups,
+            Surroundings with,
+            Consumer<SeriesSource> inspect) {
         try {
             var run = new RuleTestRun(file, test, groups, with);
-            run.steps();
+            var input = new Input(test);
+            run.steps(input);
+            inspect.accept(run.series);
+            if (!run.failures.isEmpty()) {
+                input.firstIgnored()
+                        .ifPresent(line ->
+                                run.failures.add(
+                                        Failure.of(
+                                                test,
+                                                "input_series from \""
+                                                        + line
+                                                        + "\" on were ignored, as in promtool, because an empty line precedes them; use >- instead of > or |")));
+            }
             return run.failures;
         } catch (IllegalArgumentException e) {
             return List.of(Failure.of(test, String.valueOf(e.getMessage())));
@@ -151,8 +175,7 @@ public final class RuleTestRun {
         return sorted;
     }
 
-    private void steps() {
-        var input = new Input(test);
+    private void steps(Input input) {
         Instant end = test.end();
         Duration interval = file.evaluationInterval();
         for (Instant at = test.start(); !at.isAfter(end); at = at.plus(interval)) {

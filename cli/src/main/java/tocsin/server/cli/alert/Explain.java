@@ -16,6 +16,7 @@ import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Output;
 import tocsin.server.cli.output.Table;
+import tocsin.server.cli.output.TerminalStream;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ public final class Explain implements Callable<Integer> {
                         "  %s: %s\n"
                                 .formatted(
                                         ear.path("integration").asText(),
-                                        ear.path("why").asText()));
+                                        TerminalStream.oneLine(ear.path("why").asText())));
             }
         }
         List<JsonNode> history = new ArrayList<>();

@@ -2,6 +2,7 @@ package tocsin.server.cli.command;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.files.TextFiles;
 import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSettings;
 import tocsin.http.HttpSettings.Authorization;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -53,7 +53,7 @@ final class ClientSettings {
         var problems = new Problems();
         var reader = HttpConfigReader.forCommandLine(file.toAbsolutePath().resolveSibling(""));
         HttpSettings settings =
-                YamlReader.read(file.toString(), Files.readString(file), problems)
+                YamlReader.read(file.toString(), TextFiles.read(file), problems)
                         .map(top -> reader.read(Fields.of(top, problems)))
                         .orElse(HttpSettings.DEFAULT);
         if (!problems.isEmpty()) {

@@ -1,8 +1,9 @@
 package tocsin.server.cli.command;
 
+import tocsin.files.TextFiles;
+
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +15,7 @@ public final class CommandFiles {
     /// Reads all of standard input.
     public static String text(InputStream in) {
         try {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return TextFiles.decode(in.readAllBytes());
         } catch (IOException e) {
             throw new CommandException("cannot read standard input: " + e.getMessage());
         }

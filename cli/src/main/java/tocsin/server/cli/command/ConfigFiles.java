@@ -1,6 +1,7 @@
 package tocsin.server.cli.command;
 
 import tocsin.config.AlertmanagerFile;
+import tocsin.files.TextFiles;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
@@ -8,8 +9,6 @@ import tocsin.version.Version;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
-import java.nio.charset.MalformedInputException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -21,7 +20,7 @@ public final class ConfigFiles {
 
     public static String text(Path file) {
         try {
-            return Files.readString(file);
+            return TextFiles.read(file);
         } catch (IOException e) {
             throw new CommandException("open " + file + ": " + reason(e));
         }
@@ -30,7 +29,7 @@ public final class ConfigFiles {
     private static String reason(IOException e) {
         return switch (e) {
             case NoSuchFileException _ -> "no such file or directory";
-            case MalformedInputException _ -> "is not UTF-8 text";
+
             default -> String.valueOf(e.getMessage());
         };
     }

@@ -61,7 +61,8 @@ public final class CheckConfig implements Callable<Integer> {
     private boolean check(Path file, String text) {
         var problems = new Problems();
         Optional<AlertmanagerFile.Read> read = ConfigFiles.reader().read(file, text, problems);
-        if (read.isEmpty()) {
+        problems.tolerated().forEach(problems::add);
+        if (read.isEmpty() || !problems.isEmpty()) {
             return failed(file, problems.report().strip());
         }
         read.get()

@@ -1,5 +1,7 @@
 package tocsin.server.cli.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 
 import org.jspecify.annotations.Nullable;
@@ -59,7 +61,7 @@ public final class TemplateRenderCommand implements Callable<Integer> {
             throw new CommandException("--template.data and --template.group exclude each other");
         }
         try {
-            globals.streams().out().print(render());
+            globals.streams().out().writeBytes(render().getBytes(UTF_8));
             return 0;
         } catch (TemplateException e) {
             throw new CommandException(String.valueOf(e.getMessage()));

@@ -141,7 +141,10 @@ public record Output(Style style, GoLayout dates, PrintStream out) {
         var labels = new java.util.TreeMap<String, String>(Labels.BYTE_ORDER);
         object.properties().forEach(each -> labels.put(each.getKey(), each.getValue().asText()));
         return labels.entrySet().stream()
-                .map(each -> each.getKey() + "=" + Quoting.quote(each.getValue()))
+                .map(each ->
+                        TerminalStream.oneLine(each.getKey())
+                                + "="
+                                + Quoting.quote(each.getValue()))
                 .collect(Collectors.joining(" "));
     }
 

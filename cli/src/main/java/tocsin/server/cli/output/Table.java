@@ -3,6 +3,7 @@ package tocsin.server.cli.output;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Columns as Go's tabwriter lays them out for amtool: every cell, also the last of a line, is
 /// padded to the widest of its column and two blanks more. An open header's last cell is not, and
@@ -25,7 +26,7 @@ public final class Table {
     }
 
     public void line(String... cells) {
-        lines.add(List.of(cells));
+        lines.add(Stream.of(cells).map(TerminalStream::oneLine).toList());
     }
 
     public void print(PrintStream out) {

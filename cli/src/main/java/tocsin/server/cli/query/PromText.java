@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import tocsin.labels.Labels;
 import tocsin.labels.Quoting;
 import tocsin.server.cli.output.Output;
+import tocsin.server.cli.output.TerminalStream;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -75,11 +76,15 @@ final class PromText {
         var labels = new TreeMap<String, String>(Labels.BYTE_ORDER);
         metric.properties().forEach(each -> labels.put(each.getKey(), each.getValue().asText()));
         String name = labels.remove(Labels.METRIC_NAME);
+        name = name == null ? null : TerminalStream.oneLine(name);
         if (labels.isEmpty() && name != null) {
             return name;
         }
         return labels.entrySet().stream()
-                .map(each -> each.getKey() + "=" + Quoting.quote(each.getValue()))
+                .map(each ->
+                        TerminalStream.oneLine(each.getKey())
+                                + "="
+                                + Quoting.quote(each.getValue()))
                 .collect(Collectors.joining(", ", (name == null ? "" : name) + "{", "}"));
     }
 }

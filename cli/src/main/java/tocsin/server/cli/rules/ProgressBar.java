@@ -1,5 +1,7 @@
 package tocsin.server.cli.rules;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.Console;
 import java.io.PrintStream;
 import java.util.Locale;
@@ -31,7 +33,7 @@ final class ProgressBar {
         int full = (int) Math.round(WIDTH * done);
         double spent = (System.nanoTime() - began) / 1e9;
         double left = done > 0 ? spent / done - spent : 0;
-        err.print(
+        draw(
                 String.format(
                         Locale.ROOT,
                         "\r%s [%s%s] %3d%%  %.0f s left ",
@@ -40,13 +42,17 @@ final class ProgressBar {
                         " ".repeat(WIDTH - full),
                         percent,
                         left));
-        err.flush();
     }
 
     void done() {
         if (terminal) {
-            err.print("\r\u001b[K");
-            err.flush();
+            draw("\r\u001b[K");
         }
+    }
+
+    /// Writes bytes, because printing would escape the control characters.
+    private void draw(String text) {
+        err.writeBytes(text.getBytes(UTF_8));
+        err.flush();
     }
 }

@@ -61,6 +61,7 @@ public record RuleCheck(
         var problems = new Problems();
         var syntax = RuleTemplates.checking(RuleSyntax.of(Features.parser(features)));
         List<RuleGroupSpec> groups = RuleFile.read(name, text, syntax, unknown, problems);
+        problems.warnings().forEach(warning -> streams.err().print("  WARNING: " + warning + "\n"));
         if (!problems.isEmpty()) {
             failed(problems.all().stream().map(Problems.Problem::toString).toList());
             return Verdict.BAD;

@@ -1,10 +1,14 @@
 package tocsin.server.cli.rules;
 
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.config.rules.RuleTemplates;
+import tocsin.labels.Patterns;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.rules.RuleFile;
@@ -22,12 +26,11 @@ import tocsin.yaml.Problems;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /// `test rules`: runs unit tests of rules, and of the way of their alerts to receivers.
 @Command(name = "rules", description = "Unit tests for rules and routing.")
@@ -40,7 +43,7 @@ public final class TestRules implements Callable<Integer> {
     @Option(names = "--diff", description = "Tell only what differs.")
     boolean diff;
 
-    @Option(names = "--debug", description = "Accepted for compatibility.", hidden = true)
+    @Option(names = "--debug", description = "Print the input and recorded series of each test.")
     boolean debug;
 
     @Option(
@@ -75,7 +78,7 @@ public final class TestRules implements Callable<Integer> {
         try {
             return run.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(Pattern.compile(String.join("|", run)));
+                    : Optional.of(Patterns.compile(String.join("|", run)));
         } catch (PatternSyntaxException e) {
             throw new CommandException("--run: " + e.getMessage());
         }
@@ -89,7 +92,7 @@ public final class TestRules implements Callable<Integer> {
         try {
             tests = TestFileReader.read(file, ConfigFiles.text(file), problems);
             groups = groups(tests, problems);
-            surroundings = surroundings(routing(tests));
+            surroundings = surroundings(routing(tests), tests.evaluationInterval());
         } catch (CommandException e) {
             return whole(file, List.of(String.valueOf(e.getMessage())), report);
         }
@@ -102,10 +105,29 @@ public final class TestRules implements Callable<Integer> {
             if (wanted.filter(pattern -> !pattern.matcher(test.name()).find()).isPresent()) {
                 continue;
             }
-            List<Failure> found = RuleTestRun.run(tests, test, groups, surroundings);
+            List<Failure> found =
+                    debug
+                            ? runWithDump(tests, test, groups, surroundings)
+                            : RuleTestRun.run(tests, test, groups, surroundings);
             report.add(file, test.name(), found);
             failures.addAll(found);
         }
+        return failures;
+    }
+
+    private List<Failure> runWithDump(
+            RuleTestFile tests,
+            Test test,
+            List<RuleGroupSpec> groups,
+            RuleTestRun.Surroundings surroundings) {
+        PrintStream out = globals.streams().out();
+        String name =
+                test.name().isEmpty() ? "unnamed#" + tests.tests().indexOf(test) : test.name();
+        out.print("DEBUG: Starting test " + name + "\n");
+        List<Failure> failures =
+                RuleTestRun.run(
+                        tests, test, groups, surroundings, series -> SeriesDump.print(series, out));
+        out.print("DEBUG: Test " + name + " finished\n");
         return failures;
     }
 
@@ -133,12 +155,13 @@ public final class TestRules implements Callable<Integer> {
         return Optional.ofNullable(tests.file().getParent()).orElse(Path.of(""));
     }
 
-    private RuleTestRun.Surroundings surroundings(Optional<PipelineConfig> routing) {
+    private RuleTestRun.Surroundings surroundings(
+            Optional<PipelineConfig> routing, Duration subqueryStep) {
         var options =
                 new EngineOptions(
                         Features.parser(globals.features),
                         EngineOptions.SERVER.lookback(),
-                        EngineOptions.SERVER.subqueryStep(),
+                        () -> subqueryStep,
                         Features.delayedNameRemoval(globals.features),
                         false,
                         false);

@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import tocsin.files.TextFiles;
 import tocsin.server.cli.command.AlertmanagerApi;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
@@ -17,7 +18,6 @@ import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.output.Json;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,9 +75,7 @@ public final class SilenceImport implements Callable<Integer> {
     private JsonNode read() {
         try {
             String text =
-                    file == null
-                            ? CommandFiles.text(globals.streams().in())
-                            : Files.readString(file);
+                    file == null ? CommandFiles.text(globals.streams().in()) : TextFiles.read(file);
             JsonNode silences = Json.MAPPER.readTree(text);
             if (!silences.isArray()) {
                 throw new CommandException(
@@ -86,7 +84,7 @@ public final class SilenceImport implements Callable<Integer> {
             return silences;
         } catch (JsonProcessingException e) {
             throw new CommandException(
-                    "couldn't unmarshal input data, is it JSON?: " + e.getOriginalMessage());
+                    "couldn't unmarshal input data, is it JSON?: " + describe(e));
         } catch (IOException e) {
             throw new CommandException("cannot read " + file + ": " + e.getMessage());
         }
@@ -121,5 +119,12 @@ public final class SilenceImport implements Callable<Integer> {
                     .print("Error adding silence id='" + id + "': " + cause.getMessage() + "\n");
             return false;
         }
+    }
+
+    private static String describe(JsonProcessingException e) {
+        String cause = String.valueOf(e.getOriginalMessage());
+        boolean isComment = cause.contains("character ('/'") || cause.contains("character ('#'");
+        return (e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ")
+                + (isComment ? "JSON does not allow comments" : cause);
     }
 }
