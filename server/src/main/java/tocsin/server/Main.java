@@ -102,16 +102,14 @@ public final class Main {
     /// Reloads when asked, and, with an interval, when files were written.
     private static void untilStopped(Signals signals, Assembly assembly, Duration interval)
             throws InterruptedException {
-        String standing = assembly.filesRead();
+
         while (true) {
             Optional<Signals.Request> asked =
                     interval.isZero() ? Optional.of(signals.take()) : signals.take(interval);
             if (asked.equals(Optional.of(Signals.Request.STOP))) {
                 return;
             }
-            String now = assembly.files();
-            if (asked.isPresent() || !now.equals(standing)) {
-                standing = now;
+            if (asked.isPresent() || assembly.filesChanged()) {
                 assembly.reload();
             }
         }

@@ -1,5 +1,8 @@
 package tocsin.server.lifecycle;
 
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
@@ -59,10 +62,34 @@ public final class Signals {
                                         case "hashCode" -> System.identityHashCode(self);
                                         default -> name;
                                     });
-            signal.getMethod("handle", signal, handler)
-                    .invoke(null, signal.getConstructor(String.class).newInstance(name), callback);
+            Object named = signal.getConstructor(String.class).newInstance(name);
+            var install = signal.getMethod("handle", signal, handler);
+            if (handler.getField("SIG_IGN")
+                    .get(null)
+                    .equals(install.invoke(null, named, callback))) {
+                stopIgnoring((Integer) signal.getMethod("getNumber").invoke(named));
+                install.invoke(null, named, callback);
+            }
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot listen to SIG" + name, e);
+        }
+    }
+
+    /// The JVM installs no handler for a signal that was ignored at start-up, as SIGHUP is under
+    /// `nohup`. The default action would end the process, so `getpid` stands in as a harmless
+    /// handler.
+    @SuppressWarnings("restricted")
+    private static void stopIgnoring(int number) {
+        Linker linker = Linker.nativeLinker();
+        var libc = linker.defaultLookup();
+        var signal =
+                linker.downcallHandle(
+                        libc.findOrThrow("signal"),
+                        FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
+        try {
+            signal.invokeExact(number, libc.findOrThrow("getpid"));
+        } catch (Throwable e) {
+            throw new IllegalStateException("cannot stop ignoring signal " + number, e);
         }
     }
 

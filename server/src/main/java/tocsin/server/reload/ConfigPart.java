@@ -9,6 +9,7 @@ import tocsin.config.AlertmanagerFile;
 import tocsin.config.RuleFiles;
 import tocsin.config.TocsinFile;
 import tocsin.config.rules.RuleTemplates;
+import tocsin.files.TextFiles;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
 import tocsin.notify.Receiver;
@@ -25,10 +26,8 @@ import tocsin.yaml.Problems;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -39,7 +38,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,13 +55,14 @@ public final class ConfigPart {
     private final ProcessMetrics metrics;
     private final Network network;
     private final Quarantine ruleFiles;
+    private final boolean watches;
     private volatile Optional<Loaded> current = Optional.empty();
     private volatile Optional<Instant> refused = Optional.empty();
 
     /// The patterns of all files that the configuration names.
     private volatile List<String> globs;
 
-    private volatile String standingRead = "";
+    private volatile String versionRead = "";
 
     /// What all files say.
     ///
@@ -89,7 +88,8 @@ public final class ConfigPart {
         this.file = options.configFile();
         this.own = options.tocsinConfig();
         this.ruleGlobs = options.rules();
-        this.globs = ruleGlobs;
+        this.globs = List.of();
+        this.watches = !options.reloadInterval().isZero();
         this.alerting = options.alerting();
         this.syntax = QueryPart.syntax(options.query());
         this.metrics = metrics;
@@ -114,22 +114,31 @@ public final class ConfigPart {
     public Loaded read() throws StartException {
         LOG.atInfo().addKeyValue("file", file).log("Loading configuration file");
         var problems = new Problems();
-        String written = standingOfConfiguration();
+        // Versions are taken before reading and kept if it fails, so that each change causes one
+        // reload.
+        String written = versionOfMainFiles();
+        versionRead = written + WatchedFiles.version(globs);
         String text = text(file);
         TocsinFile.Read tocsin =
                 own.isPresent()
                         ? TocsinFile.read(own.get(), text(own.get()), problems).with(this::flagged)
                         : TocsinFile.Read.DEFAULTS.with(this::flagged);
+        var globs = new ArrayList<>(ruleGlobs);
+        globs.addAll(tocsin.ruleFiles());
+        if (watches) {
+            this.globs =
+                    Stream.concat(
+                                    globs.stream(),
+                                    AlertmanagerFile.templateGlobs(file, text).stream())
+                            .toList();
+            versionRead = written + WatchedFiles.version(this.globs);
+        }
         checkAlertmanagers(tocsin, problems);
         Optional<AlertmanagerFile.Read> routing =
                 reader.read(file, text, tocsin.outgoing().mustache(), problems)
                         .map(read -> read.with(tocsin.outgoing().terms()));
         routing.ifPresent(read -> tocsin.outgoing().names().accept(names(read)));
-        var globs = new ArrayList<>(ruleGlobs);
-        globs.addAll(tocsin.ruleFiles());
-        var read = new ArrayList<>(globs);
-        routing.ifPresent(found -> read.addAll(found.templates()));
-        written += standing(read);
+
         List<RuleGroupSpec> rules = rules(globs, tocsin, problems);
         if (routing.isEmpty() || !problems.isEmpty()) {
             throw new StartException(problems.report().strip());
@@ -137,8 +146,7 @@ public final class ConfigPart {
         routing.get()
                 .warnings()
                 .forEach(warning -> LOG.atWarn().addKeyValue("file", file).log(warning));
-        this.globs = List.copyOf(read);
-        standingRead = written;
+
         metrics.quarantined(ruleFiles.quarantined().size());
         LOG.atInfo()
                 .addKeyValue("file", file)
@@ -198,29 +206,13 @@ public final class ConfigPart {
         return current.map(Loaded::own).orElse(TocsinFile.Read.DEFAULTS);
     }
 
-    /// A word for how the files stand on the disk; another one when any was written since.
-    public String standing() {
-        return standingOfConfiguration() + standing(globs);
+    /// Whether a file has changed since the last attempt to load the configuration.
+    public boolean hasChanged() {
+        return !versionRead.equals(versionOfMainFiles() + WatchedFiles.version(globs));
     }
 
-    /// The word for how they stood before they were read the last time.
-    public String standingRead() {
-        return standingRead;
-    }
-
-    private String standingOfConfiguration() {
-        return standing(Stream.concat(Stream.of(file), own.stream()).map(Path::toString).toList());
-    }
-
-    private static String standing(List<String> files) {
-        var folders = new TreeSet<Path>();
-        for (String each : files) {
-            Path folder = Path.of(each).toAbsolutePath().getParent();
-            if (folder != null) {
-                folders.add(folder);
-            }
-        }
-        return FileStanding.of(folders) + "\n";
+    private String versionOfMainFiles() {
+        return WatchedFiles.version(file) + own.map(WatchedFiles::version).orElse("");
     }
 
     /// A reload was refused, by whatever part: the configuration before it runs on.
@@ -264,15 +256,13 @@ public final class ConfigPart {
 
     private String text(Path path) throws StartException {
         try {
-            return Files.readString(path);
+            return TextFiles.read(path);
         } catch (NoSuchFileException e) {
             throw new StartException("cannot read the configuration " + path + ": no such file", e);
         } catch (AccessDeniedException e) {
             throw new StartException(
                     "cannot read the configuration " + path + ": permission denied", e);
-        } catch (MalformedInputException e) {
-            throw new StartException(
-                    "cannot read the configuration " + path + ": is not UTF-8 text", e);
+
         } catch (IOException e) {
             throw new StartException(
                     "cannot read the configuration " + path + ": " + e.getMessage(), e);

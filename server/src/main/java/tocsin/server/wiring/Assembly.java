@@ -338,14 +338,9 @@ public final class Assembly {
         }
     }
 
-    /// A word for how the configuration's files stand; another one when any was written since.
-    public String files() {
-        return config.standing();
-    }
-
-    /// The word for how they stood when they were read the last time.
-    public String filesRead() {
-        return config.standingRead();
+    /// Whether a configuration file has changed since it was last read.
+    public boolean filesChanged() {
+        return config.hasChanged();
     }
 
     /// The addresses listened on.
