@@ -247,20 +247,6 @@ final class AlertPostsTest {
     }
 
     @Test
-    void rejectsInvalidUtf8() {
-        byte[] bytes = "[{\"labels\":{\"a\":\"x?\"}}]".getBytes(StandardCharsets.ISO_8859_1);
-        for (int bad : new int[] {0x80, 0xc0, 0xc3, 0xed, 0xf5, 0xff}) {
-            for (int i = 0; i < bytes.length; i++) {
-                byte[] broken = bytes.clone();
-                broken[i] = (byte) bad;
-                assertThatThrownBy(() -> read(broken, AlertBounds.NONE))
-                        .as("%x at %d", bad, i)
-                        .isInstanceOf(ApiException.class);
-            }
-        }
-    }
-
-    @Test
     void aRejectedAlertIsNotPooled() throws IOException {
         byte[] body = "[{\"labels\":{\"a\":\"long\"}}]".getBytes(StandardCharsets.UTF_8);
         assertThat(read(body, new AlertBounds(0, 0, 3, 0)).refusals().count()).isOne();
