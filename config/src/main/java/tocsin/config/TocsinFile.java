@@ -184,7 +184,8 @@ public final class TocsinFile {
                         fields.duration("for_outage_tolerance")
                                 .orElse(defaults.restoration().outageTolerance()),
                         fields.duration("for_grace_period")
-                                .orElse(defaults.restoration().gracePeriod())));
+                                .orElse(defaults.restoration().gracePeriod())),
+                fields.duration("late_data_tolerance"));
     }
 
     private static Downtime downtime(String word) {

@@ -13,13 +13,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// What becomes of the result of an alerting rule: the next state of each alert, what is handed to
 /// the pipeline, and the series `ALERTS` and `ALERTS_FOR_STATE`. Confined to the rules loop.
 final class AlertingRules {
     private final RuleStates states;
-    private final Doubts doubts = new Doubts();
+    private final ClockSkewGuard doubts = new ClockSkewGuard();
     private final RuleContext.Standing standing;
+    private Set<String> loadedKeys = Set.of();
 
     AlertingRules(RuleStates states, RuleContext.Standing standing) {
         this.states = states;
@@ -34,13 +38,22 @@ final class AlertingRules {
     record Outcome(List<Sample> samples, List<Alert> toSend, boolean fires, boolean overtaken) {}
 
     /// Where and when a rule was evaluated.
+    ///
+    /// @param scope selects the alerts that this evaluation decides; the others keep their state
+    /// @param current the time of the group's evaluation; later than the tick's if it was deferred
     record Turn(
             Rule rule,
             RuleSpec.Alerting spec,
             GroupRun.Tick tick,
             long sampleMillis,
             Duration interval,
-            int limit) {
+            int limit,
+            Predicate<Labels> scope,
+            Instant current) {
+        boolean isDeferred() {
+            return current.isAfter(slot());
+        }
+
         Instant slot() {
             return tick.slot();
         }
@@ -81,13 +94,18 @@ final class AlertingRules {
                             sent,
                             turn.slot()));
         }
+        List<RuleAlert> held =
+                known.values().stream()
+                        .filter(alert -> !turn.scope().test(alert.labels()))
+                        .toList();
+        held.forEach(alert -> known.remove(alert.labels().fingerprint()));
         overtaken |= known.values().removeIf(alert -> isAhead(alert, turn.tick()));
         known.forEach((fingerprint, alert) ->
                 next.put(
                         fingerprint,
                         alert.evaluated(
                                 next(turn, fingerprint, alert.state(), false), turn.slot())));
-        return conclude(turn, next, overtaken);
+        return conclude(turn, next, held, overtaken);
     }
 
     private Optional<AlertState> next(
@@ -109,7 +127,8 @@ final class AlertingRules {
         return wasFiring && after.filter(AlertState.Firing.class::isInstance).isPresent();
     }
 
-    private Outcome conclude(Turn turn, Map<Fingerprint, RuleAlert> next, boolean overtaken)
+    private Outcome conclude(
+            Turn turn, Map<Fingerprint, RuleAlert> next, List<RuleAlert> held, boolean overtaken)
             throws EvaluationException {
         long active = next.values().stream().filter(AlertingRules::isActive).count();
         if (turn.limit() > 0 && active > turn.limit()) {
@@ -125,19 +144,53 @@ final class AlertingRules {
         var toSend = new ArrayList<Alert>();
         boolean fires = false;
         for (RuleAlert alert : next.values()) {
-            RuleAlert kept = alert;
-            if (!turn.tick().quiet()
-                    && alert.needsSending(turn.slot(), standing.settings().resendDelay())) {
-                kept = alert.sent(turn.slot());
-                // What is caught up fires now, however long ago its slot was.
-                Instant at = turn.tick().isPast() ? states.now() : turn.slot();
-                toSend.add(toSend(turn.rule(), turn.interval(), turn.slot(), at, alert));
-            }
-            states.put(turn.rule().key(), kept);
+            states.put(
+                    turn.rule().key(),
+                    turn.isDeferred()
+                            ? sendDeferred(turn, alert, toSend)
+                            : sendIfDue(turn, alert, toSend));
             addSamples(turn.spec(), turn.sampleMillis(), alert, samples);
             fires |= alert.state().orElse(null) instanceof AlertState.Firing;
         }
+        held.forEach(alert -> states.put(turn.rule().key(), sendIfDue(turn, alert, toSend)));
         return new Outcome(samples, toSend, fires, overtaken);
+    }
+
+    private RuleAlert sendIfDue(Turn turn, RuleAlert alert, List<Alert> toSend) {
+        if (turn.tick().quiet()
+                || !alert.needsSending(turn.slot(), standing.settings().resendDelay())) {
+            return alert;
+        }
+        // An alert from a missed evaluation must not arrive already expired.
+        Instant validFrom = turn.tick().isPast() ? states.now() : turn.slot();
+        toSend.add(toSend(turn.rule(), turn.interval(), turn.slot(), validFrom, alert));
+        return alert.sent(turn.slot());
+    }
+
+    /// Sends the transitions that late samples reveal. If an alert both fired and resolved within
+    /// one backlog, its resolution waits for the resend delay, so that its group is flushed while
+    /// it fires.
+    private RuleAlert sendDeferred(Turn turn, RuleAlert alert, List<Alert> toSend) {
+        boolean due =
+                switch (alert.state().orElse(null)) {
+                    case AlertState.Firing _ -> alert.lastSentAt().isEmpty();
+                    case AlertState.Resolved resolved ->
+                            resolved.resolvedAt().equals(turn.slot())
+                                    && !alert.lastSentAt().equals(Optional.of(turn.current()));
+                    case null, default -> false;
+                };
+        if (!due) {
+            return alert;
+        }
+        // The pipeline orders updates by time: after earlier resends, before the current
+        // evaluation.
+        Instant updatedAt =
+                turn.current()
+                        .minusMillis(
+                                Duration.between(turn.slot(), turn.current())
+                                        .dividedBy(turn.interval()));
+        toSend.add(toSend(turn.rule(), turn.interval(), updatedAt, states.now(), alert));
+        return alert.sent(turn.current());
     }
 
     private static boolean isActive(RuleAlert alert) {
@@ -212,15 +265,15 @@ final class AlertingRules {
     }
 
     /// The alerts of a rule that are not over, for the API.
-    List<RuleAlert> active(Rule rule) {
-        return states.of(rule.key()).values().stream().filter(AlertingRules::isActive).toList();
+    List<RuleAlert> active(String ruleKey) {
+        return states.of(ruleKey).values().stream().filter(AlertingRules::isActive).toList();
     }
 
     /// The series that stood for the alerts of a rule before a slot.
     List<Labels> series(Rule rule, GroupRun.Tick tick) {
         var samples = new ArrayList<Sample>();
         if (rule.spec() instanceof RuleSpec.Alerting spec) {
-            active(rule).stream()
+            active(rule.key()).stream()
                     .filter(alert -> !isAhead(alert, tick))
                     .forEach(alert -> addSamples(spec, 0, alert, samples));
         }
@@ -232,7 +285,7 @@ final class AlertingRules {
     ///
     /// @param slot of the evaluation that is missing. Who stood still since may know less than
     ///   others by now, and what he says is as old as that
-    List<Alert> saidAgain(Rule rule, Duration interval, Instant slot) {
+    List<Alert> firingToResend(Rule rule, Duration interval, Instant slot) {
         var toSend = new ArrayList<Alert>();
         for (RuleAlert alert : states.of(rule.key()).values()) {
             if (alert.state().orElse(null) instanceof AlertState.Firing
@@ -258,13 +311,43 @@ final class AlertingRules {
         }
     }
 
-    /// Forgets how it stood with the alerts of a rule.
-    void forget(Rule rule, Instant slot) {
+    /// Drops the alerts of a rule that have not been evaluated since `cutoff`.
+    void forget(Rule rule, Instant cutoff) {
         for (RuleAlert alert : states.of(rule.key()).values()) {
-            if (alert.state().isPresent()) {
-                states.put(rule.key(), alert.evaluated(Optional.empty(), slot));
+            if (alert.evaluatedAt().isBefore(cutoff)) {
+                states.put(rule.key(), alert.evaluated(Optional.empty(), cutoff));
             }
         }
+    }
+
+    /// Replaces the alerts of a rule with those that it has in another group.
+    void copyState(String fromGroup, Rule rule, Instant at) {
+        forget(rule, at);
+        for (RuleAlert alert : states.of(rule.keyIn(fromGroup)).values()) {
+            states.put(rule.key(), alert.evaluated(alert.state(), at));
+        }
+    }
+
+    void rulesLoaded(List<Rule> rules) {
+        loadedKeys = rules.stream().map(Rule::key).collect(Collectors.toSet());
+    }
+
+    /// The groups that have alerts of this rule, but do not contain the rule on this member.
+    List<String> groupsWithOrphanedState(Rule rule) {
+        String suffix = rule.keySuffix();
+        return states.rules().stream()
+                .filter(key -> key.endsWith(suffix) && !loadedKeys.contains(key))
+                .map(key -> key.substring(0, key.length() - suffix.length()))
+                .toList();
+    }
+
+    boolean changedAfter(String group, List<Rule> rules, Instant time) {
+        return rules.stream().anyMatch(rule -> states.changedAfter(rule.keyIn(group), time));
+    }
+
+    /// A hash of the alert state that these rules have in a group.
+    long digest(String group, List<Rule> rules) {
+        return rules.stream().mapToLong(rule -> states.digest(rule.keyIn(group))).sum();
     }
 
     /// Takes over since when alerts were active that wait for their `for`.

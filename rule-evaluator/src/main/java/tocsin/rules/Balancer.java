@@ -10,10 +10,10 @@ import org.slf4j.LoggerFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Moves groups from the busiest member to others, once in a while, by what their evaluations were
 /// measured to cost. Only groups whose results all members see are moved: what is kept locally is
@@ -33,9 +33,6 @@ final class Balancer {
     private static final int MISSED = 5;
     private static final int MISSED_AT_FIRST = 1;
 
-    /// How long a group that was taken over stays.
-    private static final Duration KEEP = Duration.ofHours(1);
-
     private static final Logger LOG = LoggerFactory.getLogger(Balancer.class);
 
     private final RuleContext context;
@@ -44,9 +41,6 @@ final class Balancer {
     private final Counter taken;
 
     private final Map<String, Seen> seen = new HashMap<>();
-
-    /// Groups that were taken over, and until when they are not given away again.
-    private final Map<String, Instant> kept = new HashMap<>();
 
     /// What was seen of a group.
     ///
@@ -75,86 +69,85 @@ final class Balancer {
                         .register(registry);
     }
 
-    void balance(Collection<RuleGroup> groups) {
-        Placement placement = context.placement();
-        var placed = new ArrayList<Balance.Placed>();
-        Map<String, RuleGroup> byKey = new HashMap<>();
-        for (RuleGroup group : groups) {
-            String key = group.spec().key();
-            byKey.put(key, group);
-            if (group.isShared()) {
-                placed.add(
-                        new Balance.Placed(
-                                key, placement.ownerOf(key), cost(group), mayMove(group)));
-            }
-        }
-        rescue(byKey);
-        List<String> members = placement.members();
-        double own = Balance.loads(members, placed).getOrDefault(placement.self(), 0.0);
-        load.set(own);
+    void balance(Map<String, GroupScheduler> groups) {
+        seen.keySet().retainAll(groups.keySet());
+        groups.values().forEach(this::takeOverIfStalled);
+        List<String> members = context.members().ready();
+        List<Balance.Placed> placed =
+                groups.values().stream()
+                        .filter(scheduler -> scheduler.group().isShared())
+                        .flatMap(scheduler -> placement(scheduler, members).stream())
+                        .toList();
+        load.set(Balance.loads(members, placed).getOrDefault(context.self(), 0.0));
         for (Balance.Move move : Balance.moves(members, placed, MOST)) {
-            RuleGroup group = byKey.get(move.group());
-            if (move.from().equals(placement.self()) && group != null) {
-                placement.give(move.group(), move.to(), context.loop().now());
+            GroupScheduler scheduler = groups.get(move.group());
+            if (move.from().equals(context.self()) && scheduler != null) {
+                scheduler.ownership().handOver(move.to(), true);
                 moved.inc();
                 LOG.atInfo()
                         .addKeyValue("group", move.group())
                         .addKeyValue("to", move.to())
-                        .log("A group of rules moves to a member with less to do");
+                        .log("Moving rule group to a less loaded member");
             }
         }
-        placed.stream()
-                .filter(each -> each.member().equals(placement.self()))
-                .forEach(each -> placement.renew(each.group(), context.loop().now()));
     }
 
-    private boolean mayMove(RuleGroup group) {
-        return group.isIdle() && !kept.containsKey(group.spec().key());
+    private Optional<Balance.Placed> placement(GroupScheduler scheduler, List<String> members) {
+        OwnershipStateMachine ownership = scheduler.ownership();
+        boolean movable =
+                scheduler.isIdle()
+                        && ownership.isMovable()
+                        && ownership.candidates().containsAll(members);
+        return ownership
+                .owner()
+                .filter(members::contains)
+                .map(owner ->
+                        new Balance.Placed(
+                                scheduler.group().key(), owner, cost(scheduler), movable));
     }
 
-    /// A group whose owner does not evaluate it, for its rules are not loaded there or its
-    /// evaluation hangs, is taken over by the next in order that has it, and stays for a while.
-    private void rescue(Map<String, RuleGroup> groups) {
+    private void takeOverIfStalled(GroupScheduler scheduler) {
+        OwnershipStateMachine ownership = scheduler.ownership();
+        Seen progress = observe(scheduler);
+        var successors = new ArrayList<>(ownership.candidates());
+        ownership.owner().ifPresent(successors::remove);
+        int rank = successors.indexOf(context.self());
+        if (rank >= 0 && isStalled(progress, scheduler.group().interval(), rank)) {
+            LOG.atWarn()
+                    .addKeyValue("group", scheduler.group().key())
+                    .addKeyValue("owner", ownership.owner().orElse(""))
+                    .log("Taking over a rule group whose owner has stopped evaluating it");
+            taken.inc();
+            ownership.takeFromStalledOwner();
+        }
+    }
+
+    private Seen observe(GroupScheduler scheduler) {
         Instant now = context.loop().now();
-        seen.keySet().retainAll(groups.keySet());
-        groups.keySet().forEach(key -> look(key, now));
-        kept.values().removeIf(until -> until.isBefore(now));
-        groups.forEach((key, group) -> {
-            if (!group.isOwned() && isForsaken(group, now)) {
-                LOG.atWarn()
-                        .addKeyValue("group", key)
-                        .addKeyValue("owner", context.placement().ownerOf(key))
-                        .log("A group of rules is not evaluated by its owner; it is taken over");
-                taken.inc();
-                kept.put(key, now.plus(KEEP));
-                context.placement().take(key, now);
-                group.catchUp();
-            }
-        });
+        Instant slot = scheduler.recovery().lastEvaluation();
+        return seen.merge(
+                scheduler.group().key(),
+                new Seen(now, slot, now),
+                (before, _) ->
+                        before.slot().equals(slot) ? before : new Seen(before.first(), slot, now));
     }
 
-    private void look(String key, Instant now) {
-        Instant slot = context.marks().of(key).map(RuleGroupMark::slot).orElse(Instant.MIN);
-        Seen before = seen.getOrDefault(key, new Seen(now, slot, now));
-        seen.put(key, before.slot().equals(slot) ? before : new Seen(before.first(), slot, now));
-    }
-
-    /// Whether nobody evaluates a group, be it slots of long ago, and it is this member's turn to
-    /// do so: those before it may not have its rules either.
-    private boolean isForsaken(RuleGroup group, Instant now) {
-        String key = group.spec().key();
-        Seen known = seen.getOrDefault(key, new Seen(now, now, now));
-        boolean isNew = !known.slot().isAfter(known.first());
-        Duration slots = group.interval().multipliedBy(isNew ? MISSED_AT_FIRST : MISSED);
-        Duration turn = PATIENCE.multipliedBy(1 + context.placement().rank(key));
-        Instant latest = now.minus(slots).minus(turn);
-        return known.changed().isBefore(latest) && known.slot().isBefore(latest);
+    /// Each successor waits longer than the one before it, so that only one takes over.
+    private boolean isStalled(Seen progress, Duration interval, int rank) {
+        boolean isNew = !progress.slot().isAfter(progress.first());
+        Instant limit =
+                context.loop()
+                        .now()
+                        .minus(interval.multipliedBy(isNew ? MISSED_AT_FIRST : MISSED))
+                        .minus(PATIENCE.multipliedBy(1L + rank));
+        return progress.changed().isBefore(limit) && progress.slot().isBefore(limit);
     }
 
     /// As its owner measured it last.
-    private double cost(RuleGroup group) {
-        return context.marks()
-                .of(group.spec().key())
+    private double cost(GroupScheduler scheduler) {
+        RuleGroup group = scheduler.group();
+        return context.progress()
+                .of(scheduler.recovery().stateKey())
                 .map(mark -> (double) mark.took().toNanos() / group.interval().toNanos())
                 .orElse(0.0);
     }

@@ -1,8 +1,12 @@
 package tocsin.rules;
 
+import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// A compiled expression.
@@ -24,6 +28,32 @@ public interface Expression {
     /// @throws EvaluationException when there is no answer
     default Answer answer(long atMillis) throws EvaluationException {
         return new Answer(evaluate(atMillis), OptionalLong.empty());
+    }
+
+    /// Evaluates with each overdue series shifted forward, as if its newest sample were on time.
+    /// Blocks.
+    ///
+    /// @param overdue as in [LateInputs]
+    /// @throws EvaluationException if the query fails
+    default Answer answer(long atMillis, Map<Labels, Long> overdue) throws EvaluationException {
+        return answer(atMillis);
+    }
+
+    /// Finds the input series that lack recent samples. Blocks.
+    ///
+    /// @param grace how long a sample may be overdue before it is awaited
+    /// @param resuming whether to assume that the existing series are streaming, as seen before a
+    ///   takeover or reload
+    /// @throws EvaluationException if the storage fails
+    default LateInputs lateInputs(long atMillis, Duration grace, boolean resuming)
+            throws EvaluationException {
+        return LateInputs.NONE;
+    }
+
+    /// How far before the evaluation time it reads the embedded store; empty if it does not read
+    /// it.
+    default Optional<Duration> embeddedStoreReach() {
+        return Optional.empty();
     }
 
     /// Whether there are samples of that time for any of its selectors. Blocks.

@@ -1,15 +1,14 @@
 package tocsin.rules;
 
-import tocsin.labels.Labels;
 import tocsin.rules.RuleGroupMark.Kind;
-import tocsin.rules.SampleSink.Sample;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// One evaluation of one group at one slot: a rule begins once those that it depends on have been
 /// evaluated and written, so that each sees what those before it left; independent ones are
@@ -23,7 +22,9 @@ final class GroupRun {
     private final long startedNanos;
     private final BitSet begun = new BitSet();
     private final BitSet done = new BitSet();
+    private final Predicate<Rule> permitted;
     private int running;
+    private boolean complete = true;
 
     /// A slot of a group.
     ///
@@ -44,9 +45,16 @@ final class GroupRun {
             return new Tick(slot, true, Kind.CAUGHT_UP, true, true);
         }
 
-        /// The same, begun long after it was due.
-        Tick late() {
-            return new Tick(slot, owned, Kind.CAUGHT_UP, quiet, again);
+        boolean isLate(Instant now, Duration interval) {
+            return Duration.between(slot, now).compareTo(interval.dividedBy(2)) > 0;
+        }
+
+        /// A late evaluation of a shared group counts as caught up, because another member may have
+        /// continued the group during a process pause.
+        Tick asOf(Instant now, RuleGroup group) {
+            return group.isShared() && isLate(now, group.interval())
+                    ? new Tick(slot, owned, Kind.CAUGHT_UP, quiet, again)
+                    : this;
         }
 
         /// Whether nobody ran when it was due.
@@ -58,7 +66,13 @@ final class GroupRun {
     /// A run.
     ///
     /// @param over called on the loop at the end
-    GroupRun(RuleGroup group, RuleContext context, Tick tick, Consumer<GroupRun> over) {
+    GroupRun(
+            RuleGroup group,
+            RuleContext context,
+            Tick tick,
+            Predicate<Rule> permitted,
+            Consumer<GroupRun> over) {
+        this.permitted = permitted;
         this.group = group;
         this.context = context;
         this.tick = tick;
@@ -79,37 +93,28 @@ final class GroupRun {
         return Duration.ofNanos(context.loop().monotonicNanos() - startedNanos);
     }
 
-    void start() {
-        if (tick.again()) {
-            group.rules().forEach(Rule::leave);
-        }
+    /// Whether no rule's result was discarded.
+    boolean isComplete() {
+        return complete;
+    }
+
+    private boolean isPermitted(Rule rule) {
+        boolean result = permitted.test(rule);
+        complete &= result;
+        return result;
+    }
+
+    void start(Set<Rule> selected) {
         for (int i = 0; i < group.rules().size(); i++) {
             Rule rule = group.rules().get(i);
-            if (!tick.owned() && rule.spec() instanceof RuleSpec.Alerting) {
+            if (!selected.contains(rule) || !isPermitted(rule)) {
                 begun.set(i);
                 done.set(i);
-                letGo(rule);
+            } else if (tick.again()) {
+                rule.forgetSeries();
             }
         }
         pump();
-    }
-
-    /// The series of alerts that another member owns now end here.
-    private void letGo(Rule rule) {
-        List<Labels> series = List.copyOf(rule.written());
-        rule.leave();
-        append(StaleMarkers.of(series, sampleMillis()));
-    }
-
-    private long sampleMillis() {
-        return tick.slot().minus(group.queryOffset()).toEpochMilli();
-    }
-
-    private void append(List<Sample> samples) {
-        if (!samples.isEmpty()) {
-            SampleSink results = context.samples().sinkOf(group.spec());
-            context.io().execute(() -> results.append(samples));
-        }
     }
 
     private void pump() {
@@ -128,7 +133,7 @@ final class GroupRun {
         }
         ready.forEach(this::begin);
         if (running == 0 && done.cardinality() == group.rules().size()) {
-            append(group.takeOrphans(sampleMillis()));
+
             over.accept(this);
         }
     }
@@ -144,7 +149,8 @@ final class GroupRun {
 
     private void begin(int place) {
         Rule rule = group.rules().get(place);
-        new RuleRun(group, rule, tick, context, () -> ended(place)).start();
+        new RuleRun(group, rule, tick, context, () -> isPermitted(rule), () -> ended(place))
+                .start();
     }
 
     private void ended(int place) {

@@ -12,26 +12,42 @@ import java.util.Optional;
 final class GroupViews {
     private GroupViews() {}
 
-    static RuleGroupView of(RuleGroup group, RuleContext context) {
-        group.recall();
+    static RuleGroupView of(GroupScheduler scheduler, RuleContext context) {
+        OwnershipStateMachine ownership = scheduler.ownership();
+        return of(
+                scheduler.evaluator(),
+                scheduler.recovery().stateKey(),
+                ownership
+                        .owner()
+                        .map(member ->
+                                new RuleGroupView.Owner(
+                                        member, ownership.epoch(), ownership.isDegraded())),
+                context);
+    }
+
+    /// @param stateKey the key under which the group was last evaluated, on any member
+    static RuleGroupView of(
+            GroupEvaluator evaluator,
+            String stateKey,
+            Optional<RuleGroupView.Owner> owner,
+            RuleContext context) {
+        RuleGroup group = evaluator.group();
+        Optional<RuleGroupMark> mark = context.progress().of(stateKey);
+        mark.ifPresent(found -> Rule.recall(group.rules(), stateKey, found));
+        Instant local = evaluator.lastEvaluation().orElse(Instant.MIN);
+        Optional<RuleGroupMark> newer = mark.filter(found -> found.slot().isAfter(local));
         return new RuleGroupView(
                 group.spec(),
                 group.interval(),
-                group.rules().stream().map(rule -> of(rule, context.alerting())).toList(),
-                evaluated(group, context).map(RuleGroupMark::slot).or(group::lastEvaluation),
-                evaluated(group, context).map(RuleGroupMark::took).orElse(group.lastDuration()),
-                context.marks().of(group.spec().key()).map(RuleGroupMark::ticks).orElse(List.of()));
+                group.rules().stream().map(rule -> of(rule, stateKey, context)).toList(),
+                newer.map(RuleGroupMark::slot).or(evaluator::lastEvaluation),
+                newer.map(RuleGroupMark::took).orElse(evaluator.lastDuration()),
+                mark.map(RuleGroupMark::ticks).orElse(List.of()),
+                owner);
     }
 
-    /// The mark of a group, when it is ahead of what this member evaluated.
-    private static Optional<RuleGroupMark> evaluated(RuleGroup group, RuleContext context) {
-        Instant here = group.lastEvaluation().orElse(Instant.MIN);
-        return context.marks().of(group.spec().key()).filter(mark -> mark.slot().isAfter(here));
-    }
-
-    private static RuleView of(Rule rule, AlertingRules alerting) {
-        List<RuleAlert> alerts =
-                rule.spec() instanceof RuleSpec.Alerting ? alerting.active(rule) : List.of();
+    private static RuleView of(Rule rule, String stateKey, RuleContext context) {
+        List<RuleAlert> alerts = context.alerting().active(rule.keyIn(stateKey));
         return new RuleView(
                 rule.spec(),
                 rule.expression().canonical(),
@@ -42,12 +58,13 @@ final class GroupViews {
                 rule.lastDuration(),
                 alerts,
                 new History(
-                        rule.ledger().newestFirst().stream().map(GroupViews::of).toList(),
+                        rule.history().newestFirst().stream().map(GroupViews::of).toList(),
                         rule.matchedNothing(),
-                        rule.lastFired()));
+                        rule.lastFired()),
+                context.progress().lateData(stateKey, rule));
     }
 
-    private static EvaluationView of(Ledger.Evaluation evaluation) {
+    private static EvaluationView of(EvaluationHistory.Evaluation evaluation) {
         return new EvaluationView(
                 evaluation.due(),
                 evaluation.started(),

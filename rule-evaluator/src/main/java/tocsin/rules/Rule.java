@@ -19,11 +19,12 @@ final class Rule {
     private static final int MOST_ERROR = 300;
 
     private final RuleSpec spec;
+    private final String group;
     private final String key;
     private final String formerKey;
     private final long id;
     private final Expression expression;
-    private final Ledger ledger = new Ledger();
+    private final EvaluationHistory history = new EvaluationHistory();
     private Set<Labels> written = new HashSet<>();
     private RuleHealth health = RuleHealth.UNKNOWN;
     private String lastError = "";
@@ -32,13 +33,17 @@ final class Rule {
     private int lastSeries;
     private Optional<Instant> lastFired = Optional.empty();
     private boolean fresh = true;
-    private boolean estranged = true;
+    private boolean unknownSeries = true;
     private int untilRestoration;
+    private boolean moved;
+    private boolean resuming;
+    private Watermarks watermarks = Watermarks.NONE;
     private Instant awaitsSince = Instant.MIN;
 
     /// A rule of a group; `place` tells apart rules of one identity in one group.
     Rule(RuleSpec spec, String group, int place, Expression expression) {
         this.spec = spec;
+        this.group = group;
         this.key = group + ";" + spec.identity() + ";" + place;
         this.formerKey = group + ";" + spec.formerIdentity() + ";" + place;
         this.id = Slots.hash(Labels.of("rule", key));
@@ -91,6 +96,46 @@ final class Rule {
         return formerKey;
     }
 
+    /// The key that this rule would have in another group.
+    String keyIn(String otherGroup) {
+        return otherGroup.equals(group) ? key : otherGroup + keySuffix();
+    }
+
+    /// The part of the key that does not depend on the group.
+    String keySuffix() {
+        return key.substring(group.length());
+    }
+
+    long idIn(String otherGroup) {
+        return otherGroup.equals(group) ? id : Slots.hash(Labels.of("rule", keyIn(otherGroup)));
+    }
+
+    boolean isAlerting() {
+        return spec instanceof RuleSpec.Alerting;
+    }
+
+    Optional<LateData> lateData() {
+        return watermarks.inputs().summary();
+    }
+
+    /// Whether the next evaluation continues from one, on any member, that had streaming input.
+    boolean isResuming() {
+        return resuming;
+    }
+
+    void resumeStreaming() {
+        resuming = true;
+    }
+
+    Watermarks watermarks() {
+        return watermarks;
+    }
+
+    void watermarks(Watermarks next) {
+        watermarks = next;
+        resuming = false;
+    }
+
     long formerId() {
         return Slots.hash(Labels.of("rule", formerKey));
     }
@@ -99,8 +144,8 @@ final class Rule {
         return expression;
     }
 
-    Ledger ledger() {
-        return ledger;
+    EvaluationHistory history() {
+        return history;
     }
 
     RuleHealth health() {
@@ -172,9 +217,9 @@ final class Rule {
     }
 
     /// Takes over what the mark of their group says.
-    static void recall(List<Rule> rules, RuleGroupMark mark) {
+    static void recall(List<Rule> rules, String group, RuleGroupMark mark) {
         Map<Long, Rule> byId = new HashMap<>();
-        rules.forEach(rule -> byId.put(rule.id(), rule));
+        rules.forEach(rule -> byId.put(rule.idIn(group), rule));
         for (RuleGroupMark.RuleMark each : mark.rules()) {
             Rule rule = byId.get(each.id());
             if (rule != null) {
@@ -211,36 +256,56 @@ final class Rule {
 
     /// Whether its selectors found nothing as long as is remembered.
     boolean matchedNothing() {
-        return !expression.selectors().isEmpty() && ledger.matchedNothing();
+        return !expression.selectors().isEmpty() && history.matchedNothing();
     }
 
     /// Whether another member, or this one in an earlier life, has written its series since.
-    boolean isEstranged() {
-        return estranged;
+    boolean hasUnknownSeries() {
+        return unknownSeries;
     }
 
     /// Another member writes its series from now on.
-    void leave() {
+    void forgetSeries() {
         written = new HashSet<>();
-        estranged = true;
+        unknownSeries = true;
     }
 
     /// Series that others wrote, which have to be marked stale when they are gone.
     void inherit(Collection<Labels> series) {
         written = new HashSet<>(series);
-        estranged = false;
+        unknownSeries = false;
     }
 
-    void wrote(List<SampleSink.Sample> samples) {
-        var next = new HashSet<Labels>(2 * samples.size());
-        samples.forEach(sample -> next.add(sample.labels()));
-        written = next;
-        estranged = false;
+    void wrote(Set<Labels> series) {
+        written = series;
+        unknownSeries = false;
+    }
+
+    /// Drops what only the group's owner keeps up to date.
+    void disown() {
+        forgetSeries();
+        if (!fresh) {
+            forgoRestoration();
+        }
+        watermarks = Watermarks.NONE;
+    }
+
+    /// Hands this rule's series to the same rule in another group.
+    void moveTo(Rule successor) {
+        successor.continueFrom(this);
+        moved = true;
+    }
+
+    /// The series to mark stale after this rule was removed from its group.
+    Set<Labels> abandonedSeries() {
+        return moved ? Set.of() : written;
     }
 
     /// Takes over what a rule of the same identity left before a reload.
     void continueFrom(Rule before) {
         written = before.written;
+
+        watermarks = before.watermarks;
         health = before.health;
         lastError = before.lastError;
         lastEvaluation = before.lastEvaluation;
@@ -248,10 +313,10 @@ final class Rule {
         lastSeries = before.lastSeries;
         lastFired = before.lastFired;
         fresh = before.fresh;
-        estranged = before.estranged;
+        unknownSeries = before.unknownSeries;
         untilRestoration = before.untilRestoration;
         awaitsSince = before.awaitsSince;
-        ledger.continueFrom(before.ledger);
+        history.continueFrom(before.history);
     }
 
     void succeeded(Instant at, Duration took, int series) {

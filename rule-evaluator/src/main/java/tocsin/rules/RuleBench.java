@@ -5,12 +5,13 @@ import tocsin.loop.VirtualLoop;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Groups whose evaluations somebody else times: unit tests of rules. Confined to one thread.
 public final class RuleBench {
     private final VirtualLoop loop;
     private final RuleContext context;
-    private final List<RuleGroup> groups = new ArrayList<>();
+    private final List<GroupEvaluator> groups = new ArrayList<>();
 
     /// Groups in the order in which they are evaluated.
     ///
@@ -22,24 +23,26 @@ public final class RuleBench {
             RuleSettings settings,
             List<RuleGroupSpec> specs) {
         this.loop = loop;
-        this.context = around.context(settings);
+        this.context = around.context(settings, () -> SampleCoverage.ALL);
         for (RuleGroupSpec spec : specs) {
             List<Rule> rules = Rule.compile(spec, around.expressions());
-            groups.add(new RuleGroup(spec, rules, context));
+            groups.add(new GroupEvaluator(new RuleGroup(spec, rules, context), context));
         }
     }
 
     /// Evaluates all groups, one after the other, at an instant, whatever their intervals.
     public void evaluate(Instant at) {
-        for (RuleGroup group : groups) {
+        for (GroupEvaluator group : groups) {
             var tick = GroupRun.Tick.inTime(at, true);
-            new GroupRun(group, context, tick, _ -> {}).start();
+            group.evaluate(tick, _ -> true, _ -> {});
             loop.settle();
         }
     }
 
     /// The groups as they are now.
     public List<RuleGroupView> groups() {
-        return groups.stream().map(group -> GroupViews.of(group, context)).toList();
+        return groups.stream()
+                .map(group -> GroupViews.of(group, group.group().key(), Optional.empty(), context))
+                .toList();
     }
 }

@@ -12,10 +12,10 @@ import java.util.concurrent.Executor;
 ///
 /// @param loop the rules loop
 /// @param io where evaluations block
-/// @param self this member's name, for the ledger
+/// @param self this member's name, for the history
 /// @param standing the settings in force
-/// @param placement which member evaluates which group
-/// @param ticks how far the groups of this member are
+/// @param assignments which member evaluates which group
+/// @param barrier how far the groups of this member are
 /// @param permits for rules that are evaluated beside the first of their group
 record RuleContext(
         EventLoop loop,
@@ -26,16 +26,17 @@ record RuleContext(
         SampleSink samples,
         AlertSink alerts,
         TemplateExpander templates,
-        Placement placement,
+        RuleMembers members,
+        GroupAssignments assignments,
         AlertingRules alerting,
-        GroupMarks marks,
-        Ticks ticks,
+        GroupProgress progress,
+        DependencyBarrier barrier,
         Permits permits,
         RuleMetrics metrics) {
 
     /// Hands on once more what still fires of a rule that has no new answer, where that is due.
-    void sayAgain(Rule rule, Duration interval, Instant slot) {
-        List<Alert> toSend = alerting.saidAgain(rule, interval, slot);
+    void resendFiring(Rule rule, Duration interval, Instant slot) {
+        List<Alert> toSend = alerting.firingToResend(rule, interval, slot);
         if (!toSend.isEmpty()) {
             alerts.accept(toSend);
         }

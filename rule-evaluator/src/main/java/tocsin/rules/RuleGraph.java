@@ -98,6 +98,20 @@ record RuleGraph(Map<String, Set<String>> inputs, List<List<String>> cycles) {
         return new RuleGraph(inputs, List.copyOf(cycles));
     }
 
+    /// The groups whose results a group reads, directly or through other groups.
+    Set<String> transitiveInputs(String group) {
+        var found = new LinkedHashSet<String>();
+        var open = new ArrayDeque<>(List.of(group));
+        while (!open.isEmpty()) {
+            for (String input : inputs.getOrDefault(open.remove(), Set.of())) {
+                if (found.add(input)) {
+                    open.add(input);
+                }
+            }
+        }
+        return found;
+    }
+
     private static BitSet reachable(BitSet from, List<BitSet> reads) {
         var reached = new BitSet();
         var open = new ArrayDeque<Integer>();

@@ -6,29 +6,37 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
 import tocsin.replica.Replication;
-import tocsin.rules.SampleSink.Sample;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 
 /// All groups of rules: started, exchanged at a reload without losing what they know, and shown.
 /// May be called from any thread; everything happens on the rules loop.
 public final class RuleManager {
     private static final Logger LOG = LoggerFactory.getLogger(RuleManager.class);
 
+    /// How often sample coverage is advertised and configurations are compared.
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
     private final RuleContext context;
     private final Expressions expressions;
-    private final Map<String, RuleGroup> groups = new LinkedHashMap<>();
+    private final Map<String, GroupScheduler> groups = new LinkedHashMap<>();
     private final Balancer balancer;
+    private final ConfigDrift drift;
     private RuleGraph graph = RuleGraph.EMPTY;
     private boolean started;
     private boolean stopped;
+    private boolean polling;
+    private boolean refreshScheduled;
 
     /// What the manager is joined to.
     ///
@@ -44,11 +52,22 @@ public final class RuleManager {
             TemplateExpander templates,
             GroupOwnership ownership,
             RuleMetrics metrics) {
-        RuleContext context(RuleSettings settings) {
+        RuleContext context(RuleSettings settings, SampleCoverage coverage) {
             var states = new RuleStates(replication.open(new RuleStateSchema(), loop), loop::now);
-            var marks = new GroupMarks(replication.open(new RuleGroupSchema(), loop));
-            var placement =
-                    new Placement(replication.open(new GroupPlaceSchema(), loop), ownership);
+            var progress =
+                    new GroupProgress(
+                            replication.open(new RuleGroupSchema(), loop),
+                            replication.open(new GroupCheckpointSchema(), loop));
+            var assignments =
+                    new GroupAssignments(
+                            replication.open(new GroupAssignmentSchema(), loop),
+                            replication.open(new GroupPlaceSchema(), loop));
+            var members =
+                    new RuleMembers(
+                            replication.open(new MemberStatusSchema(), loop),
+                            ownership,
+                            coverage,
+                            loop::now);
             var standing = new RuleContext.Standing(settings);
             return new RuleContext(
                     loop,
@@ -59,51 +78,93 @@ public final class RuleManager {
                     samples,
                     alerts,
                     templates,
-                    placement,
+                    members,
+                    assignments,
                     new AlertingRules(states, standing),
-                    marks,
-                    new Ticks(loop),
+                    progress,
+                    new DependencyBarrier(loop),
                     new RuleContext.Permits(standing),
                     metrics);
         }
     }
 
-    private RuleManager(Surroundings around, RuleSettings settings) {
+    private RuleManager(Surroundings around, RuleSettings settings, SampleCoverage coverage) {
         this.expressions = around.expressions();
-        this.context = around.context(settings);
+        this.context = around.context(settings, coverage);
         this.balancer = new Balancer(context);
-        around.ownership().watch(this::ownersChanged);
-        context.placement().watch(this::moved);
-        context.marks().watch(this::marked);
+        this.drift = new ConfigDrift(context);
+        around.ownership().watch(() -> context.loop().surely(this::refreshSoon));
+        context.assignments().watch(this::refreshSoon);
+        context.members().watch(this::refreshSoon);
+        context.progress().watch(this::onProgress);
+        context.members().advertise();
         context.loop().after(Balancer.PERIOD, this::balance);
     }
 
-    /// What the owner before left undone is taken up at once.
-    private void moved(String key) {
-        RuleGroup group = groups.get(key);
-        if (group != null) {
-            group.catchUp();
+    /// Reviews the ownership of all groups, once for a batch of changes.
+    private void refreshSoon() {
+        if (refreshScheduled || stopped) {
+            return;
+        }
+        refreshScheduled = true;
+        context.loop()
+                .surely(() -> {
+                    refreshScheduled = false;
+                    groups.values().forEach(GroupScheduler::refresh);
+                    if (!polling) {
+                        poll();
+                    }
+                });
+    }
+
+    /// Repeats only while there are peers; a change of membership starts it again.
+    private void poll() {
+        if (stopped) {
+            return;
+        }
+        context.members().advertise();
+        drift.check();
+        polling = context.members().live().size() > 1;
+        if (polling) {
+            context.loop().after(POLL_INTERVAL, this::poll);
         }
     }
 
-    /// Those that read what a group records wait for its owner, on whatever member.
-    private void marked(String key, RuleGroupMark mark) {
-        RuleGroup group = groups.get(key);
-        if (group != null && group.isElsewhere()) {
-            context.ticks().done(key, mark.slot());
+    /// Releases the groups that wait for a shared group's results, whichever member wrote them.
+    private void onProgress(String key, RuleGroupMark mark) {
+        GroupScheduler scheduler = groups.get(key);
+        if (scheduler != null && scheduler.group().isShared()) {
+            context.barrier().done(key, mark.slot());
         }
     }
 
     private void balance() {
         if (!stopped) {
-            balancer.balance(groups.values());
+            context.members().advertise();
+            balancer.balance(groups);
             context.loop().after(Balancer.PERIOD, this::balance);
         }
     }
 
     /// A manager without groups.
     public static CompletableFuture<RuleManager> open(Surroundings around, RuleSettings settings) {
-        return around.loop().ask(() -> new RuleManager(around, settings));
+        return open(around, settings, () -> SampleCoverage.ALL);
+    }
+
+    /// Opens a manager that owns a group only while the embedded store has the samples it reads.
+    public static CompletableFuture<RuleManager> open(
+            Surroundings around, RuleSettings settings, SampleCoverage coverage) {
+        return around.loop().ask(() -> new RuleManager(around, settings, coverage));
+    }
+
+    /// Sets the hash of the routing configuration, which members compare with each other.
+    public void routingLoaded(long hash) {
+        context.loop().surely(() -> context.members().routingLoaded(hash));
+    }
+
+    /// The live members that advertise their configuration, by name.
+    public CompletableFuture<List<RuleMemberView>> members() {
+        return context.loop().ask(() -> drift.members(groups.values()));
     }
 
     /// Runs these groups from now on. A group that is the same to the letter, over the same
@@ -128,86 +189,93 @@ public final class RuleManager {
     }
 
     private void exchange(Map<RuleGroupSpec, List<Rule>> compiled) {
-        var before = new LinkedHashMap<>(groups);
+        var loaded = new LinkedHashMap<String, RuleGroup>();
+        compiled.forEach(
+                (spec, rules) -> loaded.put(spec.key(), new RuleGroup(spec, rules, context)));
+        updateGraph(loaded);
+        context.members()
+                .rulesLoaded(
+                        loaded.values().stream()
+                                .map(group ->
+                                        GroupDefinitions.describe(
+                                                group,
+                                                graph.transitiveInputs(group.key()).stream()
+                                                        .map(loaded::get)
+                                                        .toList()))
+                                .toList());
+        followMovedRules(
+                loaded.values().stream().flatMap(group -> group.rules().stream()).toList());
+        var previous = new LinkedHashMap<>(groups);
         groups.clear();
-        Map<String, List<Rule>> all = new LinkedHashMap<>();
-        compiled.forEach((spec, rules) -> all.put(spec.key(), rules));
-        graph = RuleGraph.of(all);
-        graph.cycles().forEach(cycle -> LOG.warn("rule groups read one another: {}", cycle));
-        context.metrics().cycles(graph.cycles().size());
-        compiled.forEach((spec, rules) -> {
-            RuleGroup known = before.remove(spec.key());
-            RuleGroup group = exchange(known, spec, rules);
-            group.waitsFor(graph.inputs().getOrDefault(spec.key(), Set.of()));
-            groups.put(spec.key(), group);
+        loaded.forEach((key, group) -> {
+            GroupScheduler scheduler = replace(previous.remove(key), group);
+            scheduler.waitsFor(graph.inputs().getOrDefault(key, Set.of()));
+            groups.put(key, scheduler);
         });
-        before.values().forEach(this::remove);
+        previous.values().forEach(this::remove);
         started = true;
     }
 
-    private RuleGroup exchange(@Nullable RuleGroup known, RuleGroupSpec spec, List<Rule> rules) {
-        if (known != null
-                && known.spec().isSame(spec)
-                && known.interval().equals(context.settings().intervalOf(spec))
-                && known.queryOffset().equals(context.settings().queryOffsetOf(spec))
-                && known.storage.equals(context.storageOf(spec))) {
-            rules.forEach(rule -> rule.expression().close());
-            return known;
-        }
-        var group = new RuleGroup(spec, rules, context);
-        if (known == null) {
-            if (!started) {
-                restoreUnknown(group);
+    private void updateGraph(Map<String, RuleGroup> loaded) {
+        var rules = new LinkedHashMap<String, List<Rule>>();
+        loaded.forEach((key, group) -> rules.put(key, group.rules()));
+        graph = RuleGraph.of(rules);
+        graph.cycles()
+                .forEach(cycle ->
+                        LOG.atWarn()
+                                .addKeyValue("groups", cycle)
+                                .log("Rule groups depend on each other in a cycle"));
+        context.metrics().cycles(graph.cycles().size());
+    }
+
+    /// Keeps the series of a rule that moved to another file or group from being marked stale.
+    private void followMovedRules(List<Rule> loaded) {
+        var removed = new HashMap<String, Rule>();
+        groups.values()
+                .forEach(scheduler ->
+                        scheduler.group().rules().forEach(rule -> removed.put(rule.key(), rule)));
+        var added = new HashMap<String, Rule>();
+        for (Rule rule : loaded) {
+            if (removed.remove(rule.key()) == null) {
+                added.put(rule.spec().identity() + rule.expression().canonical(), rule);
             }
-            group.start();
-        } else {
-            known.stop(() -> {
-                group.continueFrom(known);
-                group.start();
+        }
+        for (Rule rule : removed.values()) {
+            Rule successor = added.remove(rule.spec().identity() + rule.expression().canonical());
+            if (successor != null) {
+                rule.moveTo(successor);
+            }
+        }
+        context.alerting().rulesLoaded(loaded);
+    }
+
+    private GroupScheduler replace(@Nullable GroupScheduler previous, RuleGroup group) {
+        if (previous != null && previous.group().isSame(group)) {
+            group.close();
+            return previous;
+        }
+        var scheduler = new GroupScheduler(group, context);
+        if (previous != null) {
+            previous.stop(() -> {
+                scheduler.continueFrom(previous);
+                scheduler.start();
             });
+            return scheduler;
         }
-        return group;
+        if (!started) {
+            // Cancelled for each rule whose replicated state turns out to exist.
+            group.rules()
+                    .forEach(rule ->
+                            scheduler.recovery().restoreFromSamples(rule, context.loop().now()));
+        }
+        scheduler.start();
+        return scheduler;
     }
 
-    /// Has rules that no member knows anything of look for what they were before.
-    private void restoreUnknown(RuleGroup group) {
-        Restoration restoration = context.settings().operation().restoration();
-        for (Rule rule : group.rules()) {
-            if (rule.spec() instanceof RuleSpec.Alerting alerting
-                    && restoration.concerns(alerting.holdFor())
-                    && !context.marks().knows(group.spec().key(), rule)
-                    && context.alerting().active(rule).isEmpty()) {
-                rule.awaitRestoration(context.loop().now());
-            }
-        }
-    }
-
-    /// After two intervals the series of a removed group are marked stale, should no other group
-    /// have taken them over.
-    private void remove(RuleGroup group) {
-        long sampleMillis = context.loop().now().minus(group.queryOffset()).toEpochMilli();
-        group.stop(() -> bury(group, sampleMillis));
-    }
-
-    private void bury(RuleGroup group, long sampleMillis) {
-        context.ticks().ends(group.spec().key());
-        List<Sample> markers = group.markersForAll(sampleMillis);
-        SampleSink results = context.samples().sinkOf(group.spec());
-        if (!markers.isEmpty()) {
-            context.loop()
-                    .after(
-                            group.interval().multipliedBy(2),
-                            () -> context.io().execute(() -> results.append(markers)));
-        }
-    }
-
-    /// What a member left undone that is no more is taken up at once.
-    private void ownersChanged() {
-        try {
-            context.loop().execute(() -> groups.values().forEach(RuleGroup::catchUp));
-        } catch (RejectedExecutionException e) {
-            LOG.warn("the rules are busy; a change of owners is noticed at the next slots");
-        }
+    private void remove(GroupScheduler scheduler) {
+        Instant now = context.loop().now();
+        context.barrier().ends(scheduler.group().key());
+        scheduler.stop(() -> scheduler.evaluator().retire(now));
     }
 
     /// Groups that read what one another records, each circle by the keys of its groups.
@@ -215,15 +283,35 @@ public final class RuleManager {
         return context.loop().ask(() -> graph.cycles());
     }
 
-    /// Stops all groups; an evaluation under way comes to its end.
+    /// Stops all groups. Each is handed to a peer when its running evaluation has finished.
     public CompletableFuture<Void> stop() {
         return context.loop()
                 .ask(() -> {
-                    stopped = true;
-                    groups.values().forEach(group -> group.stop(() -> {}));
-                    groups.clear();
+                    var _ = stopGroups();
                     return null;
                 });
+    }
+
+    /// Like [#stop], but completes only when all groups have been handed over.
+    public CompletableFuture<Void> drain() {
+        return CompletableFuture.completedFuture(this)
+                .thenComposeAsync(RuleManager::stopGroups, context.loop());
+    }
+
+    private CompletableFuture<Void> stopGroups() {
+        stopped = true;
+        var released = new ArrayList<CompletableFuture<Void>>();
+        for (GroupScheduler scheduler : groups.values()) {
+            var done = new CompletableFuture<Void>();
+            released.add(done);
+            scheduler.stop(() -> {
+                scheduler.ownership().release();
+                done.complete(null);
+            });
+        }
+        groups.clear();
+        return CompletableFuture.allOf(released.toArray(CompletableFuture<?>[]::new))
+                .thenRun(context.members()::withdraw);
     }
 
     /// All groups with their rules and alerts, by file and name.

@@ -32,6 +32,12 @@ public final class RuleMetrics {
     private final Gauge lastEvaluation;
     private final Gauge lastSamples;
     private final Gauge cycles;
+    private final Gauge owned;
+    private final Gauge degraded;
+    private final Gauge lateSeries;
+    private final Gauge inputLag;
+    private final Counter unsyncedRestores;
+    private final Counter deferredEvaluations;
     private final Summary ruleDuration;
     private final Summary groupDuration;
     private final Histogram ruleDurations;
@@ -60,6 +66,27 @@ public final class RuleMetrics {
         lastEvaluation =
                 gauge("last_evaluation_timestamp_seconds", "When the last evaluation ended.");
         lastSamples = gauge("last_evaluation_samples", "Samples of the last evaluation.");
+        owned = groupGauge("tocsin_rule_group_owned", "1 if this member owns the group.");
+        degraded =
+                groupGauge(
+                        "tocsin_rule_group_degraded",
+                        "1 if this member owns the group although it lacks samples that the group reads.");
+        lateSeries =
+                groupGauge(
+                        "tocsin_rule_group_late_series",
+                        "Late input series in the last evaluation, summed over the group's rules.");
+        inputLag =
+                groupGauge(
+                        "tocsin_rule_group_input_lag_seconds",
+                        "Largest age of a late input series in the last evaluation; 0 if none was late.");
+        unsyncedRestores =
+                counter(
+                        "tocsin_rule_group_unsynced_restores_total",
+                        "Takeovers in which the alert state did not match the last checkpoint.");
+        deferredEvaluations =
+                counter(
+                        "tocsin_rule_deferred_evaluations_total",
+                        "Additional rule evaluations for past times whose input was late.");
         cycles =
                 Gauge.builder()
                         .name("tocsin_rule_group_cycles")
@@ -92,11 +119,11 @@ public final class RuleMetrics {
     }
 
     private Gauge gauge(String name, String help) {
-        return Gauge.builder()
-                .name("prometheus_rule_group_" + name)
-                .help(help)
-                .labelNames(GROUP)
-                .register(registry);
+        return groupGauge("prometheus_rule_group_" + name, help);
+    }
+
+    private Gauge groupGauge(String name, String help) {
+        return Gauge.builder().name(name).help(help).labelNames(GROUP).register(registry);
     }
 
     private Summary summary(String name, String help) {
@@ -137,7 +164,11 @@ public final class RuleMetrics {
                         lastRuleDurations,
                         lastRestore,
                         lastEvaluation,
-                        lastSamples)) {
+                        lastSamples,
+                        owned,
+                        degraded,
+                        lateSeries,
+                        inputLag)) {
             gauge.remove(group);
         }
         for (Counter counter : counters()) {
@@ -146,7 +177,15 @@ public final class RuleMetrics {
     }
 
     private List<Counter> counters() {
-        return List.of(iterations, missed, caughtUp, withoutInputs, evaluations, failures);
+        return List.of(
+                iterations,
+                missed,
+                caughtUp,
+                withoutInputs,
+                evaluations,
+                failures,
+                unsyncedRestores,
+                deferredEvaluations);
     }
 
     void beats(String group, long due, long skipped) {
@@ -183,6 +222,23 @@ public final class RuleMetrics {
         }
         lastRuleDurations.labelValues(group).set(sum);
         lastSamples.labelValues(group).set((double) samples);
+        List<LateData> late = of.stream().flatMap(rule -> rule.lateData().stream()).toList();
+        lateSeries.labelValues(group).set(late.stream().mapToInt(LateData::series).sum());
+        inputLag.labelValues(group)
+                .set(late.stream().mapToDouble(data -> seconds(data.lag())).max().orElse(0));
+    }
+
+    void ownership(String group, boolean isOwner, boolean isDegraded) {
+        owned.labelValues(group).set(isOwner ? 1 : 0);
+        degraded.labelValues(group).set(isDegraded ? 1 : 0);
+    }
+
+    void restoredWithoutSync(String group) {
+        unsyncedRestores.labelValues(group).inc();
+    }
+
+    void deferredEvaluated(String group) {
+        deferredEvaluations.labelValues(group).inc();
     }
 
     void restored(String group, Duration took) {

@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
 import tocsin.rules.SampleSink.Refused;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /// One evaluation of one rule. Evaluating and writing block elsewhere; every decision is made on
 /// the rules loop.
@@ -27,13 +27,14 @@ import java.util.Set;
 /// ```
 final class RuleRun {
     private static final Logger LOG = LoggerFactory.getLogger(RuleRun.class);
-    private static final int LOOKED_EACH = 16;
+
     static final String NO_DATA = "there is no data of that time";
 
     private final RuleGroup group;
     private final Rule rule;
     private final GroupRun.Tick tick;
     private final RuleContext context;
+    private final BooleanSupplier permitted;
     private final Runnable done;
     private final long sampleMillis;
     private final Instant started;
@@ -41,19 +42,14 @@ final class RuleRun {
     private OptionalLong samplesIn = OptionalLong.empty();
     private boolean overtaken;
 
-    /// What came of evaluating: samples for a recording rule, alerts for an alerting one, or why
-    /// there is nothing.
-    private sealed interface Answer {
-        record Samples(List<Sample> samples, OptionalLong in) implements Answer {}
-
-        record Alerts(List<AlertResult> alerts, OptionalLong in) implements Answer {}
-
-        record Nothing() implements Answer {}
-
-        record Failed(String error) implements Answer {}
-    }
-
-    RuleRun(RuleGroup group, Rule rule, GroupRun.Tick tick, RuleContext context, Runnable done) {
+    RuleRun(
+            RuleGroup group,
+            Rule rule,
+            GroupRun.Tick tick,
+            RuleContext context,
+            BooleanSupplier permitted,
+            Runnable done) {
+        this.permitted = permitted;
         this.group = group;
         this.rule = rule;
         this.tick = tick;
@@ -65,96 +61,50 @@ final class RuleRun {
     }
 
     void start() {
-        if (rule.isFresh() && wasAway()) {
-            context.alerting().forget(rule, tick.slot());
-        }
         if (rule.isFresh() && !rule.formerKey().equals(rule.key())) {
             context.alerting().adopt(rule);
         }
-        if (rule.isEstranged() && rule.spec() instanceof RuleSpec.Alerting) {
+        if (rule.hasUnknownSeries() && rule.isAlerting() && permitted.getAsBoolean()) {
             rule.inherit(context.alerting().series(rule, tick));
-            if (rule.isFresh()
-                    && rule.awaitsRestoration()
-                    && context.marks().knows(group.spec().key(), rule)) {
-                rule.forgoRestoration();
-            }
         }
+        var query = new RuleQuery(group, rule, tick, context);
         context.io()
                 .execute(() -> {
-                    Answer answer = answer();
-                    context.loop().execute(() -> apply(answer));
+                    RuleQuery.Outcome outcome = run(query);
+                    context.loop().execute(() -> apply(outcome));
                 });
     }
 
-    /// Whether its group was evaluated without it: it was taken out of its file and put back, and
-    /// what it waited for may have ended meanwhile.
-    private boolean wasAway() {
-        String key = group.spec().key();
-        return context.marks().of(key).isPresent() && !context.marks().knows(key, rule);
-    }
-
-    private Answer answer() {
+    private RuleQuery.Outcome run(RuleQuery query) {
         try {
-            Expression.Answer result = rule.expression().answer(sampleMillis);
-            if (tick.isPast() && hasNoData(result)) {
-                return new Answer.Nothing();
-            }
-            return made(result.samples(), in(result));
+            return query.run();
         } catch (EvaluationException e) {
-            return new Answer.Failed(String.valueOf(e.getMessage()));
+            return new RuleQuery.Outcome.Failed(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
-            return new Answer.Failed(unexpected(e));
+            return new RuleQuery.Outcome.Failed(unexpected(e));
         }
     }
 
-    private Answer made(List<Sample> samples, OptionalLong in) throws EvaluationException {
-        return switch (rule.spec()) {
-            case RuleSpec.Recording recording ->
-                    new Answer.Samples(
-                            RecordingRules.samples(
-                                    recording, samples, sampleMillis, group.spec().limit()),
-                            in);
-            case RuleSpec.Alerting alerting ->
-                    new Answer.Alerts(
-                            AlertResult.of(
-                                    alerting,
-                                    samples,
-                                    tick.slot().toEpochMilli(),
-                                    context.templates().templatesOf(group.spec())),
-                            in);
-        };
-    }
+    private void apply(RuleQuery.Outcome outcome) {
+        if (!permitted.getAsBoolean()) {
+            done.run();
+            return;
+        }
+        context.metrics().ruleEvaluated(group.key());
+        switch (outcome) {
+            case RuleQuery.Outcome.Failed(String error) -> failed(error);
+            case RuleQuery.Outcome.NoData() -> passOver();
+            case RuleQuery.Outcome.Evaluated(var steps, var watermarks, var samplesRead) -> {
+                samplesIn = samplesRead;
+                rule.watermarks(watermarks);
 
-    /// How many samples were read. Where another rule read for this one that is not known; now and
-    /// then it is looked whether there is anything at all.
-    private OptionalLong in(Expression.Answer result) throws EvaluationException {
-        long slot = tick.slot().getEpochSecond() / Math.max(1, group.interval().toSeconds());
-        return result.samplesRead().isEmpty() && slot % LOOKED_EACH == 0 && hasNoData(result)
-                ? OptionalLong.of(0)
-                : result.samplesRead();
-    }
-
-    /// Whether nothing at all is known of that time, so that no condition can be said to have ended
-    /// in it.
-    private boolean hasNoData(Expression.Answer result) throws EvaluationException {
-        return result.samplesRead().orElse(0) == 0
-                && result.samples().isEmpty()
-                && !rule.expression().selectors().isEmpty()
-                && !rule.expression().hasData(sampleMillis);
-    }
-
-    private void apply(Answer answer) {
-        context.metrics().ruleEvaluated(group.spec().key());
-        switch (answer) {
-            case Answer.Failed(String error) -> failed(error);
-            case Answer.Nothing() -> passOver();
-            case Answer.Samples(List<Sample> samples, OptionalLong in) -> {
-                samplesIn = in;
-                write(samples);
-            }
-            case Answer.Alerts(List<AlertResult> alerts, OptionalLong in) -> {
-                samplesIn = in;
-                raise(alerts);
+                try {
+                    write(steps);
+                } catch (EvaluationException e) {
+                    failed(String.valueOf(e.getMessage()));
+                } catch (RuntimeException e) {
+                    failed(unexpected(e));
+                }
             }
         }
     }
@@ -163,40 +113,38 @@ final class RuleRun {
         if (rule.spec() instanceof RuleSpec.Alerting && !tick.again()) {
             context.alerting().freeze(rule, group.interval(), tick.slot());
         }
-        rule.ledger().add(Ledger.Evaluation.skipped(tick.slot(), started, NO_DATA));
+        rule.history().add(EvaluationHistory.Evaluation.skipped(tick.slot(), started, NO_DATA));
         done.run();
     }
 
-    private void raise(List<AlertResult> results) {
-        try {
-            AlertingRules.Outcome outcome = context.alerting().apply(turn(), results);
-            List<Alert> toSend = outcome.toSend();
-            if (!toSend.isEmpty()) {
-                context.alerts().accept(toSend);
-            }
-            if (outcome.fires()) {
-                rule.fired(tick.slot());
-            }
-            overtaken = outcome.overtaken();
-            if (overtaken) {
-                rule.leave();
-            }
-            write(rule.awaitsRestoration() ? List.of() : outcome.samples());
-        } catch (EvaluationException e) {
-            failed(String.valueOf(e.getMessage()));
-        } catch (RuntimeException e) {
-            failed(unexpected(e));
+    /// Advances and sends the rule's alerts, and returns their `ALERTS` and `ALERTS_FOR_STATE`
+    /// samples.
+    private List<Sample> updateAlerts(RuleSpec.Alerting spec, RuleQuery.Step step)
+            throws EvaluationException {
+        long delay = sampleMillis - step.sampleMillis();
+        GroupRun.Tick at =
+                delay > 0
+                        ? GroupRun.Tick.caughtUp(tick.slot().minusMillis(delay), true)
+                        : tick.asOf(context.loop().now(), group);
+        var turn =
+                new AlertingRules.Turn(
+                        rule,
+                        spec,
+                        at,
+                        step.sampleMillis(),
+                        group.interval(),
+                        group.spec().limit(),
+                        step.scope(),
+                        tick.slot());
+        AlertingRules.Outcome outcome = context.alerting().apply(turn, step.alerts());
+        if (!outcome.toSend().isEmpty()) {
+            context.alerts().accept(outcome.toSend());
         }
-    }
-
-    private AlertingRules.Turn turn() {
-        return new AlertingRules.Turn(
-                rule,
-                (RuleSpec.Alerting) rule.spec(),
-                group.asOfNow(tick),
-                sampleMillis,
-                group.interval(),
-                group.spec().limit());
+        if (outcome.fires()) {
+            rule.fired(at.slot());
+        }
+        overtaken = outcome.overtaken();
+        return rule.awaitsRestoration() ? List.of() : outcome.samples();
     }
 
     /// One rule that fails so must not keep its group from going on.
@@ -209,18 +157,42 @@ final class RuleRun {
         return e.toString();
     }
 
-    private void write(List<Sample> samples) {
-        var batch = new ArrayList<Sample>(samples);
-        Set<Labels> present = HashSet.newHashSet(samples.size());
-        samples.forEach(sample -> present.add(sample.labels()));
-        List<Labels> vanished =
-                rule.written().stream().filter(labels -> !present.contains(labels)).toList();
-        batch.addAll(StaleMarkers.of(vanished, sampleMillis));
+    private void write(List<RuleQuery.Step> steps) throws EvaluationException {
+        var batch = new ArrayList<Sample>();
+        Set<Labels> series = rule.awaitsRestoration() ? Set.of() : rule.written();
+        for (RuleQuery.Step step : steps) {
+            List<Sample> samples =
+                    rule.spec() instanceof RuleSpec.Alerting spec
+                            ? updateAlerts(spec, step)
+                            : step.samples();
+            series = addToBatch(step, samples, series, batch);
+        }
+        Set<Labels> live = series;
         context.io()
                 .execute(() -> {
                     List<Refused> refused = append(batch);
-                    context.loop().execute(() -> written(samples, refused));
+                    context.loop().execute(() -> written(live, refused));
                 });
+    }
+
+    /// Adds a step's samples, and stale markers for the series that it ends. Returns the live
+    /// series.
+    private Set<Labels> addToBatch(
+            RuleQuery.Step step, List<Sample> samples, Set<Labels> before, List<Sample> batch) {
+        batch.addAll(samples);
+        Set<Labels> live = HashSet.newHashSet(samples.size());
+        samples.forEach(sample -> live.add(sample.labels()));
+        for (Labels series : before) {
+            if (live.contains(series)) {
+                continue;
+            }
+            if (!overtaken && step.scope().test(series)) {
+                batch.add(new Sample(series, step.sampleMillis(), StaleMarker.VALUE));
+            } else {
+                live.add(series);
+            }
+        }
+        return live;
     }
 
     private SampleSink results() {
@@ -237,7 +209,7 @@ final class RuleRun {
         }
     }
 
-    private void written(List<Sample> samples, List<Refused> refused) {
+    private void written(Set<Labels> series, List<Refused> refused) {
         @Nullable Refused first =
                 refused.stream().filter(one -> matters(one)).findFirst().orElse(null);
         if (first != null) {
@@ -251,12 +223,12 @@ final class RuleRun {
             return;
         }
         Duration took = took();
-        rule.wrote(samples);
-        if (overtaken) {
-            rule.leave();
+        rule.wrote(series);
+        if (overtaken || !permitted.getAsBoolean()) {
+            rule.forgetSeries();
         }
-        rule.succeeded(tick.slot(), took, samples.size());
-        note(samples.size(), "");
+        rule.succeeded(tick.slot(), took, series.size());
+        note(series.size(), "");
         context.metrics().ruleTook(took);
         end();
     }
@@ -312,7 +284,8 @@ final class RuleRun {
 
     /// A slot that is caught up may have been written before, by this member or from elsewhere.
     private boolean matters(Refused refused) {
-        boolean expected = tick.isPast() && refused.reason() != SampleSink.Reason.LIMIT;
+        boolean past = tick.isPast() || refused.sample().timestampMillis() < sampleMillis;
+        boolean expected = past && refused.reason() != SampleSink.Reason.LIMIT;
         return !expected && !StaleMarker.is(refused.sample().value());
     }
 
@@ -323,8 +296,8 @@ final class RuleRun {
                 group.spec().key(),
                 rule.spec().name(),
                 error);
-        if (!tick.quiet() && !tick.isPast() && group.isOwned()) {
-            context.sayAgain(rule, group.interval(), tick.slot());
+        if (!tick.quiet() && !tick.isPast() && tick.owned() && permitted.getAsBoolean()) {
+            context.resendFiring(rule, group.interval(), tick.slot());
         }
         Duration took = took();
         rule.failed(tick.slot(), took, error);
@@ -334,9 +307,9 @@ final class RuleRun {
     }
 
     private void note(int series, String error) {
-        rule.ledger()
+        rule.history()
                 .add(
-                        new Ledger.Evaluation(
+                        new EvaluationHistory.Evaluation(
                                 tick.slot(), started, took(), samplesIn, series, error, ""));
     }
 

@@ -3,6 +3,7 @@ package tocsin.rules;
 import tocsin.labels.Labels;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /// What holds for all rules.
 ///
@@ -56,12 +57,25 @@ public record RuleSettings(
     /// @param concurrency rules that are evaluated at a time beside the first of each group
     /// @param inputWait how long a group waits for groups that record what it reads
     /// @param restoration of a `for` that no member remembers
+    /// @param lateDataTolerance how long rules wait for a lagging sender; empty for the query
+    ///   lookback
     public record Operation(
             Downtime downtime,
             int mostCaughtUp,
             int concurrency,
             Duration inputWait,
-            Restoration restoration) {
+            Restoration restoration,
+            Optional<Duration> lateDataTolerance) {
+        /// Settings with the default tolerance for late data.
+        public Operation(
+                Downtime downtime,
+                int mostCaughtUp,
+                int concurrency,
+                Duration inputWait,
+                Restoration restoration) {
+            this(downtime, mostCaughtUp, concurrency, inputWait, restoration, Optional.empty());
+        }
+
         /// Every slot of the last four hours at a minute each, upstream's concurrency, and a wait
         /// that no group with an interval of seconds notices.
         public static final Operation DEFAULT =
@@ -69,7 +83,8 @@ public record RuleSettings(
 
         /// The same with another restoration.
         public Operation with(Restoration other) {
-            return new Operation(downtime, mostCaughtUp, concurrency, inputWait, other);
+            return new Operation(
+                    downtime, mostCaughtUp, concurrency, inputWait, other, lateDataTolerance);
         }
     }
 

@@ -1,8 +1,5 @@
 package tocsin.rules;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import tocsin.labels.Fingerprint;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
@@ -10,10 +7,12 @@ import tocsin.replica.Replication;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The alerts of all rules, by rule, beside the replicated map that keeps them. Confined to the
 /// rules loop.
@@ -22,12 +21,13 @@ import java.util.Optional;
 /// hundred thousand alerts that would be most of the traffic. An unchanged alert is written again
 /// after an hour, long before it would expire.
 final class RuleStates {
-    private static final Logger LOG = LoggerFactory.getLogger(RuleStates.class);
+
     private static final Duration REFRESH = Duration.ofHours(1);
 
     private final ReplicatedMap<RuleAlertKey, RuleAlert> map;
     private final InstantSource clock;
     private final Map<String, Map<Fingerprint, RuleAlert>> byRule = new HashMap<>();
+    private final Map<String, Instant> lastWrites = new HashMap<>();
 
     /// The states in a map.
     ///
@@ -35,8 +35,20 @@ final class RuleStates {
     RuleStates(ReplicatedMap<RuleAlertKey, RuleAlert> map, InstantSource clock) {
         this.map = map;
         this.clock = clock;
-        map.forEach((key, alert) -> remember(key, Optional.of(alert)));
-        map.watch((key, _, after) -> remember(key, after));
+        map.forEach((key, alert) -> replicated(key, Optional.of(alert)));
+        map.watch((key, _, after) -> replicated(key, after));
+    }
+
+    private void replicated(RuleAlertKey key, Optional<RuleAlert> alert) {
+        remember(key, alert);
+        alert.ifPresentOrElse(
+                value -> lastWrites.put(key.rule(), value.evaluatedAt()),
+                () -> lastWrites.remove(key.rule()));
+    }
+
+    /// Whether the last replicated change of a rule comes from an evaluation after `time`.
+    boolean changedAfter(String rule, Instant time) {
+        return lastWrites.getOrDefault(rule, Instant.MIN).isAfter(time);
     }
 
     private void remember(RuleAlertKey key, Optional<RuleAlert> alert) {
@@ -99,15 +111,36 @@ final class RuleStates {
                                                 .isAfter(alert.evaluatedAt()))
                         .isPresent();
         if (!same && (alert.state().isPresent() || stored.isPresent())) {
-            map.put(key, alert)
-                    .whenComplete((_, failure) -> {
-                        if (failure != null) {
-                            LOG.warn(
-                                    "rule state not durable rule={} cause={}",
-                                    rule,
-                                    failure.toString());
-                        }
-                    });
+            MapWrites.put(map, key, alert);
         }
+    }
+
+    /// The keys of the rules that have alerts.
+    Set<String> rules() {
+        return Collections.unmodifiableSet(byRule.keySet());
+    }
+
+    /// An order-independent hash of a rule's pending and firing alerts. It covers only fields that
+    /// replicate on every change.
+    long digest(String rule) {
+        long sum = 0;
+        for (Map.Entry<Fingerprint, RuleAlert> alert :
+                byRule.getOrDefault(rule, Map.of()).entrySet()) {
+            long labels = alert.getKey().bits();
+            sum +=
+                    switch (alert.getValue().state().orElseThrow()) {
+                        case AlertState.Pending pending -> mix(labels, pending.activeAt());
+                        case AlertState.Firing firing ->
+                                mix(
+                                        mix(mix(labels, firing.activeAt()), firing.firedAt()),
+                                        firing.keptSince().orElse(Instant.EPOCH));
+                        case AlertState.Resolved _ -> 0;
+                    };
+        }
+        return sum;
+    }
+
+    private static long mix(long hash, Instant time) {
+        return Long.rotateLeft((hash ^ time.toEpochMilli()) * 0x9E3779B97F4A7C15L, 31);
     }
 }

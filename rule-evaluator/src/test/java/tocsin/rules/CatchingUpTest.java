@@ -7,7 +7,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
-import tocsin.promql.value.StaleMarker;
 import tocsin.rules.RuleGroupMark.Kind;
 import tocsin.rules.RuleGroupMark.Tick;
 import tocsin.rules.RuleSettings.Downtime;
@@ -270,14 +269,14 @@ class CatchingUpTest {
     }
 
     @Test
-    void whoLosesAGroupEndsTheSeriesOfItsAlerts() {
+    void aFormerOwnerLeavesTheAlertSeriesToTheNewOwner() {
         world.result("down", NODE, 1);
         world.run(DOWN);
         pass(65);
         world.owns(false);
         world.written.clear();
         pass(30);
-        assertThat(world.written).hasSize(2).allMatch(sample -> StaleMarker.is(sample.value()));
+        assertThat(world.written).isEmpty();
     }
 
     @Test

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 class GroupsInOrderTest {
     private final World world = new World();
 
-    private List<String> told(Consumer<Ticks> then) {
-        var ticks = new Ticks(world.loop);
+    private List<String> told(Consumer<DependencyBarrier> then) {
+        var ticks = new DependencyBarrier(world.loop);
         Slots slots = Slots.of("f", "g", Duration.ofSeconds(30));
         ticks.begins("g", slots, slots.atOrBefore(world.loop.now()));
         var told = new ArrayList<String>();

@@ -79,7 +79,7 @@ final class World implements Expressions, SampleSink, Replication {
 
             @Override
             public List<String> order(String groupKey) {
-                return owner ? List.of("a", "b") : List.of("b", "a");
+                return owner ? List.of("a") : List.of("b", "a");
             }
 
             @Override
@@ -91,6 +91,12 @@ final class World implements Expressions, SampleSink, Replication {
 
     void owns(boolean now) {
         owner = now;
+        if (!now) {
+            open(new GroupAssignmentSchema(), member)
+                    .put("rules.yml;g", new GroupAssignment("b", 100, false, loop.now()));
+            open(new GroupPlaceSchema(), member)
+                    .put("rules.yml;g", new GroupPlace("b", loop.now()));
+        }
         ownersChanged.run();
         loop.settle();
     }

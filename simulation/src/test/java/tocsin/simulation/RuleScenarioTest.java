@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,11 +61,16 @@ final class RuleScenarioTest {
         assertThat(RuleScenario.run(seed, Trouble.ANYTHING).problem()).isNull();
     }
 
-    /// Where links break and members stand still some seeds still differ: RELIABILITY.md says how.
+    /// In both seeds a new owner receives a group's progress without its alert state.
+    @ParameterizedTest
+    @ValueSource(longs = {205, 316})
+    void nothingIsMissingWhateverBreaks(long seed) {
+        assertThat(RuleScenario.run(seed, Trouble.ANYTHING).problem()).isNull();
+    }
+
     @Test
-    @EnabledIfSystemProperty(named = "tocsin.rules.anything", matches = "true")
     @Tag("soak")
-    void nothingIsMissingWhateverBreaks() {
+    void nothingIsMissingInARangeOfSeeds() {
         run(Trouble.ANYTHING);
     }
 

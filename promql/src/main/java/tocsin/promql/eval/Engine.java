@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Evaluates PromQL over a source of series. May be called from many threads; a query runs on the
 /// thread that asks for it.
@@ -78,6 +79,11 @@ public final class Engine {
         return source;
     }
 
+    /// The default lookback of instant selectors.
+    public Duration lookback() {
+        return options.lookback();
+    }
+
     /// What queries may use.
     ///
     /// @param maxSeries `--query.max-series`: series one query may select, each as often as a
@@ -130,8 +136,25 @@ public final class Engine {
     ///
     /// @param timeout shorter than the engine's; null for the engine's
     /// @param lookback other than the engine's; null for the engine's
+    /// @param view replaces each selected series with one that has the same labels; null for none
     public record Wishes(
-            @Nullable Duration timeout, @Nullable Duration lookback, Cancellation cancellation) {
+            @Nullable Duration timeout,
+            @Nullable Duration lookback,
+            Cancellation cancellation,
+            @Nullable UnaryOperator<SeriesSource.Series> view) {
+        /// Options for a query that reads series as they are stored.
+        public Wishes(
+                @Nullable Duration timeout,
+                @Nullable Duration lookback,
+                Cancellation cancellation) {
+            this(timeout, lookback, cancellation, null);
+        }
+
+        /// Returns a copy that reads series through a view.
+        public Wishes withView(UnaryOperator<SeriesSource.Series> other) {
+            return new Wishes(timeout, lookback, cancellation, other);
+        }
+
         /// None.
         public static Wishes none() {
             return new Wishes(null, null, new Cancellation());
@@ -216,7 +239,7 @@ public final class Engine {
                     () -> {
                         try (var budget =
                                 new Budget(own, samples, all, deadline, wishes.cancellation())) {
-                            return evaluate(prepared, time, wishes.lookback(), budget, evaluation);
+                            return evaluate(prepared, time, wishes, budget, evaluation);
                         }
                     };
             try {
@@ -295,16 +318,13 @@ public final class Engine {
     }
 
     private Result evaluate(
-            Prepared prepared,
-            Asked time,
-            @Nullable Duration lookback,
-            Budget budget,
-            Evaluation evaluation) {
+            Prepared prepared, Asked time, Wishes wishes, Budget budget, Evaluation evaluation) {
         budget.check();
         budget.room(1, time.steps().steps());
         var notes = new Annotations(prepared.text());
+        Duration lookback = wishes.lookback();
         long millis = (lookback == null ? options.lookback() : lookback).toMillis();
-        var run = new Run(time, millis, budget, notes);
+        var run = new Run(time, millis, budget, notes, wishes.view());
         Result.Value value = prepared.with(plan -> evaluation.of(plan, run));
         return new Result(value, notes.warnings(), notes.infos(), budget.stats());
     }

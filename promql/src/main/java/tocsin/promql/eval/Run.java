@@ -5,13 +5,22 @@ import org.jspecify.annotations.Nullable;
 import tocsin.promql.ast.Durations;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Expr.Modifiers;
+import tocsin.promql.source.SeriesSource;
 import tocsin.promql.value.FloatHistogram;
+
+import java.util.function.UnaryOperator;
 
 /// What all nodes of one evaluation share.
 ///
 /// @param asked the time that the whole query asks about
 /// @param lookback how old a sample may be, in milliseconds
-record Run(Asked asked, long lookback, Budget budget, Annotations notes) {
+/// @param view replaces each selected series; null for none
+record Run(
+        Asked asked,
+        long lookback,
+        Budget budget,
+        Annotations notes,
+        @Nullable UnaryOperator<SeriesSource.Series> view) {
     private static final double MILLIS = 1e3;
 
     /// The steps of the whole query.

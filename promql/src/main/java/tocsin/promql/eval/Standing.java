@@ -10,7 +10,9 @@ import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// A standing selection, and the shape of what it gave last.
 final class Standing implements AutoCloseable {
@@ -45,7 +47,8 @@ final class Standing implements AutoCloseable {
             series = found.series().toArray(Series[]::new);
             shape = Shape.of(found.series().stream().map(Series::labels).toList());
         }
-        return series;
+        UnaryOperator<Series> view = run.view();
+        return view == null ? series : Arrays.stream(series).map(view).toArray(Series[]::new);
     }
 
     /// The shape of the last selection.

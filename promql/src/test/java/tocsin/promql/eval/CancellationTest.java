@@ -73,7 +73,12 @@ final class CancellationTest {
         try (var budget =
                 new Budget(Engine.Limits.SERVER, new AtomicLong(), 1L << 40, deadline, counting)) {
             node.vector(
-                    new Run(new Asked(grid, grid.end()), lookback, budget, new Annotations(query)),
+                    new Run(
+                            new Asked(grid, grid.end()),
+                            lookback,
+                            budget,
+                            new Annotations(query),
+                            null),
                     grid);
         }
         compiler.selections().forEach(Standing::close);

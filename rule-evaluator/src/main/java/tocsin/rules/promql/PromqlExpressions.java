@@ -38,11 +38,19 @@ public final class PromqlExpressions implements Expressions {
 
     @Override
     public Expressions together(Together group) {
+        return sharedBy(group);
+    }
+
+    PromqlExpressions sharedBy(Together group) {
         return new PromqlExpressions(engine, engine.sharing(group.texts(), group.written()));
     }
 
     @Override
     public Expression compile(String text) {
+        return prepare(text);
+    }
+
+    Compiled prepare(String text) {
         Prepared alone = engine.prepare(text);
         Prepared prepared = sharing == null ? alone : engine.prepare(text, sharing);
         return new Compiled(prepared, alone, Selectors.of(prepared.expr()));
@@ -78,7 +86,7 @@ public final class PromqlExpressions implements Expressions {
     ///
     /// @param prepared what is evaluated, which may take over what another rule evaluated
     /// @param alone the same without others, to tell whether there is anything to read
-    private record Compiled(Prepared prepared, Prepared alone, List<List<Matcher>> selectors)
+    record Compiled(Prepared prepared, Prepared alone, List<List<Matcher>> selectors)
             implements Expression {
         @Override
         public String canonical() {
@@ -92,7 +100,15 @@ public final class PromqlExpressions implements Expressions {
 
         @Override
         public Answer answer(long atMillis) throws EvaluationException {
-            Result result = instant(prepared, atMillis);
+            return answerWith(atMillis, Engine.Wishes.none());
+        }
+
+        Compiled unshared() {
+            return new Compiled(alone, alone, selectors);
+        }
+
+        Answer answerWith(long atMillis, Engine.Wishes wishes) throws EvaluationException {
+            Result result = instant(prepared, atMillis, wishes);
             long read = result.stats().samplesRead();
             // What another rule read for it is not known here.
             boolean known = read > 0 || prepared.equals(alone);
@@ -102,12 +118,13 @@ public final class PromqlExpressions implements Expressions {
 
         @Override
         public boolean hasData(long atMillis) throws EvaluationException {
-            return instant(alone, atMillis).stats().samplesRead() > 0;
+            return instant(alone, atMillis, Engine.Wishes.none()).stats().samplesRead() > 0;
         }
 
-        private static Result instant(Prepared of, long atMillis) throws EvaluationException {
+        private static Result instant(Prepared of, long atMillis, Engine.Wishes wishes)
+                throws EvaluationException {
             try {
-                return of.instant(atMillis, Engine.Wishes.none());
+                return of.instant(atMillis, wishes);
             } catch (QueryException e) {
                 throw new EvaluationException(String.valueOf(e.getMessage()));
             }

@@ -1,45 +1,97 @@
 package tocsin.rules.promql;
 
 import tocsin.labels.Matcher;
+import tocsin.promql.ast.Durations;
 import tocsin.promql.ast.Expr;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
-/// The selectors of an expression.
+/// The selectors of an expression, and the time ranges that they read.
 public final class Selectors {
+    /// Stands for a time that is fixed with `@`, or cannot be computed.
+    private static final long UNBOUNDED = Duration.ofDays(365_000).toMillis();
+
     private Selectors() {}
 
-    /// The matchers of each selector, in order of writing.
+    /// A selector's range, in milliseconds before the evaluation time.
+    ///
+    /// @param offset the end of the range
+    /// @param reach its start, without the lookback
+    /// @param looksBack whether the lookback extends it
+    record Read(List<Matcher> matchers, long offset, long reach, boolean looksBack) {}
+
+    /// The matchers of each selector, from left to right.
     public static List<List<Matcher>> of(Expr expr) {
-        var found = new ArrayList<List<Matcher>>();
-        collect(expr, found);
-        return List.copyOf(found);
+        return reads(expr).stream().map(Read::matchers).toList();
     }
 
-    private static void collect(Expr expr, List<List<Matcher>> into) {
+    static List<Read> reads(Expr expr) {
+        var found = new ArrayList<Read>();
+        collect(expr, 0, 0, found);
+        return found;
+    }
+
+    private static void collect(Expr expr, long offset, long range, List<Read> into) {
+        Consumer<Expr> visit = child -> collect(child, offset, range, into);
         switch (expr) {
             case Expr.NumberLiteral _, Expr.StringLiteral _ -> {}
-            case Expr.VectorSelector selector -> into.add(selector.matchers());
-            case Expr.MatrixSelector matrix -> into.add(matrix.selector().matchers());
-            case Expr.Subquery subquery -> collect(subquery.inner(), into);
+            case Expr.VectorSelector selector -> into.add(read(selector, offset, range, true));
+            case Expr.MatrixSelector(var selector, var window) ->
+                    into.add(
+                            read(
+                                    selector,
+                                    offset,
+                                    range + millis(window),
+                                    selector.extension() != Expr.Extension.NONE));
+            case Expr.Subquery subquery ->
+                    collect(
+                            subquery.inner(),
+                            offset + offset(subquery.modifiers()),
+                            range + millis(subquery.range()),
+                            into);
             case Expr.Call call -> {
-                call.arguments().forEach(argument -> collect(argument, into));
+                call.arguments().forEach(visit);
                 if (call.function().name().equals("info")) {
-                    // It joins with metrics that nobody names.
-                    into.add(List.of());
+                    // It joins with metrics that the expression does not name.
+                    into.add(new Read(List.of(), offset, offset + range, true));
                 }
             }
             case Expr.Aggregate aggregate -> {
-                collect(aggregate.operand(), into);
-                aggregate.parameter().ifPresent(parameter -> collect(parameter, into));
+                visit.accept(aggregate.operand());
+                aggregate.parameter().ifPresent(visit);
             }
             case Expr.Binary binary -> {
-                collect(binary.left(), into);
-                collect(binary.right(), into);
+                visit.accept(binary.left());
+                visit.accept(binary.right());
             }
-            case Expr.Unary unary -> collect(unary.inner(), into);
-            case Expr.Parenthesized inner -> collect(inner.inner(), into);
+            case Expr.Unary unary -> visit.accept(unary.inner());
+            case Expr.Parenthesized inner -> visit.accept(inner.inner());
+        }
+    }
+
+    private static Read read(
+            Expr.VectorSelector selector, long outerOffset, long range, boolean looksBack) {
+        long offset = outerOffset + offset(selector.modifiers());
+        return new Read(selector.matchers(), offset, offset + range, looksBack);
+    }
+
+    private static long offset(Expr.Modifiers modifiers) {
+        if (modifiers.at() instanceof Expr.At.Fixed) {
+            return UNBOUNDED;
+        }
+        Durations offset = modifiers.offset();
+        return offset == null ? 0 : millis(offset);
+    }
+
+    private static long millis(Durations duration) {
+        try {
+            return Math.clamp(Math.round(duration.seconds(0, 0) * 1e3), 0, UNBOUNDED);
+        } catch (ArithmeticException _) {
+            // Evaluating the rule reports the error.
+            return UNBOUNDED;
         }
     }
 }

@@ -15,6 +15,7 @@ import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
 import tocsin.loop.LoopThread;
+import tocsin.relabel.RelabelRule;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
@@ -41,6 +42,7 @@ public final class AlertmanagersPart {
     private final Network network;
     private final Alertmanagers alertmanagers;
     private volatile Labels external = Labels.EMPTY;
+    private volatile List<RelabelRule> relabel = List.of();
     private volatile boolean ownPipeline = true;
 
     private AlertmanagersPart(Network network, Alertmanagers alertmanagers) {
@@ -106,6 +108,7 @@ public final class AlertmanagersPart {
         network.use(own.outgoing().destinations());
         ownPipeline = alerting.ownPipeline();
         external = own.externalLabels();
+        relabel = alerting.relabel();
         alertmanagers.use(alerting.relabel(), ready);
     }
 
@@ -114,15 +117,20 @@ public final class AlertmanagersPart {
         return ownPipeline;
     }
 
-    /// Alerts as everybody gets them, the own pipeline too: what is routed, silenced and inhibited
-    /// by external labels is so whoever evaluates a rule.
+    /// Adds the external labels and applies `alert_relabel_configs`, as for external Alertmanagers.
     List<Alert> labelled(List<Alert> alerts) {
-        Labels labels = external;
-        return labels.isEmpty()
-                ? alerts
-                : alerts.stream()
-                        .map(alert -> alert.labelled(Alertmanagers.full(alert, labels)))
-                        .toList();
+        Labels externalLabels = external;
+        List<RelabelRule> rules = relabel;
+        if (externalLabels.isEmpty() && rules.isEmpty()) {
+            return alerts;
+        }
+        return alerts.stream()
+                .flatMap(alert ->
+                        RelabelRule.apply(rules, Alertmanagers.full(alert, externalLabels))
+                                .filter(labels -> !labels.isEmpty())
+                                .map(alert::labelled)
+                                .stream())
+                .toList();
     }
 
     /// What finds no room is sent again after the resend delay.

@@ -2,6 +2,9 @@ package tocsin.server.wiring;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
 import tocsin.config.TocsinFile;
@@ -10,21 +13,28 @@ import tocsin.rules.AlertSink;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleManager;
+import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
+import tocsin.rules.SampleCoverage;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.reload.ConfigPart;
 import tocsin.server.storages.RoutedStorages;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// The rules on their loop: they read the store, and hand on what fires.
 public final class RulesPart {
+    private static final Logger LOG = LoggerFactory.getLogger(RulesPart.class);
     private static final int LOOP_LIMIT = 100_000;
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
     private final RuleManager rules;
     private final String externalUrl;
@@ -35,7 +45,13 @@ public final class RulesPart {
     }
 
     /// What rules are joined to.
-    public record Joined(RoutedStorages storages, MeshPart mesh, AlertSink alerts) {}
+    public record Joined(
+            RoutedStorages storages, MeshPart mesh, AlertSink alerts, SampleCoverage coverage) {
+        /// For a store that has all samples.
+        public Joined(RoutedStorages storages, MeshPart mesh, AlertSink alerts) {
+            this(storages, mesh, alerts, () -> SampleCoverage.ALL);
+        }
+    }
 
     /// A part without rules; [#use(ConfigPart.Loaded)] starts them.
     public static RulesPart open(
@@ -63,10 +79,21 @@ public final class RulesPart {
                                         with.storages().templates(),
                                         new ByRank(cluster),
                                         new RuleMetrics(registry)),
-                                settings(own, externalUrl))
+                                settings(own, externalUrl),
+                                with.coverage())
                         .join();
-        lifecycle.opened("rules", () -> rules.stop().get());
+        lifecycle.opened("rules", () -> drain(rules));
         return new RulesPart(rules, externalUrl);
+    }
+
+    private static void drain(RuleManager rules) throws InterruptedException, ExecutionException {
+        try {
+            rules.drain().get(DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException _) {
+            LOG.atWarn()
+                    .addKeyValue("timeout", DRAIN_TIMEOUT)
+                    .log("Rule evaluations are still running at shutdown");
+        }
     }
 
     /// What the configuration says for all rules.
@@ -101,12 +128,18 @@ public final class RulesPart {
 
     /// Runs these groups from now on, and as the file says.
     public void use(ConfigPart.Loaded loaded) {
+        rules.routingLoaded(loaded.hash());
         rules.update(loaded.rules(), settings(loaded.own(), externalUrl)).join();
     }
 
     /// Groups that read one another, each circle by their keys.
     public List<List<String>> cycles() throws InterruptedException {
         return answered(rules.cycles());
+    }
+
+    /// The configuration and sample coverage of each live member.
+    public List<RuleMemberView> members() {
+        return rules.members().join();
     }
 
     /// All groups as they are now.

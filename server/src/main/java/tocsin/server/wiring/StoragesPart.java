@@ -21,6 +21,7 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.Expressions;
 import tocsin.rules.SampleSink;
+import tocsin.rules.promql.EmbeddedStoreExpressions;
 import tocsin.rules.promql.PromqlExpressions;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
@@ -107,7 +108,7 @@ public final class StoragesPart {
                         this::external,
                         lifecycle,
                         registry);
-        this.local = served(engine.over(store.store()), store.own());
+        this.local = embedded(engine.over(store.store()));
     }
 
     /// The series of whichever storage the API reads now.
@@ -199,10 +200,25 @@ public final class StoragesPart {
 
     /// Rules have slots and memory of their own, so that no query of a user keeps one waiting.
     private Served served(Engine apart, SampleSink sink) {
+        return new Served(new PromqlExpressions(apart), sink, templates(apart));
+    }
+
+    private Served embedded(Engine apart) {
         return new Served(
-                new PromqlExpressions(apart),
-                sink,
-                new RuleTemplates(TemplateQueries.of(apart), externalUrl, this::external));
+                new EmbeddedStoreExpressions(
+                        apart,
+                        () ->
+                                own.get()
+                                        .evaluation()
+                                        .operation()
+                                        .lateDataTolerance()
+                                        .orElse(apart.lookback())),
+                store.own(),
+                templates(apart));
+    }
+
+    private RuleTemplates templates(Engine apart) {
+        return new RuleTemplates(TemplateQueries.of(apart), externalUrl, this::external);
     }
 
     private SampleSink sink(Storage storage) throws StartException {

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// from when it was first seen here, which is never too short, and what was said stays written
 /// down: it holds again once its time has come. At the worst an alert waits for twice its `for`,
 /// and none fires early. Confined to the rules loop.
-final class Doubts {
+final class ClockSkewGuard {
     /// With more than this, all are counted anew: some may be of rules that are gone.
     private static final int MOST = 100_000;
 

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 
 /// The last evaluations of one rule on this member, the newest first: an answer to "did it run,
 /// when, and what came of it?".
-final class Ledger {
+final class EvaluationHistory {
     static final int LIMIT = 32;
 
     private final ArrayDeque<Evaluation> evaluations = new ArrayDeque<>();
@@ -41,7 +41,7 @@ final class Ledger {
         evaluations.addFirst(evaluation);
     }
 
-    void continueFrom(Ledger before) {
+    void continueFrom(EvaluationHistory before) {
         evaluations.addAll(before.evaluations);
     }
 

@@ -5,15 +5,14 @@ import tocsin.rules.RuleGroupMark.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 
 /// What a group owes: slots that nobody evaluated while its member was down or another one had it,
-/// and what the ledger says of slots that were passed over. Confined to the rules loop.
-final class Arrears {
-    /// How many slots are evaluated once more by who takes a group over.
-    private static final int AGAIN = 2;
+/// and what the history says of slots that were passed over. Confined to the rules loop.
+final class CatchUpPlanner {
+    /// Evaluations that a new owner repeats to learn which series exist, and to rewrite results
+    /// that were still in the previous owner's remote-write queue.
+    private static final int REWRITTEN = 2;
 
     /// How long catching up may take.
     private static final Duration SOON = Duration.ofMinutes(1);
@@ -26,21 +25,20 @@ final class Arrears {
     /// Slots up to here are not owed, though nothing may have come of them yet.
     private Instant settledTo = Instant.MIN;
 
-    private Instant repeated = Instant.MIN;
-
-    Arrears(RuleGroup group, RuleContext context, Slots slots) {
+    CatchUpPlanner(RuleGroup group, RuleContext context, Slots slots) {
         this.group = group;
         this.context = context;
         this.slots = slots;
     }
 
-    void continueFrom(Arrears before) {
+    void continueFrom(CatchUpPlanner before) {
         settledTo = before.settledTo;
     }
 
-    /// Another member has the group: what this one knew of the last slots does not count any more.
-    void leave() {
-        repeated = Instant.MIN;
+    /// Forgets what was planned, because another member may continue the group.
+    void reset() {
+        settledTo = Instant.MIN;
+        passed.clear();
     }
 
     /// A slot is evaluated, or waits for it.
@@ -55,72 +53,57 @@ final class Arrears {
         }
     }
 
-    /// The slots before `end` that are to be evaluated now, each at its own time. Those of which
-    /// nothing becomes are noted, by the policy for downtime.
-    List<GroupRun.Tick> before(Instant end) {
-        Optional<RuleGroupMark> mark = context.marks().of(group.spec().key());
-        if (mark.isEmpty() || !group.isOwned()) {
-            return List.of();
-        }
-        Instant known = mark.get().slot();
-        Instant from = known.isAfter(settledTo) ? known : settledTo;
-        int most = context.settings().operation().mostCaughtUp() + 1;
-        List<Instant> owed = slots.between(from, end, most);
-        long left = letGo(from, owed.isEmpty() ? end : owed.getFirst());
+    /// Plans a new owner's evaluations before `end`: those to repeat, then those that were missed.
+    ///
+    /// @param stateKey the key under which the group was last evaluated
+    /// @param restoredTo the last evaluation that the local alert state reflects
+    List<GroupRun.Tick> resume(
+            String stateKey, Instant restoredTo, boolean knowsSeries, Instant end) {
         var ticks = new ArrayList<GroupRun.Tick>();
-        if (left == 0) {
-            ticks.addAll(last(end).reversed());
+        if (stateKey.equals(group.key())) {
+            ticks.addAll(toRepeat(restoredTo, knowsSeries ? 0 : REWRITTEN, end));
+        } else {
+            settledTo = context.progress().lastEvaluation(stateKey);
         }
-        ticks.addAll(recover(owed, left));
+        ticks.addAll(missedBefore(end));
         return ticks;
     }
 
-    /// Puts the last slots before those that are due, where another member has evaluated them
-    /// since.
-    void repeat(Deque<GroupRun.Tick> due) {
-        GroupRun.Tick newest = due.getLast();
-        List<GroupRun.Tick> last = newest.owned() ? last(newest.slot()) : List.of();
-        if (!last.isEmpty()) {
-            due.removeIf(GroupRun.Tick::again);
-            last.forEach(due::addFirst);
-        }
-    }
-
-    /// The last slots, the newest first, when they were evaluated in another place or life. They
-    /// are evaluated once more: who dies, or a link that loses something, may take with it what
-    /// came of them, and only so is it known which series there were, and end.
-    ///
-    /// @param end those from here on are still to come, whatever a clock that was ahead said; those
-    ///   that are too long before it to be caught up are let go
-    private List<GroupRun.Tick> last(Instant end) {
-        Optional<RuleGroupMark> mark = context.marks().of(group.spec().key());
-        Instant known = mark.map(RuleGroupMark::slot).orElse(Instant.MIN);
-        int most = context.settings().operation().mostCaughtUp() + 2;
-        boolean inherited =
-                context.settings().operation().downtime() == RuleSettings.Downtime.RECHECK
-                        && known.isBefore(end)
-                        && known.isAfter(end.minus(group.interval().multipliedBy(most)))
-                        && known.isAfter(repeated)
-                        && (group.isEstranged()
-                                || group.lastEvaluation().orElse(Instant.MIN).isBefore(known));
-        if (!inherited) {
+    /// Applies the downtime policy to evaluations missed before `end`, and returns those to run.
+    List<GroupRun.Tick> missedBefore(Instant end) {
+        Instant known = context.progress().lastEvaluation(group.key());
+        Instant from = known.isAfter(settledTo) ? known : settledTo;
+        if (from.equals(Instant.MIN)) {
             return List.of();
         }
-        repeated = known;
-        return mark.orElseThrow().ticks().stream()
-                .filter(each -> each.kind() == Kind.IN_TIME || each.kind() == Kind.CAUGHT_UP)
-                .limit(AGAIN)
-                .map(each -> GroupRun.Tick.again(each.slot()))
-                .toList();
+        List<Instant> owed =
+                slots.between(from, end, context.settings().operation().mostCaughtUp() + 1);
+        return recover(owed, letGo(from, owed.isEmpty() ? end : owed.getFirst()));
+    }
+
+    private List<GroupRun.Tick> toRepeat(Instant restoredTo, int minimum, Instant end) {
+        RuleSettings.Operation operation = context.settings().operation();
+        RuleGroupMark mark = context.progress().of(group.key()).orElse(null);
+        Instant oldest = end.minus(group.interval().multipliedBy(operation.mostCaughtUp() + 2L));
+        if (mark == null
+                || operation.downtime() != RuleSettings.Downtime.RECHECK
+                || !mark.slot().isBefore(end)
+                || !mark.slot().isAfter(oldest)) {
+            return List.of();
+        }
+        var ticks = new ArrayList<GroupRun.Tick>();
+        for (RuleGroupMark.Tick past : mark.ticks()) {
+            boolean evaluated = past.kind() == Kind.IN_TIME || past.kind() == Kind.CAUGHT_UP;
+            if (evaluated && (ticks.size() < minimum || past.slot().isAfter(restoredTo))) {
+                ticks.add(GroupRun.Tick.again(past.slot()));
+            }
+        }
+        return ticks.reversed();
     }
 
     /// Slots too far back to be caught up.
     private long letGo(Instant from, Instant first) {
-        long count =
-                from.equals(Instant.MIN)
-                        ? 0
-                        : Duration.between(from, first).plusMillis(1).dividedBy(group.interval())
-                                - 1;
+        long count = Duration.between(from, first).plusMillis(1).dividedBy(group.interval()) - 1;
         if (count > 0) {
             passed.add(tick(Slots.millis(first.minus(group.interval())), Kind.LET_GO));
             context.metrics().beats(group.spec().key(), count, count);
@@ -155,7 +138,7 @@ final class Arrears {
     /// `for` goes on over those between them.
     private void recheck(List<Instant> owed, List<GroupRun.Tick> ticks) {
         Duration took =
-                context.marks()
+                context.progress()
                         .of(group.spec().key())
                         .map(RuleGroupMark::took)
                         .filter(Duration::isPositive)
@@ -194,16 +177,21 @@ final class Arrears {
         Instant now = context.loop().now();
         group.rules()
                 .forEach(rule ->
-                        rule.ledger()
+                        rule.history()
                                 .add(
-                                        Ledger.Evaluation.skipped(
+                                        EvaluationHistory.Evaluation.skipped(
                                                 settledTo,
                                                 now,
                                                 "the evaluation before was still running")));
     }
 
-    /// The group's ledger once a slot has been evaluated.
-    List<RuleGroupMark.Tick> noted(GroupRun run, int failed) {
+    /// The group's history once a slot has been evaluated.
+    List<RuleGroupMark.Tick> historyAfter(GroupRun run) {
+        int failed =
+                (int)
+                        group.rules().stream()
+                                .filter(rule -> rule.health() == RuleHealth.ERROR)
+                                .count();
         Duration late = Duration.between(run.tick().slot(), run.started());
         passed.add(
                 new RuleGroupMark.Tick(
@@ -214,7 +202,10 @@ final class Arrears {
                         failed,
                         run.tick().kind()));
         List<RuleGroupMark.Tick> before =
-                context.marks().of(group.spec().key()).map(RuleGroupMark::ticks).orElse(List.of());
+                context.progress()
+                        .of(group.spec().key())
+                        .map(RuleGroupMark::ticks)
+                        .orElse(List.of());
         List<RuleGroupMark.Tick> all = RuleGroupMark.joined(before, passed);
         passed.clear();
         return all;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /// Which slot each group has come to the end of, and who waits for it. Confined to the rules loop.
-final class Ticks {
+final class DependencyBarrier {
     private final EventLoop loop;
     private final Map<String, Standing> groups = new HashMap<>();
     private final List<Waiting> waiting = new ArrayList<>();
@@ -32,7 +32,7 @@ final class Ticks {
         }
     }
 
-    Ticks(EventLoop loop) {
+    DependencyBarrier(EventLoop loop) {
         this.loop = loop;
     }
 

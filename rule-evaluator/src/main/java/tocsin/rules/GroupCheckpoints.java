@@ -1,0 +1,31 @@
+package tocsin.rules;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/// The last completed evaluations of a group. Alert state replicates separately, so a new owner
+/// compares digests to learn which evaluation its copy belongs to.
+///
+/// @param recent newest first, never empty
+/// @param lateData by rule ID, for rules whose input was late in the newest evaluation
+/// @param streaming whether the group's input has been seen arriving continuously
+
+record GroupCheckpoints(List<Checkpoint> recent, Map<Long, LateData> lateData, boolean streaming) {
+    static final int MAX_CHECKPOINTS = 16;
+
+    /// @param stateDigest covers the pending and firing alerts after the evaluation
+    record Checkpoint(long epoch, Instant evaluationTime, long rulesHash, long stateDigest) {}
+
+    GroupCheckpoints {
+        if (recent.isEmpty()) {
+            throw new IllegalArgumentException("the list of checkpoints is empty");
+        }
+        recent = List.copyOf(recent);
+        lateData = Map.copyOf(lateData);
+    }
+
+    Checkpoint newest() {
+        return recent.getFirst();
+    }
+}

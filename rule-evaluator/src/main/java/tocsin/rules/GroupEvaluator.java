@@ -1,0 +1,138 @@
+package tocsin.rules;
+
+import tocsin.labels.Labels;
+import tocsin.rules.SampleSink.Sample;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// Runs evaluations of a group and records their outcome. Confined to the rules loop.
+final class GroupEvaluator {
+    private final RuleGroup group;
+    private final RuleContext context;
+
+    /// Series of rules that a reload removed. The next evaluation marks them stale.
+    private final List<Labels> orphans = new ArrayList<>();
+
+    private Duration lastDuration = Duration.ZERO;
+    private Optional<Instant> lastEvaluation = Optional.empty();
+
+    GroupEvaluator(RuleGroup group, RuleContext context) {
+        this.group = group;
+        this.context = context;
+    }
+
+    RuleGroup group() {
+        return group;
+    }
+
+    Duration lastDuration() {
+        return lastDuration;
+    }
+
+    Optional<Instant> lastEvaluation() {
+        return lastEvaluation;
+    }
+
+    /// Starts an evaluation.
+    ///
+    /// @param permitted checked before a rule runs, and again before its result is used
+    void evaluate(GroupRun.Tick tick, Predicate<Rule> permitted, Consumer<GroupRun> onFinish) {
+
+        // A new owner has already run the local recording rules for the times that it catches up.
+        boolean recorded =
+                tick.isPast()
+                        && lastEvaluation.filter(last -> !last.isBefore(tick.slot())).isPresent();
+        List<Rule> rules =
+                group.rules().stream()
+                        .filter(rule -> group.needsOwner(rule) ? tick.owned() : !recorded)
+                        .toList();
+        new GroupRun(
+                        group,
+                        context,
+                        tick,
+                        permitted,
+                        run -> {
+                            if (!tick.again()) {
+                                markOrphansStale(tick.slot());
+                            }
+                            lastDuration = run.took();
+                            if (!recorded) {
+                                lastEvaluation = Optional.of(tick.slot());
+                            }
+                            updateMetrics(tick);
+                            onFinish.accept(run);
+                        })
+                .start(Set.copyOf(rules));
+    }
+
+    private void updateMetrics(GroupRun.Tick tick) {
+        context.metrics().groupEvaluated(group.key(), lastDuration, context.loop().now());
+        context.metrics().groupGave(group.key(), group.rules());
+        if (tick.isPast() && !tick.again()) {
+            context.metrics().caughtUp(group.key());
+        }
+    }
+
+    /// Publishes a completed evaluation. Its alert state has been written already.
+    void checkpoint(Instant time, long epoch, List<RuleGroupMark.Tick> history) {
+        var lateData = new HashMap<Long, LateData>();
+        group.rules()
+                .forEach(rule -> rule.lateData().ifPresent(late -> lateData.put(rule.id(), late)));
+        long digest = context.alerting().digest(group.key(), group.rules());
+        context.progress()
+                .put(
+                        group.key(),
+                        new RuleGroupMark(
+                                time,
+                                lastDuration,
+                                group.rules().stream().map(Rule::mark).toList(),
+                                history),
+                        new GroupCheckpoints.Checkpoint(epoch, time, group.rulesHash(), digest),
+                        lateData,
+                        group.rules().stream()
+                                .anyMatch(rule -> rule.watermarks().inputs().streaming()));
+    }
+
+    /// Continues from the version of this group before a reload.
+    void continueFrom(GroupEvaluator before) {
+        lastDuration = before.lastDuration;
+        lastEvaluation = before.lastEvaluation;
+        var previous = new HashMap<String, Rule>();
+        before.group.rules().forEach(rule -> previous.put(rule.key(), rule));
+        for (Rule rule : group.rules()) {
+            Rule old = previous.remove(rule.key());
+            if (old != null) {
+                rule.continueFrom(old);
+            }
+        }
+        orphans.addAll(before.orphans);
+        previous.values().forEach(rule -> orphans.addAll(rule.abandonedSeries()));
+    }
+
+    private void markOrphansStale(Instant time) {
+        markStale(orphans, time);
+        orphans.clear();
+    }
+
+    /// Ends the series of a removed group. The delay lets another group continue them first.
+    void retire(Instant removedAt) {
+        group.rules().forEach(rule -> orphans.addAll(rule.abandonedSeries()));
+        context.loop().after(group.interval().multipliedBy(2), () -> markOrphansStale(removedAt));
+    }
+
+    private void markStale(List<Labels> series, Instant time) {
+        if (!series.isEmpty()) {
+            List<Sample> markers =
+                    StaleMarkers.of(series, time.minus(group.queryOffset()).toEpochMilli());
+            context.io().execute(() -> group.sink().append(markers));
+        }
+    }
+}

@@ -1,0 +1,231 @@
+package tocsin.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import tocsin.labels.Labels;
+import tocsin.promql.value.StaleMarker;
+import tocsin.replica.Stamp;
+import tocsin.replica.Versioned;
+import tocsin.rules.TestCluster.Member;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Ownership among three members with different definitions and samples.
+class OwnershipTest {
+    private static final int GROUPS = 9;
+    private static final String FILE = "/etc/rules.yml";
+    private static final String NEW_RULE = ", {alert: New, expr: up}";
+
+    private final TestCluster cluster = new TestCluster();
+    private final Member a = cluster.start("a");
+    private final Member b = cluster.start("b");
+    private final Member c = cluster.start("c");
+
+    private static String rules(String prefix, String extra) {
+        return IntStream.range(0, GROUPS)
+                .mapToObj(i ->
+                        "- {name: %s%d, labels: {g: '%d'}, rules: [{record: r%d, expr: up}, {alert: Now, expr: up}, {alert: Later, expr: 'max_over_time(up[1h])', for: 1h}%s]}\n"
+                                .formatted(prefix, i, i, i, extra))
+                .collect(Collectors.joining("", "groups:\n", ""));
+    }
+
+    private Map<Labels, AlertState> run() {
+        cluster.scrape(Labels.of("__name__", "up"), _ -> 1, second -> second);
+        List.of(a, b, c).forEach(member -> member.load(FILE, rules("g", "")));
+        cluster.pass(60);
+        assertThat(a.owners()).contains("a", "b", "c");
+        assertThat(a.alerts()).hasSize(2 * GROUPS);
+        return a.alerts();
+    }
+
+    @Test
+    void aMemberWithAnOlderFileOwnsNothingAndIsReported() {
+        run();
+        List.of(a, c).forEach(member -> member.load(FILE, rules("g", NEW_RULE)));
+        cluster.pass(16);
+        assertThat(a.alerts()).hasSize(3 * GROUPS);
+        assertThat(b.owners()).containsOnly("a", "c");
+        assertThat(b.gaugeSum("tocsin_cluster_config_mismatch_peers")).isEqualTo(2);
+        assertThat(cluster.await(a.manager.members()))
+                .extracting(member -> member.outdatedGroups().size())
+                .containsExactly(0, GROUPS, 0);
+        b.load(FILE, rules("g", NEW_RULE));
+        cluster.pass(16);
+        assertThat(b.owners()).contains("b");
+        assertThat(b.gaugeSum("tocsin_cluster_config_mismatch_peers")).isZero();
+    }
+
+    @Test
+    void restartingDoesNotMakeAnOlderFileCurrent() {
+        run();
+        a.load(FILE, rules("g", "").replace("for: 1h", "for: 2h"));
+        cluster.pass(16);
+        b.kill();
+        cluster.start("b").load(FILE, rules("g", ""));
+        cluster.start("d").load(FILE, rules("g", ""));
+        cluster.pass(30);
+        assertThat(c.owners()).containsOnly("a");
+    }
+
+    @Test
+    void oneMemberCannotRemoveARule() {
+        run();
+        List.of(a, b, c).forEach(member -> member.load(FILE, rules("g", NEW_RULE)));
+        cluster.pass(16);
+        b.load(FILE, rules("g", ""));
+        cluster.pass(16);
+        assertThat(b.owners()).containsOnly("a", "c");
+    }
+
+    @Test
+    void aDifferentRoutingFileIsReported() {
+        run();
+        b.manager.routingLoaded(7);
+        cluster.pass(2);
+        assertThat(a.gaugeSum("tocsin_cluster_config_mismatch_peers")).isOne();
+    }
+
+    @Test
+    void aMemberOwnsAndRecordsOnlyWhatItsSamplesCover() {
+        Map<Labels, AlertState> before = run();
+        b.written.clear();
+        for (long coverage :
+                List.of(
+                        SampleCoverage.NONE,
+                        cluster.loop.now().minusSeconds(1800).toEpochMilli())) {
+            b.coverage = coverage;
+            cluster.pass(60);
+            assertThat(a.owners()).containsOnly("a", "c");
+            assertThat(b.written).isEmpty();
+        }
+        b.coverage = cluster.loop.now().minusSeconds(7200).toEpochMilli();
+        cluster.pass(30);
+        assertThat(a.owners()).contains("b");
+        assertThat(b.alerts()).isEqualTo(before);
+    }
+
+    @Test
+    void theMostCompleteMemberEvaluatesWhenNoneQualifies() {
+        run();
+        a.coverage = SampleCoverage.NONE;
+        b.coverage = cluster.loop.now().toEpochMilli();
+        c.coverage = b.coverage - 1;
+        cluster.pass(60);
+        assertThat(c.gaugeSum("tocsin_rule_group_degraded")).isEqualTo(GROUPS);
+        assertThat(a.groups())
+                .allSatisfy(group -> assertThat(group.ticks().getFirst().member()).isEqualTo("c"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/etc/renamed.yml, g, false, false",
+        "/etc/rules.yml, renamed, false, false",
+        "/etc/renamed.yml, renamed, true, false",
+        "/other/rules.yml, g, true, false",
+        "/etc/renamed.yml, renamed, false, true",
+        "/etc/renamed.yml, g, true, true"
+    })
+    void aRollingRenameKeepsAlertsAndTimers(
+            String file, String prefix, boolean restart, boolean edited) {
+        Map<Labels, AlertState> before = run();
+        Set<String> events = cluster.events();
+        for (Member old : List.of(a, b, c)) {
+            if (restart) {
+                old.kill();
+                cluster.pass(20);
+            }
+            Member member = restart ? cluster.start(old.self()) : old;
+            member.load(file, rules(prefix, edited ? ", {record: extra, expr: up}" : ""));
+            cluster.sent.clear();
+            cluster.pass(120);
+            assertThat(member.alerts()).isEqualTo(before);
+            assertThat(cluster.events()).isEqualTo(events);
+            assertThat(member.written).noneMatch(sample -> StaleMarker.is(sample.value()));
+        }
+    }
+
+    @Test
+    void aRenameAcrossARestartOfAllMembersKeepsTimers() {
+        Map<Labels, AlertState> before = run();
+        List.of(a, b, c).forEach(Member::kill);
+        cluster.pass(60);
+        Member restarted = cluster.start("a").load("/new/name.yml", rules("renamed", ""));
+        cluster.pass(60);
+        assertThat(restarted.alerts()).isEqualTo(before);
+    }
+
+    @Test
+    void membersWithDifferentDirectoriesShareGroups() {
+        cluster.scrape(Labels.of("__name__", "up"), _ -> 1, second -> second);
+        List.of(a, b, c).forEach(member -> member.load("/" + member.self() + FILE, rules("g", "")));
+        cluster.pass(60);
+        Map<Labels, AlertState> before = a.alerts();
+        assertThat(a.owners()).contains("a", "b", "c").isEqualTo(b.owners());
+        assertThat(a.gaugeSum("tocsin_cluster_config_mismatch_peers")).isZero();
+        a.kill();
+        cluster.pass(60);
+        assertThat(b.alerts()).hasSize(2 * GROUPS).isEqualTo(before);
+    }
+
+    @Test
+    void aNewOwnerRebuildsAlertStateThatNeverReachedIt() {
+        cluster.network.delay("rule-state", Duration.ofDays(1));
+        cluster.scrape(
+                Labels.of("__name__", "up"),
+                second -> second < 60 ? StaleMarker.VALUE : 1,
+                second -> second);
+        List.of(a, b).forEach(member -> member.load(FILE, rules("g", "")));
+        cluster.pass(180);
+        Map<Labels, AlertState> lost = a.alerts();
+        assertThat(lost).isNotEmpty();
+        a.kill();
+        cluster.pass(30);
+        assertThat(b.alerts()).containsAllEntriesOf(lost);
+    }
+
+    @Test
+    void aMemberHandsItsGroupsOverWhenItStops() {
+        run();
+        cluster.await(a.manager.drain());
+        cluster.pass(1);
+        assertThat(b.owners()).containsOnly("b", "c");
+    }
+
+    @Test
+    void mergingAssignmentsIsCommutativeAssociativeAndIdempotent() {
+        var schema = new GroupAssignmentSchema();
+        var random = new Random(1);
+        Supplier<Versioned<GroupAssignment>> any =
+                () ->
+                        new Versioned<>(
+                                new GroupAssignment(
+                                        "m" + random.nextInt(2),
+                                        random.nextInt(3),
+                                        random.nextBoolean(),
+                                        Instant.EPOCH),
+                                new Stamp(random.nextInt(2), "m"));
+        for (int i = 0; i < 500; i++) {
+            var x = any.get();
+            var y = any.get();
+            var z = any.get();
+            assertThat(schema.merge(x, x)).isEqualTo(x);
+            assertThat(schema.merge(x, y)).isEqualTo(schema.merge(y, x));
+            assertThat(schema.merge(schema.merge(x, y), z))
+                    .isEqualTo(schema.merge(x, schema.merge(y, z)));
+            assertThat(schema.merge(x, y).value().epoch())
+                    .isEqualTo(Math.max(x.value().epoch(), y.value().epoch()));
+        }
+    }
+}
