@@ -4,32 +4,32 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What came back.
+/// An HTTP response.
 ///
-/// @param whole the body, as far as it came
-/// @param retryAfter how long the other side wants to be left alone; zero when it does not say
-/// @param broken why the body is not all there
+/// @param whole the body, as far as it was received
+/// @param retryAfter the `Retry-After` delay; zero if absent
+/// @param broken the error that interrupted the body, if any
 public record Answer(
         int status,
         String contentType,
         String whole,
         Duration retryAfter,
         Optional<IOException> broken) {
-    private static final int BEGINNING = 16 * 1024;
+    private static final int MAX_EXCERPT = 16 * 1024;
 
-    /// Whether the status is one of success.
+    /// Whether the status is 2xx.
     public boolean isSuccess() {
         return status / 100 == 2;
     }
 
-    /// The beginning of the body, for people.
+    /// The start of the body, for error messages.
     public String body() {
-        return whole.substring(0, Math.min(BEGINNING, whole.length()));
+        return whole.substring(0, Math.min(MAX_EXCERPT, whole.length()));
     }
 
-    /// The body, for those who must understand it.
+    /// The body, for parsing.
     ///
-    /// @throws IOException when it is not all there
+    /// @throws IOException if its transfer was interrupted
     public String text() throws IOException {
         if (broken.isPresent()) {
             throw broken.get();

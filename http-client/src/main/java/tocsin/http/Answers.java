@@ -15,58 +15,55 @@ import java.util.Map;
 
 import javax.net.ssl.SSLException;
 
-/// What an answer, or none, means for the next attempt: 2xx is told; 5xx, 429, 408, 425 and trouble
-/// on the way may be tried again; everything else is final.
+/// Maps HTTP responses and errors to delivery results. A 2xx status is a success. Network errors,
+/// 5xx, 408, 425 and 429 are retried. Other statuses are permanent failures.
 public final class Answers {
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
-    private static final int LONGEST_DETAILS = 2000;
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
+    private static final int MAX_DETAILS = 2000;
     private static final int UNAVAILABLE = 503;
 
     private Answers() {}
 
-    /// What a status means; the answer's text says more.
-    public static Delivery judge(Answer answer) {
-        return judge(answer, answer.body(), "");
+    /// Classifies a response by its status, with its body as the error detail.
+    public static Delivery judge(Answer response) {
+        return judge(response, response.body(), "");
     }
 
-    /// What a status means.
+    /// Classifies a response by its status.
     ///
-    /// @param details what the provider says of it
-    /// @param before stands before the cause of a failure
-    public static Delivery judge(Answer answer, String details, String before) {
-        int status = answer.status();
-        if (answer.isSuccess()) {
+    /// @param details the provider's error message
+    /// @param before a prefix for the error
+    public static Delivery judge(Answer response, String details, String before) {
+        int status = response.status();
+        if (response.isSuccess()) {
             return new Delivered(Map.of(), "status " + status);
         }
         String more = details.strip();
-        if (more.length() > LONGEST_DETAILS) {
-            more = more.substring(0, LONGEST_DETAILS) + "…";
+        if (more.length() > MAX_DETAILS) {
+            more = more.substring(0, MAX_DETAILS) + "…";
         }
         String text =
                 before + "unexpected status code " + status + (more.isEmpty() ? "" : ": " + more);
         return switch (status) {
-            case 429 -> new TryLater(pause(answer), Reason.RATE_LIMITED, text);
+            case 429 -> new TryLater(pause(response), Reason.RATE_LIMITED, text);
             case 401, 403 -> new Refused(Reason.AUTH_ERROR, text);
-            case 408, 425 -> new TryLater(pause(answer), Reason.CLIENT_ERROR, text);
+            case 408, 425 -> new TryLater(pause(response), Reason.CLIENT_ERROR, text);
             default -> {
                 if (status / 100 == 5) {
                     yield new TryLater(
-                            pause(answer), Reason.SERVER_ERROR, text, status != UNAVAILABLE);
+                            pause(response), Reason.SERVER_ERROR, text, status != UNAVAILABLE);
                 }
                 yield new Refused(status / 100 == 4 ? Reason.CLIENT_ERROR : Reason.OTHER, text);
             }
         };
     }
 
-    /// How long the provider wants to be left alone: at most ten minutes, for what it asks beyond
-    /// that is no better than being down.
-    public static Duration pause(Answer answer) {
-        return answer.retryAfter().compareTo(LONGEST_PAUSE) > 0
-                ? LONGEST_PAUSE
-                : answer.retryAfter();
+    /// The `Retry-After` delay, capped at ten minutes because a longer pause amounts to an outage.
+    public static Duration pause(Answer response) {
+        return response.retryAfter().compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : response.retryAfter();
     }
 
-    /// What trouble on the way means. Only what is known to hold no part of the URL is repeated.
+    /// Classifies an I/O error. Its message is included only if it cannot contain the URL.
     public static Delivery trouble(IOException trouble) {
         String what = trouble.getClass().getSimpleName();
         return switch (trouble) {
@@ -76,12 +73,12 @@ public final class Answers {
                     new TryLater(
                             Duration.ZERO,
                             Reason.CONTEXT_DEADLINE_EXCEEDED,
-                            "no answer in time",
+                            "timed out waiting for the response",
                             true);
-            case SayableException said -> later(String.valueOf(said.getMessage()));
-            case ConnectException e -> later(redacted(what, e));
-            case UnknownHostException e -> later(redacted(what, e));
-            case SSLException e -> later(redacted(what, e));
+            case SayableException redacted -> retry(String.valueOf(redacted.getMessage()));
+            case ConnectException e -> retry(redacted(what, e));
+            case UnknownHostException e -> retry(redacted(what, e));
+            case SSLException e -> retry(redacted(what, e));
             default ->
                     new TryLater(Duration.ZERO, Reason.OTHER, "Post \"<redacted>\": " + what, true);
         };
@@ -91,7 +88,7 @@ public final class Answers {
         return "Post \"<redacted>\": " + what + ": " + trouble.getMessage();
     }
 
-    private static Delivery later(String cause) {
+    private static Delivery retry(String cause) {
         return new TryLater(Duration.ZERO, Reason.OTHER, cause);
     }
 }

@@ -52,7 +52,7 @@ final class Assertions {
         }
     }
 
-    /// One for each moment.
+    /// A JWT ID that is unique for a client and an instant.
     private static String id(String client, Instant now) {
         return UUID.nameUUIDFromBytes((client + " " + now).getBytes(StandardCharsets.UTF_8))
                 .toString();

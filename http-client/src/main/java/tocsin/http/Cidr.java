@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 
-/// A block of addresses: `169.254.0.0/16`, `fe80::/10`, or one address alone.
+/// An address range such as `169.254.0.0/16` or `fe80::/10`, or a single address.
 public final class Cidr {
     private final byte[] network;
     private final int bits;
@@ -14,9 +14,9 @@ public final class Cidr {
         this.bits = bits;
     }
 
-    /// Reads a block.
+    /// Parses a range.
     ///
-    /// @throws IllegalArgumentException when the text is none
+    /// @throws IllegalArgumentException if the text is invalid
     public static Cidr parse(String text) {
         int slash = text.indexOf('/');
         String address = slash < 0 ? text : text.substring(0, slash);
@@ -30,7 +30,7 @@ public final class Cidr {
         return new Cidr(bytes, Integer.parseInt(length));
     }
 
-    /// The bytes of an address without asking anybody.
+    /// Parses an IP address without a DNS lookup.
     static byte[] literal(String text) {
         if (!text.matches("[0-9.]+") && !text.contains(":")) {
             throw new IllegalArgumentException("expected an IP address, found \"" + text + "\"");
@@ -42,7 +42,7 @@ public final class Cidr {
         }
     }
 
-    /// Whether an address lies in the block. An IPv4 address in IPv6 clothes is the IPv4 address.
+    /// Whether the range contains an address. IPv4-mapped and NAT64 addresses count as IPv4.
     public boolean contains(InetAddress address) {
         byte[] bytes = plain(address.getAddress());
         if (bytes.length != network.length) {
@@ -62,11 +62,11 @@ public final class Cidr {
     private static final byte[] TRANSLATED = {0, 0x64, -1, (byte) 0x9b, 0, 0, 0, 0, 0, 0, 0, 0};
 
     private static byte[] plain(byte[] bytes) {
-        boolean dressed =
+        boolean embedsIpv4 =
                 bytes.length == 16
                         && (Arrays.equals(bytes, 0, 12, MAPPED, 0, 12)
                                 || Arrays.equals(bytes, 0, 12, TRANSLATED, 0, 12));
-        return dressed ? Arrays.copyOfRange(bytes, 12, 16) : bytes;
+        return embedsIpv4 ? Arrays.copyOfRange(bytes, 12, 16) : bytes;
     }
 
     @Override

@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Which addresses may be sent to. What is allowed by name may always be; what is denied may not;
-/// anything else may. Looked at after names have been resolved, for each connection, so that
-/// neither a redirect nor a name that changes its address leads past it.
+/// Restricts the addresses that Tocsin connects to. `allow` overrides `deny`, and unlisted
+/// addresses are allowed. Each connection is checked after DNS resolution, so redirects and DNS
+/// rebinding cannot bypass the rules.
 public record Destinations(List<Cidr> allow, List<Cidr> deny) {
-    /// Where clouds keep their metadata and credentials, and links without routers: nothing that
-    /// anybody is notified by lives there.
+    /// Denies cloud metadata services and link-local, multicast and broadcast addresses.
     public static final Destinations DEFAULT =
             new Destinations(
                     List.of(),
@@ -33,7 +32,7 @@ public record Destinations(List<Cidr> allow, List<Cidr> deny) {
         deny = List.copyOf(deny);
     }
 
-    /// The block that forbids an address, if one does.
+    /// The range that denies an address, if any.
     public Optional<Cidr> forbids(InetAddress address) {
         if (allow.stream().anyMatch(block -> block.contains(address))) {
             return Optional.empty();
@@ -41,16 +40,16 @@ public record Destinations(List<Cidr> allow, List<Cidr> deny) {
         return deny.stream().filter(block -> block.contains(address)).findFirst();
     }
 
-    /// Makes sure that an address may be sent to.
+    /// Checks that an address is allowed.
     ///
-    /// @throws UnsendableException naming the address and the block that forbids it
+    /// @throws UnsendableException naming the address and the range that denies it
     public void check(InetAddress address) throws UnsendableException {
         Optional<Cidr> block = forbids(address);
         if (block.isPresent()) {
             throw new UnsendableException(
                     "the destination "
                             + address.getHostAddress()
-                            + " is denied: it lies in "
+                            + " is denied: it is in "
                             + block.get()
                             + " (destinations.allow can permit it)");
         }

@@ -29,30 +29,30 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// One request and what came back of it: the status as soon as the headers are all there, and of
-/// the body no more than the limit, however slowly or endlessly it comes.
+/// Runs one request and reads the response within size and time limits. The status is available
+/// even if the body is incomplete.
 final class Exchange implements Response.Listener {
     private static final Pattern ACCESS_TOKEN = Pattern.compile("[?&]access_token=([^&]+)");
-    private static final int SHORTEST_LOGIN = 4;
+    private static final int MIN_CREDENTIAL_LENGTH = 4;
 
     private final CompletableFuture<Raw> done = new CompletableFuture<>();
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private final int limit;
-    private final List<String> logins;
-    private boolean headed;
+    private final List<String> credentials;
+    private boolean hasHeaders;
     private boolean full;
 
-    private Exchange(int limit, List<String> logins) {
+    private Exchange(int limit, List<String> credentials) {
         this.limit = limit;
-        this.logins = logins;
+        this.credentials = credentials;
     }
 
-    /// The answer did not come in time.
-    static final class LateException extends SocketTimeoutException {
+    /// The response timed out.
+    static final class ResponseTimeoutException extends SocketTimeoutException {
         private static final long serialVersionUID = 1L;
 
-        LateException() {
-            super("no answer in time");
+        ResponseTimeoutException() {
+            super("timed out waiting for the response");
         }
     }
 
@@ -60,66 +60,69 @@ final class Exchange implements Response.Listener {
     ///
     /// @param whole limits the whole exchange; zero for no limit
     /// @param idle limits each wait for data
-    record Question(
+    record RawRequest(
             String method,
             URI url,
             byte[] body,
             List<HttpField> headers,
             Duration whole,
             Duration idle) {
-        /// What identifies us in it: tokens that nobody wrote into the configuration, too.
-        private List<String> logins() {
-            var logins = new ArrayList<String>();
+        /// The credentials in this request, including tokens that were fetched at run time.
+        private List<String> credentials() {
+            var credentials = new ArrayList<String>();
             for (HttpField header : headers) {
                 if (header.getHeader() == HttpHeader.AUTHORIZATION) {
                     String value = header.getValue();
-                    logins.add(value.substring(value.indexOf(' ') + 1));
+                    credentials.add(value.substring(value.indexOf(' ') + 1));
                 }
             }
             Matcher token = ACCESS_TOKEN.matcher(url.toString());
             while (token.find()) {
-                logins.add(token.group(1));
+                credentials.add(token.group(1));
             }
-            return logins;
+            return credentials;
         }
     }
 
-    /// What came back.
+    /// An unparsed response.
     ///
-    /// @param broken why the body is not all there, when time or the connection ended before it
-    /// @param cut whether the body is longer than the limit
-    /// @param logins what identified us, which a server may repeat
+    /// @param broken the timeout or connection error that interrupted the body
+    /// @param cut whether the body exceeded the size limit
+    /// @param credentials those of the request, which the server may echo
     record Raw(
             int status,
             HttpFields headers,
             byte[] body,
             @Nullable IOException broken,
             boolean cut,
-            List<String> logins) {
-        /// The body without what identified us.
+            List<String> credentials) {
+        /// The body with credentials redacted.
         String text() {
             String text = new String(body, StandardCharsets.UTF_8);
-            for (String login : logins) {
-                text = login.length() < SHORTEST_LOGIN ? text : text.replace(login, "<secret>");
+            for (String login : credentials) {
+                text =
+                        login.length() < MIN_CREDENTIAL_LENGTH
+                                ? text
+                                : text.replace(login, "<secret>");
             }
             return text;
         }
     }
 
-    static Raw run(HttpClient client, Question question, int limit)
+    static Raw run(HttpClient client, RawRequest rawRequest, int limit)
             throws IOException, InterruptedException {
-        var exchange = new Exchange(limit, question.logins());
+        var exchange = new Exchange(limit, rawRequest.credentials());
         Request request;
         try {
-            request = request(client, question.url()).method(question.method());
+            request = request(client, rawRequest.url()).method(rawRequest.method());
         } catch (IllegalArgumentException e) {
             throw new UnsendableException("the URL <redacted> cannot be used");
         }
-        request.timeout(question.whole().toMillis(), TimeUnit.MILLISECONDS);
-        request.idleTimeout(question.idle().toMillis(), TimeUnit.MILLISECONDS);
-        request.headers(fields -> question.headers().forEach(fields::add));
-        if (question.body().length > 0) {
-            request.body(new BytesRequestContent(question.body()));
+        request.timeout(rawRequest.whole().toMillis(), TimeUnit.MILLISECONDS);
+        request.idleTimeout(rawRequest.idle().toMillis(), TimeUnit.MILLISECONDS);
+        request.headers(fields -> rawRequest.headers().forEach(fields::add));
+        if (rawRequest.body().length > 0) {
+            request.body(new BytesRequestContent(rawRequest.body()));
         }
         request.send(exchange);
         try {
@@ -132,7 +135,7 @@ final class Exchange implements Response.Listener {
         }
     }
 
-    /// Jetty takes hosts with a `_` when they are told beside the URL, not in it.
+    /// Jetty accepts a host name with an underscore only if it is set separately from the URL.
     private static Request request(HttpClient client, URI url) {
         if (url.getHost() != null) {
             return client.newRequest(url);
@@ -147,7 +150,7 @@ final class Exchange implements Response.Listener {
 
     @Override
     public void onHeaders(Response response) {
-        headed = true;
+        hasHeaders = true;
     }
 
     @Override
@@ -158,7 +161,9 @@ final class Exchange implements Response.Listener {
         body.writeBytes(bytes);
         if (content.hasRemaining()) {
             full = true;
-            var _ = response.abort(new IOException("more than " + limit + " bytes of answer"));
+            var _ =
+                    response.abort(
+                            new IOException("more than " + limit + " bytes in the response"));
         }
     }
 
@@ -166,7 +171,7 @@ final class Exchange implements Response.Listener {
     public void onComplete(Result result) {
         Response response = result.getResponse();
         Throwable failure = result.getResponseFailure();
-        if (headed) {
+        if (hasHeaders) {
             boolean whole = failure == null || full;
             done.complete(
                     new Raw(
@@ -175,7 +180,7 @@ final class Exchange implements Response.Listener {
                             body.toByteArray(),
                             whole ? null : io(failure),
                             full,
-                            logins));
+                            credentials));
         } else {
             done.completeExceptionally(result.getFailure());
         }
@@ -184,13 +189,13 @@ final class Exchange implements Response.Listener {
     private static IOException io(Throwable failure) {
         return switch (failure) {
             case TimeoutException late -> {
-                var timeout = new LateException();
+                var timeout = new ResponseTimeoutException();
                 timeout.initCause(late);
                 yield timeout;
             }
             case IOException io -> io;
             case HttpException bad ->
-                    new SayableException("the answer is no HTTP: " + bad.getReason(), failure);
+                    new SayableException("invalid HTTP response: " + bad.getReason(), failure);
             default -> new SayableException(failure.getClass().getSimpleName(), failure);
         };
     }

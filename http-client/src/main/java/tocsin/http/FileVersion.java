@@ -5,11 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/// What a file looks like from outside: when this differs, its content may.
+/// Detects changes to a file without reading it.
 public final class FileVersion {
     private FileVersion() {}
 
-    /// Time, size and inode, which a replaced file cannot all keep.
+    /// The modification time, size and inode. Replacing the file changes at least one of them.
     public static String of(Path file) {
         try {
             var seen = Files.readAttributes(file, BasicFileAttributes.class);

@@ -41,8 +41,7 @@ import java.util.Optional;
 
 import javax.net.ssl.SSLEngine;
 
-/// Makes Jetty's clients of settings. Names are resolved here and each address is held against the
-/// list of destinations before it is connected to.
+/// Builds Jetty clients that check each resolved address against [Destinations].
 final class HttpClients {
     private static final Duration IDLE = Duration.ofSeconds(60);
     private static final int CONNECTIONS_PER_DESTINATION = 512;
@@ -52,9 +51,9 @@ final class HttpClients {
     /// The limit of a Go server. It includes the URL, which can hold a long PromQL query.
     private static final int MAX_HEADER_BYTES = 1 << 20;
 
-    /// What Go's client reads too. Who took a message would be told it again and again for a slip
-    /// in the head of the answer.
-    private static final HttpCompliance ANSWERS =
+    /// Accepts the malformed headers that Go accepts. Rejecting such a response would repeat a
+    /// notification that was delivered.
+    private static final HttpCompliance LENIENT_RESPONSES =
             HttpCompliance.RFC9110.with(
                     "ANSWERS",
                     HttpCompliance.Violation.MULTIPLE_CONTENT_LENGTHS,
@@ -73,7 +72,7 @@ final class HttpClients {
         this.network = network;
     }
 
-    /// A client that runs.
+    /// Creates and starts a client.
     HttpClient start() throws IOException {
         try {
             var connector = new ClientConnector();
@@ -89,7 +88,7 @@ final class HttpClients {
             client.setUserAgentField(null);
             client.setMaxRequestHeadersSize(MAX_HEADER_BYTES);
             client.setMaxResponseHeadersSize(MAX_HEADER_BYTES);
-            client.setHttpCompliance(ANSWERS);
+            client.setHttpCompliance(LENIENT_RESPONSES);
             client.setHttpCookieStore(new HttpCookieStore.Empty());
             client.setMaxConnectionsPerDestination(CONNECTIONS_PER_DESTINATION);
             client.setMaxRequestsQueuedPerDestination(QUEUED_PER_DESTINATION);
@@ -138,7 +137,7 @@ final class HttpClients {
         return factory;
     }
 
-    /// Expects the name of the settings where they give one.
+    /// Verifies `server_name`, if set, instead of the URL's host.
     private static final class NamedTls extends SslContextFactory.Client {
         private final Optional<String> name;
 
@@ -167,14 +166,15 @@ final class HttpClients {
                         case "http", "https" -> http(client, url, address, rules);
                         default ->
                                 throw new UnsendableException(
-                                        "a proxy must be of http, https or socks5, not of "
+                                        "the proxy scheme must be http, https or socks5, found "
                                                 + url.getScheme());
                     };
             client.getProxyConfiguration().addProxy(proxy);
         }
         Map<String, List<Secret>> headers = settings.proxy().connectHeaders();
         if (!rules.all().isEmpty()) {
-            client.getRequestListeners().addBeginListener(request -> tell(request, headers));
+            client.getRequestListeners()
+                    .addBeginListener(request -> prepareConnect(request, headers));
         }
     }
 
@@ -196,7 +196,7 @@ final class HttpClients {
                 new HttpProxy(address, url.getScheme().equals("https")) {
                     @Override
                     public boolean matches(Origin origin) {
-                        return isBefore(url, origin, rules);
+                        return usesProxy(url, origin, rules);
                     }
                 };
         String[] login = login(url);
@@ -217,7 +217,7 @@ final class HttpClients {
                 new Socks5Proxy(address, false) {
                     @Override
                     public boolean matches(Origin origin) {
-                        return isBefore(url, origin, rules);
+                        return usesProxy(url, origin, rules);
                     }
                 };
         String[] login = login(url);
@@ -228,8 +228,8 @@ final class HttpClients {
         return proxy;
     }
 
-    private static boolean isBefore(URI proxy, Origin origin, ProxyRules rules) {
-        return rules.before(
+    private static boolean usesProxy(URI proxy, Origin origin, ProxyRules rules) {
+        return rules.proxyFor(
                         origin.getScheme(),
                         origin.getAddress().getHost(),
                         origin.getAddress().getPort())
@@ -252,11 +252,11 @@ final class HttpClients {
         return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
-    private static void tell(Request request, Map<String, List<Secret>> headers) {
+    private static void prepareConnect(Request request, Map<String, List<Secret>> headers) {
         if (!"CONNECT".equals(request.getMethod())) {
             return;
         }
-        // Jetty 12.1 asks the proxy for itself; whom the tunnel shall lead to is in the header.
+        // Jetty 12.1 puts the proxy in the CONNECT line. The real target is in the Host header.
         request.path(request.getHeaders().get(HttpHeader.HOST));
         headers.forEach((name, values) -> {
             for (Secret value : values) {
@@ -270,7 +270,7 @@ final class HttpClients {
         });
     }
 
-    /// Resolves names off Jetty's threads and leaves out what may not be sent to.
+    /// Resolves names outside Jetty's threads and removes denied addresses.
     private record Resolver(Network network) implements SocketAddressResolver {
         @Override
         public void resolve(

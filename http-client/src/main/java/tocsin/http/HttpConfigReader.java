@@ -42,7 +42,7 @@ public final class HttpConfigReader {
     private final Path folder;
     private final boolean allowsBasicType;
 
-    /// A reader; relative paths count from `folder`.
+    /// Creates a reader that resolves relative paths against `folder`.
     public HttpConfigReader(Path folder) {
         this(folder, false);
     }
@@ -57,12 +57,12 @@ public final class HttpConfigReader {
         return new HttpConfigReader(folder, true);
     }
 
-    /// Whether a header is the client's own, so that nobody may set it.
+    /// Whether `http_headers` may not set this header.
     public static boolean isReserved(String header) {
         return RESERVED.contains(header.toLowerCase(Locale.ROOT));
     }
 
-    /// The settings under a key, or `otherwise` when it is not there.
+    /// Reads the section `key`, or returns `otherwise` if it is absent.
     public HttpSettings read(Fields owner, String key, HttpSettings otherwise) {
         return owner.fields(key).map(this::read).orElse(otherwise);
     }
@@ -74,7 +74,7 @@ public final class HttpConfigReader {
         return settings;
     }
 
-    /// The settings whose fields stand among others.
+    /// Reads these settings from a mapping that also has other keys.
     public HttpSettings amongOthers(Fields fields) {
         return new HttpSettings(
                 authorization(fields),
@@ -144,7 +144,7 @@ public final class HttpConfigReader {
         return token;
     }
 
-    /// The secret `key`, or in the file `key`_file.
+    /// Reads a secret from `key` or `key_file`.
     public Optional<Secret> secret(Fields fields, String key) {
         Optional<Secret> direct = fields.text(key).filter(t -> !t.isEmpty()).map(Secret::of);
         Optional<Secret> filed =
@@ -160,7 +160,7 @@ public final class HttpConfigReader {
         return direct.or(() -> filed);
     }
 
-    /// The proxy fields, which stand among others.
+    /// Reads the proxy settings from a mapping that also has other keys.
     Proxy proxy(Fields fields) {
         Optional<URI> url =
                 fields.parsed("proxy_url", HttpConfigReader::proxyUrl)

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// forwarded to another host.
 public final class HttpSender {
     private static final int MAX_REDIRECTS = 10;
-    private static final Duration MOST_PATIENCE = Duration.ofMinutes(2);
+    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(2);
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
     private static final int MULTIPLE_CHOICES = 300;
     private static final int FOUND = 302;
@@ -40,8 +40,8 @@ public final class HttpSender {
     /// How servers reject a `POST` to a page that only supports `GET`.
     private static final Set<Integer> METHOD_UNSUPPORTED = Set.of(404, 405, 501);
 
-    /// The headers that identify us, and do not go along to another host.
-    private static final Set<String> OURS =
+    /// Headers that are removed on a redirect to another host.
+    private static final Set<String> CREDENTIAL_HEADERS =
             Set.of(
                     "authorization",
                     "x-auth-token",
@@ -56,16 +56,14 @@ public final class HttpSender {
     private final LiveClient client;
     private final Optional<OAuth2Tokens> tokens;
 
-    /// How long an answer is waited for when the request does not say. Who did not answer in time
-    /// may have taken the message all the same, and would be told again and again: so the next time
-    /// it is waited for twice as long.
-    private volatile Duration patience;
+    /// The timeout for requests that set none. It doubles after each timeout, because a slow
+    /// receiver may have accepted the notification and would otherwise get it repeatedly.
+    private volatile Duration adaptiveTimeout;
 
-    /// What is sent.
+    /// An HTTP request.
     ///
-    /// @param method `POST`
-    /// @param url where to; its text never shows in errors, for it may be a secret
-    /// @param timeout zero leaves it to the sender
+    /// @param url never shown in errors, because it can be a secret
+    /// @param timeout zero for the sender's default
     public record Request(
             String method, URI url, byte[] body, Map<String, String> headers, Duration timeout) {
         /// A `POST` of JSON.
@@ -74,14 +72,14 @@ public final class HttpSender {
         }
     }
 
-    /// A sender.
+    /// Creates a sender.
     ///
-    /// @throws IllegalArgumentException when the TLS files cannot be used; the message says why
+    /// @throws IllegalArgumentException if the TLS files are invalid
     public HttpSender(HttpSettings settings, Network network) {
         this.settings = settings;
         this.network = network;
         this.client = new LiveClient(settings, network);
-        this.patience = network.rules().limits().whole();
+        this.adaptiveTimeout = network.rules().limits().whole();
         this.tokens =
                 settings.authorization() instanceof Authorization.OAuth2(OAuth2Settings oauth2)
                         ? Optional.of(new OAuth2Tokens(oauth2, network))
@@ -89,14 +87,14 @@ public final class HttpSender {
         client.checkTls();
     }
 
-    /// An answer that must be had whole, as bytes.
+    /// A complete response with a binary body.
     ///
-    /// @param retryAfter the header of that name, empty when there was none
+    /// @param retryAfter the `Retry-After` header; empty if absent
     public record Whole(int status, String contentType, String retryAfter, byte[] body) {}
 
-    /// Sends, and reads the answer whole.
+    /// Sends a request and reads the complete response.
     ///
-    /// @throws IOException also when it is longer than the network's limit
+    /// @throws IOException also if the response exceeds the size limit
     public Whole whole(Request request) throws IOException, InterruptedException {
         return complete(exchange(request, false), secrets(request.url(), true));
     }
@@ -120,9 +118,9 @@ public final class HttpSender {
         }
         if (raw.cut()) {
             throw new IOException(
-                    "an answer of more than " + network.rules().limits().answerBytes() + " bytes");
+                    "the response exceeds " + network.rules().limits().answerBytes() + " bytes");
         }
-        noteRefusal(raw);
+        invalidateRejectedToken(raw);
         String type = raw.headers().get(HttpHeader.CONTENT_TYPE);
         String later = raw.headers().get(HttpHeader.RETRY_AFTER);
         return new Whole(
@@ -163,7 +161,7 @@ public final class HttpSender {
     /// result page, that page is the response. This applies to a 303, and to a 302 whose target
     /// only supports `GET`.
     public Answer send(Request request) throws IOException, InterruptedException {
-        return answer(exchange(request, true));
+        return response(exchange(request, true));
     }
 
     /// The timeouts and redirect handling of one exchange.
@@ -203,18 +201,18 @@ public final class HttpSender {
                     request, new Policy(request.timeout(), request.timeout(), fetchesResultPage));
         }
         Duration usual = network.rules().limits().whole();
-        Duration whole = patience;
+        Duration whole = adaptiveTimeout;
         long begun = System.nanoTime();
         try {
             Exchange.Raw raw = exchange(request, new Policy(whole, whole, fetchesResultPage));
             if (System.nanoTime() - begun < usual.toNanos()) {
-                patience = usual;
+                adaptiveTimeout = usual;
             }
             return raw;
-        } catch (Exchange.LateException e) {
-            Duration most = usual.compareTo(MOST_PATIENCE) > 0 ? usual : MOST_PATIENCE;
+        } catch (Exchange.ResponseTimeoutException e) {
+            Duration max = usual.compareTo(MAX_TIMEOUT) > 0 ? usual : MAX_TIMEOUT;
             Duration longer = whole.multipliedBy(2);
-            patience = longer.compareTo(most) < 0 ? longer : most;
+            adaptiveTimeout = longer.compareTo(max) < 0 ? longer : max;
             throw e;
         }
     }
@@ -255,7 +253,7 @@ public final class HttpSender {
         URI url = checked(request.url());
         return Exchange.run(
                 client.get(),
-                new Exchange.Question(
+                new Exchange.RawRequest(
                         request.method(),
                         WebUrl.withoutLogin(url),
                         request.body(),
@@ -267,7 +265,8 @@ public final class HttpSender {
 
     private static URI checked(URI url) throws UnsendableException {
         if (!WebUrl.isHttp(url) || WebUrl.host(url).isEmpty()) {
-            throw new UnsendableException("the URL <redacted> is not one of http or https");
+            throw new UnsendableException(
+                    "the URL <redacted> must use http or https and have a host");
         }
         return url;
     }
@@ -282,28 +281,28 @@ public final class HttpSender {
         try {
             return Optional.of(WebUrl.withoutLogin(from).resolve(WebUrl.parse(to)));
         } catch (IllegalArgumentException e) {
-            throw new UnsendableException("a redirect to something that is no URL");
+            throw new UnsendableException("the redirect has an invalid Location header");
         }
     }
 
-    /// The same host or one below it, and no step back to plain text.
+    /// Whether the target is the same host or a subdomain, without a downgrade from HTTPS.
     private static boolean isSameSite(URI from, URI to) {
         String before = WebUrl.host(from).orElseThrow().toLowerCase(Locale.ROOT);
         String after = WebUrl.host(to).orElse("").toLowerCase(Locale.ROOT);
-        boolean down = "https".equals(from.getScheme()) && !"https".equals(to.getScheme());
-        return !down && (after.equals(before) || after.endsWith("." + before));
+        boolean downgrade = "https".equals(from.getScheme()) && !"https".equals(to.getScheme());
+        return !downgrade && (after.equals(before) || after.endsWith("." + before));
     }
 
-    private List<HttpField> headers(Request request, URI url, boolean known)
+    private List<HttpField> headers(Request request, URI url, boolean trusted)
             throws IOException, InterruptedException {
         var fields = new ArrayList<HttpField>();
         fields.add(header("User-Agent", network.rules().userAgent()));
         for (Map.Entry<String, String> each : request.headers().entrySet()) {
-            if (known || !OURS.contains(each.getKey().toLowerCase(Locale.ROOT))) {
+            if (trusted || !CREDENTIAL_HEADERS.contains(each.getKey().toLowerCase(Locale.ROOT))) {
                 fields.add(header(each.getKey(), each.getValue()));
             }
         }
-        if (!known) {
+        if (!trusted) {
             return fields;
         }
         if (request.headers().keySet().stream().noneMatch("Authorization"::equalsIgnoreCase)) {
@@ -355,14 +354,14 @@ public final class HttpSender {
         return "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
     }
 
-    private void noteRefusal(Exchange.Raw raw) {
+    private void invalidateRejectedToken(Exchange.Raw raw) {
         if (raw.status() == 401) {
             tokens.ifPresent(OAuth2Tokens::forget);
         }
     }
 
-    private Answer answer(Exchange.Raw raw) {
-        noteRefusal(raw);
+    private Answer response(Exchange.Raw raw) {
+        invalidateRejectedToken(raw);
         Instant now = network.rules().clock().instant();
         String type = raw.headers().get(HttpHeader.CONTENT_TYPE);
         return new Answer(
@@ -373,12 +372,12 @@ public final class HttpSender {
                 Optional.ofNullable(raw.broken()));
     }
 
-    /// Sends, and judges the answer by its status alone.
+    /// Sends a request and classifies the response by its status.
     public Delivery deliver(Request request) throws IOException, InterruptedException {
         return Answers.judge(send(request));
     }
 
-    /// The header of JSON bodies.
+    /// The `Content-Type` header for JSON.
     public static Map<String, String> json() {
         return Map.of("Content-Type", "application/json");
     }

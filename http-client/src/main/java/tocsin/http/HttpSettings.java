@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// `http_config`: how requests are made.
+/// The `http_config` section.
 ///
-/// @param authorization how they identify themselves
-/// @param headers added to each
+/// @param headers added to every request
 public record HttpSettings(
         Authorization authorization,
         Tls tls,
@@ -29,17 +28,17 @@ public record HttpSettings(
         headers = Map.copyOf(headers);
     }
 
-    /// The same, with another authorization.
+    /// A copy with different authorization.
     public HttpSettings with(Authorization other) {
         return new HttpSettings(other, tls, followsRedirects, http2, proxy, headers);
     }
 
-    /// The same, through another proxy.
+    /// A copy with a different proxy.
     public HttpSettings with(Proxy other) {
         return new HttpSettings(authorization, tls, followsRedirects, http2, other, headers);
     }
 
-    /// What requests say that nobody else may know.
+    /// The values to redact from responses.
     public List<Secret> secrets() {
         var secrets = new ArrayList<Secret>();
         headers.values().forEach(secrets::addAll);
@@ -57,33 +56,32 @@ public record HttpSettings(
         return secrets;
     }
 
-    /// How requests identify themselves.
+    /// How requests are authenticated.
     public sealed interface Authorization {
-        /// Not at all.
+        /// No authentication.
         record None() implements Authorization {}
 
-        /// By name and password.
+        /// Basic authentication.
         record Basic(Secret user, Secret password) implements Authorization {}
 
-        /// By a token of a type, such as `Bearer`.
+        /// A token with a scheme such as `Bearer`.
         record Token(String type, Secret credentials) implements Authorization {}
 
-        /// By a token that another server gives out.
+        /// A token from an OAuth 2 server.
         record OAuth2(OAuth2Settings settings) implements Authorization {}
     }
 
-    /// What stands between.
+    /// Proxy settings.
     ///
-    /// @param url the proxy, for every destination but those of `exceptions`
-    /// @param exceptions `no_proxy`: a list in Go's notation
-    /// @param fromEnvironment whether the process's environment says which
-    /// @param connectHeaders what the proxy is told when a tunnel is asked for
+    /// @param exceptions the `no_proxy` list, in Go's syntax
+    /// @param fromEnvironment whether environment variables select the proxy
+    /// @param connectHeaders added to `CONNECT` requests
     public record Proxy(
             Optional<URI> url,
             Optional<String> exceptions,
             boolean fromEnvironment,
             Map<String, List<Secret>> connectHeaders) {
-        /// Nothing.
+        /// No proxy.
         public static final Proxy NONE =
                 new Proxy(Optional.empty(), Optional.empty(), false, Map.of());
 

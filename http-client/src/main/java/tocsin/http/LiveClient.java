@@ -10,11 +10,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// The client of a sender, which it shares with those that speak alike: had by the first request,
-/// replaced when the files of its `tls_config` change, and given up when the sender is forgotten,
-/// as senders are by a reload.
+/// A sender's lease on a shared client. It is acquired on the first request, replaced when the TLS
+/// files change, and released when the sender is garbage collected after a reload.
 final class LiveClient {
-    private static final Cleaner FORGOTTEN = Cleaner.create();
+    private static final Cleaner CLEANER = Cleaner.create();
     private static final Executor STOPS =
             task -> Thread.ofVirtual().name("http-out-stop").start(task);
     private static final long GRACE_SECONDS = 120;
@@ -23,18 +22,18 @@ final class LiveClient {
     private final Network network;
     private final AtomicReference<@Nullable Started> current = new AtomicReference<>();
 
-    private record Started(HttpClient client, Network.Kind kind) {}
+    private record Started(HttpClient client, Network.ClientKey key) {}
 
     LiveClient(HttpSettings settings, Network network) {
         this.settings = settings;
         this.network = network;
         AtomicReference<@Nullable Started> held = current;
-        FORGOTTEN.register(
+        CLEANER.register(
                 this,
                 () -> {
                     Started last = held.get();
                     if (last != null) {
-                        STOPS.execute(() -> network.release(last.kind()));
+                        STOPS.execute(() -> network.release(last.key()));
                     }
                 });
     }
@@ -50,21 +49,21 @@ final class LiveClient {
         }
     }
 
-    /// The client as of now.
+    /// The client for the current TLS files.
     HttpClient get() throws IOException {
-        var kind =
-                new Network.Kind(
+        var key =
+                new Network.ClientKey(
                         settings.tls(),
                         TlsFiles.of(settings.tls()),
                         settings.http2(),
                         settings.proxy());
         Started seen = current.get();
-        if (seen != null && seen.kind().equals(kind)) {
+        if (seen != null && seen.key().equals(key)) {
             return seen.client();
         }
-        var fresh = new Started(network.lease(kind, settings), kind);
+        var fresh = new Started(network.lease(key, settings), key);
         if (!current.compareAndSet(seen, fresh)) {
-            network.release(kind); // somebody else was quicker
+            network.release(key); // another thread replaced it first
             return get();
         }
         if (seen != null) {
@@ -73,12 +72,12 @@ final class LiveClient {
         return fresh.client();
     }
 
-    /// What is under way on the old client may end.
+    /// Releases the old client after its requests have had time to finish.
     private void retire(Started old) {
         old.client()
                 .getScheduler()
                 .schedule(
-                        () -> STOPS.execute(() -> network.release(old.kind())),
+                        () -> STOPS.execute(() -> network.release(old.key())),
                         GRACE_SECONDS,
                         TimeUnit.SECONDS);
     }

@@ -17,8 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// What all senders of a process share: whom they may talk to, how long they wait, how they name
-/// themselves, and the few threads that move their bytes.
+/// The destination rules, limits, clients and threads that HTTP senders share.
 public final class Network implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Network.class);
     private static final int MAX_THREADS = 1024;
@@ -30,15 +29,14 @@ public final class Network implements AutoCloseable {
     private final QueuedThreadPool threads;
     private final Scheduler scheduler;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<Kind, Shared> clients = new HashMap<>();
+    private final Map<ClientKey, Shared> clients = new HashMap<>();
     private final ByteBufferPool buffers = new ArrayByteBufferPool();
 
-    /// What senders keep to.
+    /// Settings for all senders.
     ///
-    /// @param destinations whom they may talk to until something else is said
-    /// @param userAgent the header of this name
-    /// @param environment the process's, in which proxies may be named
-    /// @param clock judges the age of tokens
+    /// @param destinations the initial destination rules
+    /// @param environment the process's environment variables
+    /// @param clock used for token expiry
     public record Rules(
             Destinations destinations,
             Limits limits,
@@ -51,18 +49,17 @@ public final class Network implements AutoCloseable {
         }
     }
 
-    /// How long and how much.
+    /// Timeouts and size limits.
     ///
-    /// @param whole how long a request and its answer may take together, if the request does not
-    ///   say and nobody was slower before
-    /// @param answerBytes how much of an answer is read
+    /// @param whole the default timeout for a request and its response
+    /// @param answerBytes the maximum size of a response body
     public record Limits(Duration connect, Duration whole, int answerBytes) {
-        /// Ten seconds, a minute, 1 MiB: some providers answer with the message that they took.
+        /// The size allows for providers that echo the message, and for large discovery responses.
         public static final Limits DEFAULT =
                 new Limits(Duration.ofSeconds(10), Duration.ofSeconds(60), 16 << 20);
     }
 
-    /// A network. It has no threads until the first request.
+    /// Creates a network. Its threads start on the first request.
     public Network(Rules rules) {
         this(rules, true);
     }
@@ -78,8 +75,7 @@ public final class Network implements AutoCloseable {
         this.scheduler = new ScheduledExecutorScheduler("http-out-timer", true);
     }
 
-    /// A network over which nothing is sent, for looking at configurations that are used elsewhere:
-    /// certificates need not be where they say.
+    /// Creates a network for checking a configuration offline. TLS files need not exist.
     public static Network neverUsed(Rules rules) {
         return new Network(rules, false);
     }
@@ -88,17 +84,17 @@ public final class Network implements AutoCloseable {
         return used;
     }
 
-    /// What senders keep to.
+    /// The settings for all senders.
     public Rules rules() {
         return rules;
     }
 
-    /// Whom senders may talk to now.
+    /// The current destination rules.
     public Destinations destinations() {
         return destinations;
     }
 
-    /// Replaces whom senders may talk to, from the next connection on.
+    /// Replaces the destination rules for new connections.
     public void use(Destinations newDestinations) {
         destinations = newDestinations;
     }
@@ -117,41 +113,39 @@ public final class Network implements AutoCloseable {
         return buffers;
     }
 
-    /// What makes two senders speak alike: all of an `http_config` but what is said in each
-    /// request. Each client has a thread of its own, which hundreds of receivers would not be
-    /// given.
+    /// The connection-level part of `http_config`. Senders with equal keys share a client, because
+    /// each client needs a thread and there can be hundreds of receivers.
     ///
-    /// @param files of TLS, as they are now
-    record Kind(Tls tls, TlsFiles files, boolean http2, HttpSettings.Proxy proxy) {}
+    /// @param files the current versions of the TLS files
+    record ClientKey(Tls tls, TlsFiles files, boolean http2, HttpSettings.Proxy proxy) {}
 
     /// A client, and how many senders use it.
     private record Shared(HttpClient client, int senders) {}
 
-    /// The client of a kind, started for the first sender that needs it. Each lease must be ended.
-    HttpClient lease(Kind kind, HttpSettings settings) throws IOException {
+    /// Returns the client for a key, starting it if necessary. Each lease must be released.
+    HttpClient lease(ClientKey key, HttpSettings settings) throws IOException {
         lock.lock();
         try {
-            Shared known = clients.get(kind);
+            Shared known = clients.get(key);
             HttpClient client =
                     known == null ? new HttpClients(settings, this).start() : known.client();
-            clients.put(kind, new Shared(client, known == null ? 1 : known.senders() + 1));
+            clients.put(key, new Shared(client, known == null ? 1 : known.senders() + 1));
             return client;
         } finally {
             lock.unlock();
         }
     }
 
-    /// A sender needs a client no longer: it is stopped with what is under way on it, once nobody
-    /// does.
-    void release(Kind kind) {
+    /// Releases a lease. The last release stops the client and aborts its requests.
+    void release(ClientKey key) {
         HttpClient unused = null;
         lock.lock();
         try {
-            Shared known = clients.get(kind);
+            Shared known = clients.get(key);
             if (known != null && known.senders() > 1) {
-                clients.put(kind, new Shared(known.client(), known.senders() - 1));
+                clients.put(key, new Shared(known.client(), known.senders() - 1));
             } else if (known != null) {
-                clients.remove(kind);
+                clients.remove(key);
                 unused = known.client();
             }
         } finally {
@@ -162,7 +156,7 @@ public final class Network implements AutoCloseable {
         }
     }
 
-    /// How many clients there are.
+    /// The number of running clients.
     int clients() {
         lock.lock();
         try {
@@ -180,8 +174,7 @@ public final class Network implements AutoCloseable {
         }
     }
 
-    /// Stops all clients, then their threads: a thread that still waits on a client's connections
-    /// would have to be waited for in vain.
+    /// Stops the clients first. Otherwise the thread pool would wait for their selectors.
     @Override
     public void close() {
         lock.lock();

@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// `oauth2`: where tokens are had, and for what.
+/// The `oauth2` section.
 ///
-/// @param grant how they are asked for
-/// @param parameters added to the request
+/// @param parameters added to each token request
 public record OAuth2Settings(
         String clientId,
         URI tokenUrl,
@@ -23,12 +22,12 @@ public record OAuth2Settings(
         parameters = Map.copyOf(parameters);
     }
 
-    /// How a token is asked for.
+    /// An OAuth 2 grant type.
     public sealed interface Grant {
-        /// By the client's secret.
+        /// The client credentials grant.
         record ClientCredentials(Secret secret) implements Grant {}
 
-        /// By an assertion that the client signs (RFC 7523).
+        /// The JWT bearer grant (RFC 7523).
         ///
         /// @param algorithm `RS256`, `RS384` or `RS512`
         record SignedAssertion(

@@ -21,25 +21,26 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
-/// Gets tokens from an OAuth 2 server and keeps each until shortly before it expires. Two requests
-/// at once may both ask for one, which does no harm.
+/// Fetches OAuth 2 tokens and caches each until shortly before it expires. Concurrent requests may
+/// each fetch one, which is harmless.
 final class OAuth2Tokens {
     private static final JsonFactory JSON = new JsonFactory();
     private static final Duration MARGIN = Duration.ofSeconds(10);
-    private static final Duration LONGEST = Duration.ofDays(30);
+    private static final Duration MAX_LIFETIME = Duration.ofDays(30);
     private static final String JWT = "urn:ietf:params:oauth:grant-type:jwt-bearer";
 
     private final OAuth2Settings settings;
     private final Network network;
     private final HttpSender sender;
-    private final AtomicReference<@Nullable Held> held = new AtomicReference<>();
-    private final AtomicReference<Way> way = new AtomicReference<>(Way.IN_HEADER);
+    private final AtomicReference<@Nullable CachedToken> cached = new AtomicReference<>();
+    private final AtomicReference<AuthStyle> authStyle = new AtomicReference<>(AuthStyle.IN_HEADER);
 
-    /// A token.
-    private record Held(String token, Instant until) {}
+    /// An access token and the time to refresh it.
+    private record CachedToken(String token, Instant until) {}
 
-    /// How the client's secret is shown. Servers differ, so the other way is tried when one fails.
-    private enum Way {
+    /// Where the client secret is sent. Servers differ, so the other style is tried after a
+    /// failure.
+    private enum AuthStyle {
         IN_HEADER,
         IN_BODY
     }
@@ -59,43 +60,47 @@ final class OAuth2Tokens {
                         network);
     }
 
-    /// A token that is good now.
+    /// Returns a valid token, fetching one if necessary.
     String token() throws IOException, InterruptedException {
         Instant now = network.rules().clock().instant();
-        Held found = held.get();
+        CachedToken found = cached.get();
         if (found != null && now.isBefore(found.until())) {
             return found.token();
         }
-        Answer answer = ask(now);
-        if (!answer.isSuccess()) {
+        Answer response = requestToken(now);
+        if (!response.isSuccess()) {
             throw new SayableException(
-                    "oauth2: cannot fetch token: " + answer.status() + " " + answer.body().strip());
+                    "oauth2: cannot fetch token: "
+                            + response.status()
+                            + " "
+                            + response.body().strip());
         }
-        Held fresh = read(answer.text(), now);
-        held.set(fresh);
+        CachedToken fresh = read(response.text(), now);
+        cached.set(fresh);
         return fresh.token();
     }
 
-    /// The server that the token was shown to did not want it.
+    /// Discards the cached token after a receiver rejected it.
     void forget() {
-        held.set(null);
+        cached.set(null);
     }
 
-    private Answer ask(Instant now) throws IOException, InterruptedException {
+    private Answer requestToken(Instant now) throws IOException, InterruptedException {
         return switch (settings.grant()) {
             case Grant.ClientCredentials(Secret secret) -> {
-                Way first = way.get();
-                Answer answer = withSecret(secret, first);
-                if (hasToken(answer) || answer.status() == 429) {
-                    yield answer;
+                AuthStyle first = authStyle.get();
+                Answer response = withSecret(secret, first);
+                if (hasToken(response) || response.status() == 429) {
+                    yield response;
                 }
-                Way other = first == Way.IN_HEADER ? Way.IN_BODY : Way.IN_HEADER;
+                AuthStyle other =
+                        first == AuthStyle.IN_HEADER ? AuthStyle.IN_BODY : AuthStyle.IN_HEADER;
                 Answer second = withSecret(secret, other);
                 if (hasToken(second)) {
-                    way.set(other);
+                    authStyle.set(other);
                     yield second;
                 }
-                yield answer;
+                yield response;
             }
             case Grant.SignedAssertion assertion -> {
                 Map<String, String> form = new TreeMap<>(settings.parameters());
@@ -106,13 +111,14 @@ final class OAuth2Tokens {
         };
     }
 
-    private Answer withSecret(Secret secret, Way how) throws IOException, InterruptedException {
+    private Answer withSecret(Secret secret, AuthStyle style)
+            throws IOException, InterruptedException {
         Map<String, String> form = new TreeMap<>(settings.parameters());
         form.putIfAbsent("grant_type", "client_credentials");
         if (!settings.scopes().isEmpty()) {
             form.put("scope", String.join(" ", settings.scopes()));
         }
-        return switch (how) {
+        return switch (style) {
             case IN_HEADER ->
                     post(
                             form,
@@ -164,7 +170,7 @@ final class OAuth2Tokens {
         return token.isEmpty() ? fields.getOrDefault("id_token", "") : token;
     }
 
-    private static Held read(String body, Instant now) throws IOException {
+    private static CachedToken read(String body, Instant now) throws IOException {
         Map<String, String> fields = fields(body);
         String token = tokenOf(fields);
         if (token.isEmpty()) {
@@ -177,10 +183,10 @@ final class OAuth2Tokens {
         long seconds =
                 expiresIn.matches("\\d+(\\.\\d+)?") ? (long) Double.parseDouble(expiresIn) : 0;
         Duration lifetime =
-                seconds == 0 || seconds > LONGEST.toSeconds()
-                        ? LONGEST
+                seconds == 0 || seconds > MAX_LIFETIME.toSeconds()
+                        ? MAX_LIFETIME
                         : Duration.ofSeconds(seconds);
-        return new Held(token, now.plus(lifetime).minus(MARGIN));
+        return new CachedToken(token, now.plus(lifetime).minus(MARGIN));
     }
 
     /// Parses a JSON or form-encoded response. Servers often send the wrong content type.

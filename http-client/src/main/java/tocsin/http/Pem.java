@@ -16,9 +16,9 @@ import java.util.Optional;
 public record Pem(Optional<String> text, Optional<Path> file) {
     private static final int MAX_BYTES = 16 << 20;
 
-    /// The PEM of a key, or of the same key with `_file` behind it.
+    /// Reads PEM from `key` or `key_file`.
     ///
-    /// @param base the file that the path of another is relative to
+    /// @param base the file against which relative paths are resolved
     public static Pem of(Fields fields, String key, Path base) {
         Optional<String> text = fields.text(key).filter(value -> !value.isEmpty());
         Optional<Path> file =
@@ -38,7 +38,7 @@ public record Pem(Optional<String> text, Optional<Path> file) {
                 source.file());
     }
 
-    /// Whether there is one.
+    /// Whether PEM text or a file is configured.
     public boolean isPresent() {
         return text.isPresent() || file.isPresent();
     }

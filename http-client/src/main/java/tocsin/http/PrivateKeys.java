@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads private keys from PEM: PKCS #8, and the older forms of RSA (PKCS #1) and of elliptic
-/// curves (SEC 1), which are PKCS #8 without its wrapping.
+/// Reads private keys from PEM. PKCS #1 (RSA) and SEC 1 (EC) keys are first wrapped as PKCS #8.
 public final class PrivateKeys {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]*PRIVATE KEY)-----([^-]*)-----END \\1-----");
@@ -45,7 +44,7 @@ public final class PrivateKeys {
     }
 
     private static PrivateKey any(byte[] der) throws GeneralSecurityException {
-        var refusals = new InvalidKeySpecException("no key of RSA, EC or Ed25519");
+        var refusals = new InvalidKeySpecException("expected an RSA, EC or Ed25519 key");
         for (String algorithm : List.of("RSA", "EC", "Ed25519")) {
             try {
                 return pkcs8(algorithm, der);
@@ -60,7 +59,7 @@ public final class PrivateKeys {
         return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(der));
     }
 
-    /// SEC 1 names its curve inside, PKCS #8 outside.
+    /// Moves the curve ID from inside a SEC 1 key into a PKCS #8 header.
     private static byte[] wrappedCurve(byte[] der) throws GeneralSecurityException {
         int at = header(der, 0);
         while (at < der.length) {
@@ -76,13 +75,13 @@ public final class PrivateKeys {
             }
             at = body + length;
         }
-        throw new InvalidKeySpecException("an EC key without its curve");
+        throw new InvalidKeySpecException("the EC key does not name its curve");
     }
 
     /// Where the content of the element at `at` begins.
     private static int header(byte[] der, int at) throws InvalidKeySpecException {
         if (at + 1 >= der.length) {
-            throw new InvalidKeySpecException("a key that ends early");
+            throw new InvalidKeySpecException("the private key is truncated");
         }
         int first = der[at + 1] & 0xff;
         return at + 2 + (first < LONG_FORM ? 0 : first - LONG_FORM);
@@ -98,7 +97,7 @@ public final class PrivateKeys {
             }
         }
         if (length < 0 || length > der.length - header(der, at)) {
-            throw new InvalidKeySpecException("a key that ends early");
+            throw new InvalidKeySpecException("the private key is truncated");
         }
         return length;
     }

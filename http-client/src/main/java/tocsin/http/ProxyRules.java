@@ -11,23 +11,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Which proxy stands before a destination, as Go has it: with a list of exceptions, or by the
-/// environment, this machine itself is always reached directly.
+/// Selects the proxy for a destination as Go does. With `no_proxy` or `proxy_from_environment`,
+/// loopback addresses are never proxied.
 final class ProxyRules {
     private final Optional<URI> plain;
     private final Optional<URI> secure;
     private final List<String> exceptions;
-    private final boolean hereIsDirect;
+    private final boolean loopbackIsDirect;
 
     private ProxyRules(
             Optional<URI> plain,
             Optional<URI> secure,
             List<String> exceptions,
-            boolean hereIsDirect) {
+            boolean loopbackIsDirect) {
         this.plain = plain;
         this.secure = secure;
         this.exceptions = exceptions;
-        this.hereIsDirect = hereIsDirect;
+        this.loopbackIsDirect = loopbackIsDirect;
     }
 
     static ProxyRules of(Proxy settings, Map<String, String> environment) {
@@ -70,8 +70,8 @@ final class ProxyRules {
         return Stream.of(plain, secure).flatMap(Optional::stream).distinct().toList();
     }
 
-    /// The proxy before a destination; empty when it is reached directly.
-    Optional<URI> before(String scheme, String host, int port) {
+    /// The proxy for a destination; empty for a direct connection.
+    Optional<URI> proxyFor(String scheme, String host, int port) {
         Optional<URI> proxy = scheme.equals("https") ? secure : plain;
         return proxy.filter(_ -> !isDirect(host.toLowerCase(Locale.ROOT), port));
     }
@@ -79,7 +79,7 @@ final class ProxyRules {
     private boolean isDirect(String host, int port) {
         String bare = host.replaceAll("[\\[\\]]", "").replaceAll("\\.$", "");
         Optional<InetAddress> address = literal(bare);
-        if (hereIsDirect
+        if (loopbackIsDirect
                 && (bare.equals("localhost")
                         || address.map(InetAddress::isLoopbackAddress).orElse(false))) {
             return true;
@@ -114,7 +114,7 @@ final class ProxyRules {
         }
         return address.isPresent()
                 ? isIn(name.replaceAll("[\\[\\]]", ""), address.get())
-                : isBelow(name, host);
+                : matchesDomain(name, host);
     }
 
     private static boolean isIn(String block, InetAddress address) {
@@ -125,7 +125,7 @@ final class ProxyRules {
         }
     }
 
-    private static boolean isBelow(String name, String host) {
+    private static boolean matchesDomain(String name, String host) {
         String domain = name.startsWith("*.") ? name.substring(1) : name;
         if (domain.startsWith(".")) {
             return host.endsWith(domain);

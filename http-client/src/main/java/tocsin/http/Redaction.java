@@ -6,19 +6,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Takes our secrets out of what others say: who is asked may well repeat the URL or the key that
-/// it was asked with.
-///
-/// @param secrets what nobody else may know
+/// Removes secrets from responses, because servers may echo the URL or key of a request.
 public record Redaction(List<Secret> secrets) {
     private static final String HIDDEN = "<secret>";
     private static final String CUT = "…";
 
-    /// Shorter ones are no secrets, and would be found in any text.
-    private static final int SHORTEST = 4;
+    /// Shorter values would match ordinary text.
+    private static final int MIN_LENGTH = 4;
 
-    /// What stands between the slashes of a URL is a secret if it is as long as one.
-    private static final int SHORTEST_PART = 8;
+    /// A path segment or query value of at least this length is treated as a secret.
+    private static final int MIN_PART_LENGTH = 8;
 
     private static final Pattern ACTION = Pattern.compile("\\{\\{.*?}}", Pattern.DOTALL);
     private static final Pattern URL =
@@ -30,37 +27,39 @@ public record Redaction(List<Secret> secrets) {
         secrets = List.copyOf(secrets);
     }
 
-    /// A text without secrets, and without the beginning of one where it was cut.
+    /// Redacts secrets, including the start of one at the end of a truncated text.
     public String of(String text) {
-        String said = text;
+        String result = text;
         for (String word : words()) {
-            said = said.replace(word, HIDDEN);
-            said = withoutBeginning(said, word);
+            result = result.replace(word, HIDDEN);
+            result = redactTruncated(result, word);
         }
-        return said;
+        return result;
     }
 
-    private static String withoutBeginning(String text, String word) {
+    private static String redactTruncated(String text, String word) {
         if (!text.endsWith(CUT)) {
             return text;
         }
-        String said = text.substring(0, text.length() - CUT.length());
-        for (int length = Math.min(word.length(), said.length()); length >= SHORTEST; length--) {
-            if (said.endsWith(word.substring(0, length))) {
-                return said.substring(0, said.length() - length) + HIDDEN + CUT;
+        String result = text.substring(0, text.length() - CUT.length());
+        for (int length = Math.min(word.length(), result.length());
+                length >= MIN_LENGTH;
+                length--) {
+            if (result.endsWith(word.substring(0, length))) {
+                return result.substring(0, result.length() - length) + HIDDEN + CUT;
             }
         }
         return text;
     }
 
-    /// The longest first, so that none is left in pieces.
+    /// The strings to hide, longest first so that no part of one remains.
     private List<String> words() {
         var words = new ArrayList<String>();
         for (Secret secret : secrets) {
             try {
                 add(secret.reveal(), words);
             } catch (IOException e) {
-                // a file that cannot be read was not sent either
+                // A secret that cannot be read was not sent.
             }
         }
         words.sort(Comparator.comparingInt(String::length).reversed());
@@ -70,16 +69,16 @@ public record Redaction(List<Secret> secrets) {
     private static void add(String secret, List<String> words) {
         for (String literal : ACTION.split(secret, -1)) {
             var url = URL.matcher(literal);
-            if (literal.length() >= SHORTEST) {
+            if (literal.length() >= MIN_LENGTH) {
                 words.add(literal);
             }
             if (url.matches()) {
                 String password = url.group(1);
-                if (password != null && password.length() >= SHORTEST) {
+                if (password != null && password.length() >= MIN_LENGTH) {
                     words.add(password);
                 }
                 for (String part : BETWEEN.split(url.group(2), -1)) {
-                    if (part.length() >= SHORTEST_PART) {
+                    if (part.length() >= MIN_PART_LENGTH) {
                         words.add(part);
                     }
                 }

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 
-/// The header `Retry-After`: seconds, or a date.
+/// Parses `Retry-After`, which holds seconds or a date.
 final class RetryAfter {
     private RetryAfter() {}
 
-    /// How long to wait; zero when the header says nothing of use.
+    /// The delay; zero if the header is absent, invalid or in the past.
     static Duration parse(@Nullable String text, Instant now) {
         if (text == null) {
             return Duration.ZERO;

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 
-/// A secret, given in the configuration or kept in a file that is read anew for every use, so that
-/// it can be changed without a reload. Never shown.
+/// An inline or file-based secret. A file is read on each use, so it can be rotated without a
+/// reload.
 public final class Secret {
     private static final int MAX_BYTES = 1 << 20;
 
@@ -21,12 +21,12 @@ public final class Secret {
         this.file = file;
     }
 
-    /// A secret that stands in the configuration.
+    /// An inline secret.
     public static Secret of(String text) {
         return new Secret(text, null);
     }
 
-    /// A secret in a file, without the white space around it.
+    /// A secret in a file. A byte order mark and surrounding white space are removed.
     public static Secret in(Path file) {
         return new Secret("", file);
     }
@@ -45,7 +45,7 @@ public final class Secret {
         }
     }
 
-    /// The file that it is kept in, if it is.
+    /// The secret's file; empty for an inline secret.
     public Optional<Path> file() {
         return Optional.ofNullable(file);
     }

@@ -3,13 +3,13 @@ package tocsin.http;
 import java.util.List;
 import java.util.Optional;
 
-/// `tls_config` of a client. What stands in files is read anew when they change.
+/// A client's `tls_config`. Files are reloaded when they change.
 ///
-/// @param ca whom to trust instead of Java's own list, PEM
-/// @param certificate ours, PEM
-/// @param key its key, PEM
-/// @param serverName whom to expect instead of the host of the URL
-/// @param versions the protocols to offer, `TLSv1.3`; empty for Java's choice
+/// @param ca PEM certificates that replace Java's trust store
+/// @param certificate the client certificate, in PEM
+/// @param key its private key, in PEM
+/// @param serverName the name to verify instead of the URL's host
+/// @param versions protocols such as `TLSv1.3`; empty for Java's defaults
 public record Tls(
         Optional<Secret> ca,
         Optional<Secret> certificate,
@@ -17,7 +17,7 @@ public record Tls(
         Optional<String> serverName,
         boolean insecureSkipVerify,
         List<String> versions) {
-    /// What Java trusts, and no certificate of our own.
+    /// Java's trust store and no client certificate.
     public static final Tls DEFAULT =
             new Tls(
                     Optional.empty(),

@@ -27,7 +27,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// Makes TLS contexts of PEM.
+/// Builds TLS contexts from PEM.
 public final class TlsContexts {
     private static final char[] NO_PASSWORD = {};
     private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
@@ -35,7 +35,7 @@ public final class TlsContexts {
 
     private TlsContexts() {}
 
-    /// A context that trusts whom the settings say and shows their certificate.
+    /// A context with the configured CAs and client certificate.
     public static SSLContext of(Tls tls) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         try {
@@ -125,16 +125,16 @@ public final class TlsContexts {
         return store;
     }
 
-    /// The certificates of a PEM. A key, or whatever else stands among them, is passed over.
+    /// Parses the certificates in PEM text, skipping other blocks.
     ///
-    /// @throws GeneralSecurityException when one cannot be read
+    /// @throws GeneralSecurityException if a certificate is invalid
     public static List<X509Certificate> certificates(String pem) throws GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         var certificates = new ArrayList<X509Certificate>();
         for (int from = pem.indexOf(BEGIN); from >= 0; from = pem.indexOf(BEGIN, from + 1)) {
             int end = pem.indexOf(END, from);
             if (end < 0) {
-                throw new CertificateException("a certificate without an end in PEM");
+                throw new CertificateException("a PEM certificate has no END line");
             }
             String block = pem.substring(from, end + END.length());
             var bytes = new ByteArrayInputStream(block.getBytes(StandardCharsets.UTF_8));
@@ -143,7 +143,7 @@ public final class TlsContexts {
         return List.copyOf(certificates);
     }
 
-    /// Somebody asked for it by name: `insecure_skip_verify`.
+    /// Implements `insecure_skip_verify`.
     private static final class TrustsAll extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}

@@ -9,19 +9,19 @@ import java.util.function.Function;
 
 /// Reads `tls_config`.
 public final class TlsReader {
-    /// Upstream's names, oldest first, and Java's.
+    /// Configuration names, oldest first, in the same order as Java's protocol names.
     private static final List<String> NAMES = List.of("TLS10", "TLS11", "TLS12", "TLS13");
 
     private static final List<String> PROTOCOLS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
 
     private final Function<String, Path> files;
 
-    /// A reader that finds files by `files`.
+    /// Creates a reader that resolves file names with `files`.
     public TlsReader(Function<String, Path> files) {
         this.files = files;
     }
 
-    /// The settings under a key, or `otherwise` when it is not there.
+    /// Reads the section `key`, or returns `otherwise` if it is absent.
     public Tls read(Fields owner, String key, Tls otherwise) {
         return owner.fields(key).map(this::read).orElse(otherwise);
     }

@@ -3,11 +3,11 @@ package tocsin.http;
 import java.io.IOException;
 import java.io.Serial;
 
-/// A request that cannot be sent however often it is tried. The message holds no secret.
+/// A request error that a retry cannot fix. The message contains no secret.
 public final class UnsendableException extends IOException {
     @Serial private static final long serialVersionUID = 1L;
 
-    /// A request that cannot be sent.
+    /// Creates the exception.
     public UnsendableException(String message) {
         super(message);
     }

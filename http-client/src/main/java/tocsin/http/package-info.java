@@ -1,4 +1,4 @@
-/// Sending over HTTP: `http_config`, and what an answer means for the next attempt.
+/// The HTTP client: `http_config`, destination rules and the classification of responses.
 @NullMarked
 package tocsin.http;
 

@@ -27,7 +27,7 @@ final class CidrTest {
     }
 
     @Test
-    void namesAreNoBlocks() {
+    void hostNamesAndInvalidPrefixesAreRejected() {
         assertThatThrownBy(() -> Cidr.parse("localhost"))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Cidr.parse("10.0.0.0/33"))

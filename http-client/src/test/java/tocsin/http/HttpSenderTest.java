@@ -105,11 +105,10 @@ final class HttpSenderTest {
     }
 
     @Test
-    void anErrorPageThatRepeatsWhatWeSaidIsShownWithoutOurSecrets()
-            throws IOException, InterruptedException {
+    void secretsInAnErrorPageAreRedacted() throws IOException, InterruptedException {
         String page = "no write for key-of-us at /api/v1/push/of-tenant-17, login p4ssword";
         try (var sink = new Sink(Sink.text(500, page))) {
-            HttpSender.Whole answer =
+            HttpSender.Whole response =
                     new HttpSender(settings("{bearer_token: key-of-us}"), TestNetworks.NETWORK)
                             .whole(
                                     HttpSender.Request.json(
@@ -118,14 +117,14 @@ final class HttpSenderTest {
                                                             + "/api/v1/push/of-tenant-17"),
                                             body(),
                                             Duration.ZERO));
-            assertThat(new String(answer.body(), StandardCharsets.UTF_8))
+            assertThat(new String(response.body(), StandardCharsets.UTF_8))
                     .isEqualTo("no write for <secret> at <secret>, login <secret>");
         }
     }
 
-    /// Who took a message would be told it again and again.
+    /// Rejecting these responses would repeat a delivered notification.
     @Test
-    void slipsInTheHeadOfAnAnswerDoNotMatter() throws IOException, InterruptedException {
+    void malformedResponseHeadersAreTolerated() throws IOException, InterruptedException {
         for (String slip :
                 List.of(
                         "Content-Length: 2\r\n",
@@ -141,7 +140,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void credentialsAreNotTakenToAnotherHost() throws IOException, InterruptedException {
+    void credentialsAreNotForwardedToAnotherHost() throws IOException, InterruptedException {
         try (var other = new Sink(Sink.text(200, ""));
                 var sink =
                         new Sink(
@@ -157,9 +156,9 @@ final class HttpSenderTest {
         }
     }
 
-    /// It may have taken the message each time.
+    /// The receiver may have accepted each attempt that timed out.
     @Test
-    void whoAnswersLateIsWaitedForLongerTheNextTime() throws InterruptedException {
+    void theTimeoutGrowsForASlowReceiver() throws InterruptedException {
         Sink.Reply late =
                 (socket, sink) -> {
                     Thread.sleep(700);
@@ -185,13 +184,13 @@ final class HttpSenderTest {
         try {
             return sender.send(request).status() == 200;
         } catch (IOException e) {
-            assertThat(e).hasMessage("no answer in time");
+            assertThat(e).hasMessage("timed out waiting for the response");
             return false;
         }
     }
 
     @Test
-    void redirectsEnd() {
+    void aRedirectLoopFails() {
         try (var sink = new Sink(Sink.reply(307, "Location: /again\r\n", ""))) {
             assertThatThrownBy(() -> send("{}", sink.url()))
                     .isInstanceOf(SayableException.class)
@@ -201,7 +200,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void redirectsAreAnswersWhereTheyAreNotFollowed() throws IOException, InterruptedException {
+    void redirectsCanBeDisabled() throws IOException, InterruptedException {
         try (var sink = new Sink(Sink.reply(302, "Location: /again\r\n", ""))) {
             assertThat(send("{follow_redirects: false}", sink.url()).status()).isEqualTo(302);
             assertThat(sink.requests()).hasSize(1);
@@ -301,7 +300,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void aProxyIsAskedInOnesPlace() throws IOException, InterruptedException {
+    void requestsGoThroughTheProxy() throws IOException, InterruptedException {
         try (var proxy = new Sink(Sink.text(200, ""))) {
             String url = proxy.url().replace("//", "//me:secret@");
             send("{proxy_url: '" + url + "'}", "http://elsewhere.invalid/x");
@@ -313,7 +312,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void hostsMayHaveNamesThatJavaRefuses() throws IOException, InterruptedException {
+    void hostNamesMayContainUnderscores() throws IOException, InterruptedException {
         try (var proxy = new Sink(Sink.text(200, ""))) {
             var sender =
                     new HttpSender(
@@ -326,7 +325,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void aTunnelIsAskedForWithHeadersOfOnesOwn() {
+    void connectRequestsCarryCustomHeaders() {
         try (var proxy = new Sink(Sink.text(502, "no"))) {
             assertThatThrownBy(() ->
                             send(
@@ -343,7 +342,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void exceptionsAreReachedDirectly() throws IOException, InterruptedException {
+    void noProxyBypassesTheProxy() throws IOException, InterruptedException {
         try (var proxy = new Sink(Sink.text(200, ""));
                 var sink = new Sink(Sink.text(200, ""))) {
             send("{proxy_url: '" + proxy.url() + "', no_proxy: '127.0.0.0/8'}", sink.url());
@@ -353,7 +352,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void aTokenIsFetchedOnceAndAgainWhenItIsNotWanted() throws IOException, InterruptedException {
+    void aTokenIsCachedUntilItIsRejected() throws IOException, InterruptedException {
         try (var tokens =
                         new Sink(
                                 Sink.json(200, "{\"access_token\":\"t1\",\"expires_in\":3600}"),
@@ -384,8 +383,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void aTokenServerThatWantsTheSecretInTheBodyGetsItThere()
-            throws IOException, InterruptedException {
+    void theClientSecretMovesToTheBodyAfterARejection() throws IOException, InterruptedException {
         try (var tokens =
                         new Sink(Sink.text(401, "no"), Sink.json(200, "{\"access_token\":\"t\"}"));
                 var sink = new Sink(Sink.text(200, ""))) {
@@ -399,7 +397,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void aNameThatLeadsToADeniedAddressIsRefused() {
+    void aNameThatResolvesToADeniedAddressIsRefused() {
         var network =
                 TestNetworks.network(
                         new Destinations(List.of(), List.of(Cidr.parse("127.0.0.0/8"))), Map.of());
@@ -416,7 +414,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void whatIsAllowedMayBeSentToThoughItIsDenied() throws IOException, InterruptedException {
+    void allowOverridesDeny() throws IOException, InterruptedException {
         var network =
                 TestNetworks.network(
                         new Destinations(
@@ -430,7 +428,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void aHeaderCannotBeBrokenOutOf() {
+    void aLineBreakInAHeaderIsRejected() {
         try (var sink = new Sink(Sink.text(200, ""))) {
             assertThatThrownBy(() -> send("{bearer_token: \"a\\r\\nX-Evil: yes\"}", sink.url()))
                     .isInstanceOf(UnsendableException.class);
@@ -439,7 +437,7 @@ final class HttpSenderTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(problems("{basic_auth: {username: a}, oauth2: {client_id: x}}"))
                 .contains("at most one of basic_auth, oauth2 & authorization must be configured")
                 .contains("oauth2 token_url must be configured");

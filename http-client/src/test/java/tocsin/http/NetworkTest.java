@@ -22,9 +22,9 @@ final class NetworkTest {
         }
     }
 
-    /// Hundreds of receivers have hundreds of senders, and few ways to speak.
+    /// Hundreds of receivers typically have only a few distinct connection settings.
     @Test
-    void sendersThatSpeakAlikeShareAClient() throws Exception {
+    void sendersWithEqualConnectionSettingsShareAClient() throws Exception {
         try (var network = new Network(TestNetworks.NETWORK.rules())) {
             var senders = new ArrayList<LiveClient>();
             for (int i = 0; i < 600; i++) {
@@ -53,22 +53,22 @@ final class NetworkTest {
     }
 
     @Test
-    void aClientIsStoppedWhenTheLastSenderGivesItUp() throws Exception {
+    void theLastReleaseStopsTheClient() throws Exception {
         try (var network = new Network(TestNetworks.NETWORK.rules())) {
             HttpSettings settings = HttpSettings.DEFAULT;
-            var kind =
-                    new Network.Kind(
+            var key =
+                    new Network.ClientKey(
                             settings.tls(),
                             TlsFiles.of(settings.tls()),
                             settings.http2(),
                             settings.proxy());
-            HttpClient client = network.lease(kind, settings);
-            assertThat(network.lease(kind, settings)).isSameAs(client);
-            network.release(kind);
+            HttpClient client = network.lease(key, settings);
+            assertThat(network.lease(key, settings)).isSameAs(client);
+            network.release(key);
             assertThat(client.isStarted()).isTrue();
-            network.release(kind);
+            network.release(key);
             assertThat(client.isStopped()).isTrue();
-            assertThat(network.lease(kind, settings)).isNotSameAs(client);
+            assertThat(network.lease(key, settings)).isNotSameAs(client);
         }
     }
 }

@@ -9,7 +9,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
 
-/// Go's `httpproxy` decides.
+/// The expected results follow Go's `httpproxy` package.
 final class ProxyRulesTest {
     private static final Map<String, String> ENVIRONMENT =
             Map.of(
@@ -40,12 +40,12 @@ final class ProxyRulesTest {
         "https, [fd00::1], 443, ",
         "https, [fd00::1], 444, https://secure:3129",
     })
-    void theEnvironmentDecides(String scheme, String host, int port, String proxy) {
+    void environmentVariablesSelectTheProxy(String scheme, String host, int port, String proxy) {
         var rules =
                 ProxyRules.of(
                         new HttpSettings.Proxy(Optional.empty(), Optional.empty(), true, Map.of()),
                         ENVIRONMENT);
-        assertThat(rules.before(scheme, host, port))
+        assertThat(rules.proxyFor(scheme, host, port))
                 .isEqualTo(Optional.ofNullable(proxy).map(URI::create));
     }
 }

@@ -24,8 +24,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// An HTTP server of one's own making, down to the bytes, so that it can also answer as no good
-/// server would. Answers are given in the order planned, the last one for ever.
+/// A raw HTTP server that can also send invalid responses. It gives the planned replies in order
+/// and repeats the last.
 public final class Sink implements AutoCloseable {
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS);
@@ -36,7 +36,7 @@ public final class Sink implements AutoCloseable {
     private final Deque<Reply> plan = new ArrayDeque<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /// What came.
+    /// A received request.
     public record Request(String method, String target, Map<String, String> headers, String body) {
         /// The body as JSON.
         public Map<String, Object> json() {
@@ -47,16 +47,16 @@ public final class Sink implements AutoCloseable {
             }
         }
 
-        /// A header; empty when it is not there.
+        /// A header value; empty if absent.
         public String header(String name) {
             return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");
         }
     }
 
-    /// How one request is answered.
+    /// Writes one response.
     @FunctionalInterface
     public interface Reply {
-        /// Answers; the connection is closed afterwards.
+        /// The connection is closed after this returns.
         void to(Socket socket, Sink sink) throws IOException, InterruptedException;
     }
 
@@ -99,17 +99,17 @@ public final class Sink implements AutoCloseable {
         };
     }
 
-    /// Never answers.
+    /// Never responds.
     public static Reply hang() {
         return (_, sink) -> sink.closed.await();
     }
 
-    /// Breaks the connection off.
+    /// Resets the connection.
     public static Reply reset() {
         return (socket, _) -> socket.setSoLinger(true, 0);
     }
 
-    /// Answers at once that it will, and lets the body come one byte at a time.
+    /// Sends the headers, then the body one byte at a time.
     public static Reply drip(int status) {
         return (socket, sink) -> {
             OutputStream out = socket.getOutputStream();
@@ -126,7 +126,7 @@ public final class Sink implements AutoCloseable {
         };
     }
 
-    /// Lets even the headers come one byte at a time.
+    /// Sends the headers one byte at a time.
     public static Reply dripHead() {
         return (socket, sink) -> {
             OutputStream out = socket.getOutputStream();
@@ -138,7 +138,7 @@ public final class Sink implements AutoCloseable {
         };
     }
 
-    /// Breaks off within the body.
+    /// Closes the connection in the middle of the body.
     public static Reply cutOff(int status) {
         return (socket, _) ->
                 socket.getOutputStream()
@@ -150,7 +150,7 @@ public final class Sink implements AutoCloseable {
                                         .getBytes(StandardCharsets.US_ASCII));
     }
 
-    /// Answers with all that it was asked: target, headers and body.
+    /// Echoes the request's target, headers and body.
     public static Reply echo(int status) {
         return (socket, sink) -> {
             Request asked = sink.requests.getLast();
@@ -159,7 +159,7 @@ public final class Sink implements AutoCloseable {
         };
     }
 
-    /// Answers without end.
+    /// Sends a body larger than any limit.
     public static Reply flood(int status) {
         return (socket, _) -> {
             OutputStream out = socket.getOutputStream();
@@ -176,17 +176,15 @@ public final class Sink implements AutoCloseable {
         };
     }
 
-    /// Where it listens.
     public String url() {
         return "http://127.0.0.1:" + server.getLocalPort();
     }
 
-    /// Where it listens.
     public int port() {
         return server.getLocalPort();
     }
 
-    /// What came so far.
+    /// The requests received so far.
     public List<Request> requests() {
         return requests;
     }
@@ -230,7 +228,7 @@ public final class Sink implements AutoCloseable {
             reply = plan.size() > 1 ? plan.removeFirst() : plan.getFirst();
             reply.to(socket, this);
         } catch (IOException | InterruptedException e) {
-            // the other side went away, which some tests want
+            // Some tests expect the client to disconnect.
         }
     }
 

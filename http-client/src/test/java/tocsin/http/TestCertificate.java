@@ -16,7 +16,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/// Somebody with a certificate that they signed themselves, made by the JDK's own tool.
+/// A self-signed certificate and its key, generated with keytool.
 public record TestCertificate(X509Certificate certificate, PrivateKey key) {
     private static final String WORD = "changeit";
 
@@ -70,7 +70,7 @@ public record TestCertificate(X509Certificate certificate, PrivateKey key) {
         return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(what, body);
     }
 
-    /// A client that trusts this one only, and shows a certificate when it has one.
+    /// A client context that trusts only this certificate, with optional client certificates.
     public SSLContext trustedBy(TestCertificate... clients)
             throws GeneralSecurityException, IOException {
         KeyStore trusted = empty();

@@ -7,6 +7,6 @@ import java.time.Duration;
 /// Sends a request with alerts. Blocks.
 @FunctionalInterface
 public interface AlertPost {
-    /// The status of the answer.
+    /// Returns the response status.
     int send(URI url, byte[] body, Duration timeout) throws IOException, InterruptedException;
 }

@@ -4,13 +4,13 @@ import tocsin.relabel.RelabelRule;
 
 import java.util.List;
 
-/// `alerting` of a `tocsin.yml`: which Alertmanagers elsewhere the alerts of rules go to.
+/// The `alerting` section of `tocsin.yml`: external Alertmanagers that receive alerts from rules.
 ///
 /// @param relabel applied to every alert first
-/// @param ownPipeline whether alerts of rules go to the pipeline in this process too
+/// @param ownPipeline whether this process's pipeline also receives the alerts
 public record Alerting(
         List<RelabelRule> relabel, List<AlertmanagerSet> alertmanagers, boolean ownPipeline) {
-    /// What holds when nothing is said: alerts of rules go to the own pipeline only.
+    /// The default: alerts go only to this process's pipeline.
     public static final Alerting NONE = new Alerting(List.of(), List.of(), true);
 
     /// Copies the lists.

@@ -14,39 +14,39 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/// The alerts that wait for one Alertmanager, and the one request to it that is under way. Nothing
-/// is sent twice: an alert of a rule comes again by itself while it holds, so that a queue which is
-/// full loses its oldest, and a request that fails is let go. Belongs to its loop.
+/// Queues alerts for one Alertmanager, with one request in flight. Rules resend active alerts, so
+/// failed requests are not retried and a full queue drops its oldest alerts. Confined to the event
+/// loop.
 final class AlertmanagerQueue {
     private static final Logger LOG = LoggerFactory.getLogger(AlertmanagerQueue.class);
     private static final double NANOS = 1e9;
 
     private final Address address;
-    private final Surroundings with;
+    private final Dependencies dependencies;
     private final Runnable whenIdle;
     private final ArrayDeque<SentAlert> waiting = new ArrayDeque<>();
     private boolean sending;
 
-    /// Whom it is for.
+    /// The target Alertmanager.
     ///
-    /// @param shown the address without what may be secret in it
+    /// @param shown the URL without credentials
     record Address(URI url, String shown, Duration timeout, AlertPost post) {}
 
-    /// Where it runs, and within which bounds.
-    record Surroundings(
+    /// The queue's executors, limits and metrics.
+    record Dependencies(
             EventLoop loop,
             Executor io,
             Alertmanagers.Limits limits,
-            AlertmanagersMetrics.OfOne metrics) {}
+            AlertmanagersMetrics.TargetMetrics metrics) {}
 
-    /// What became of a request.
+    /// The result of a request.
     ///
-    /// @param failure empty when it was taken
+    /// @param failure empty on success
     private record Outcome(String failure, double seconds) {}
 
-    AlertmanagerQueue(Address address, Surroundings with, Runnable whenIdle) {
+    AlertmanagerQueue(Address address, Dependencies dependencies, Runnable whenIdle) {
         this.address = address;
-        this.with = with;
+        this.dependencies = dependencies;
         this.whenIdle = whenIdle;
     }
 
@@ -55,7 +55,7 @@ final class AlertmanagerQueue {
     }
 
     void add(List<SentAlert> alerts) {
-        int capacity = with.limits().queueCapacity();
+        int capacity = dependencies.limits().queueCapacity();
         List<SentAlert> newest =
                 alerts.subList(Math.max(0, alerts.size() - capacity), alerts.size());
         int over = Math.max(0, waiting.size() + newest.size() - capacity);
@@ -65,7 +65,7 @@ final class AlertmanagerQueue {
         waiting.addAll(newest);
         int lost = over + alerts.size() - newest.size();
         if (lost > 0) {
-            with.metrics().dropped().inc(lost);
+            dependencies.metrics().dropped().inc(lost);
             LOG.atWarn()
                     .addKeyValue("alertmanager", address.shown())
                     .addKeyValue("dropped", lost)
@@ -78,15 +78,15 @@ final class AlertmanagerQueue {
         return !sending && waiting.isEmpty();
     }
 
-    /// Lets go of what waits.
+    /// Drops all queued alerts.
     void drop() {
-        with.metrics().dropped().inc(waiting.size());
+        dependencies.metrics().dropped().inc(waiting.size());
         waiting.clear();
-        with.metrics().length().set(0);
+        dependencies.metrics().length().set(0);
     }
 
     private void send() {
-        with.metrics().length().set(waiting.size());
+        dependencies.metrics().length().set(waiting.size());
         if (isIdle()) {
             whenIdle.run();
         }
@@ -94,26 +94,27 @@ final class AlertmanagerQueue {
             return;
         }
         var batch = new ArrayList<SentAlert>();
-        while (!waiting.isEmpty() && batch.size() < with.limits().batchSize()) {
+        while (!waiting.isEmpty() && batch.size() < dependencies.limits().batchSize()) {
             batch.add(waiting.removeFirst());
         }
-        with.metrics().length().set(waiting.size());
+        dependencies.metrics().length().set(waiting.size());
         sending = true;
-        with.io()
+        dependencies
+                .io()
                 .execute(() -> {
                     Outcome outcome = attempt(batch);
                     try {
-                        with.loop().execute(() -> sent(batch.size(), outcome));
+                        dependencies.loop().execute(() -> sent(batch.size(), outcome));
                     } catch (RejectedExecutionException e) {
                         LOG.atDebug()
                                 .addKeyValue("err", e)
-                                .log("Nobody asks what became of alerts");
+                                .log("Send result discarded: the event loop is unavailable");
                     }
                 });
     }
 
     private Outcome attempt(List<SentAlert> batch) {
-        long start = with.loop().monotonicNanos();
+        long start = dependencies.loop().monotonicNanos();
         String failure;
         try {
             int status =
@@ -125,17 +126,17 @@ final class AlertmanagerQueue {
         } catch (IOException | RuntimeException e) {
             failure = String.valueOf(e);
         }
-        return new Outcome(failure, (with.loop().monotonicNanos() - start) / NANOS);
+        return new Outcome(failure, (dependencies.loop().monotonicNanos() - start) / NANOS);
     }
 
     private void sent(int alerts, Outcome outcome) {
         sending = false;
-        with.metrics().took(outcome.seconds());
+        dependencies.metrics().took(outcome.seconds());
         if (outcome.failure().isEmpty()) {
-            with.metrics().sent().inc(alerts);
+            dependencies.metrics().sent().inc(alerts);
         } else {
-            with.metrics().errors().inc(alerts);
-            with.metrics().dropped().inc(alerts);
+            dependencies.metrics().errors().inc(alerts);
+            dependencies.metrics().dropped().inc(alerts);
             LOG.atError()
                     .addKeyValue("alertmanager", address.shown())
                     .addKeyValue("alerts", alerts)

@@ -6,13 +6,11 @@ import tocsin.relabel.RelabelRule;
 import java.time.Duration;
 import java.util.List;
 
-/// Alertmanagers that are found and spoken to alike: an item of `alertmanagers`. Every one of them
-/// is sent every alert.
+/// One item of `alertmanagers`: targets with the same discovery and HTTP settings. Each receives
+/// every alert.
 ///
-/// @param http how requests are made
-/// @param discoveries where they are found
-/// @param relabel what becomes of what is found: `relabel_configs`
-/// @param alertRelabel what alerts look like to these: `alert_relabel_configs`
+/// @param relabel `relabel_configs`, applied to targets
+/// @param alertRelabel `alert_relabel_configs`, applied to alerts
 public record AlertmanagerSet(
         Endpoint endpoint,
         HttpSettings http,
@@ -26,10 +24,10 @@ public record AlertmanagerSet(
         alertRelabel = List.copyOf(alertRelabel);
     }
 
-    /// What holds for each before relabelling.
+    /// The settings of each target before relabelling.
     ///
     /// @param scheme `http` or `https`
-    /// @param pathPrefix what stands before `/api/v2/alerts`
-    /// @param timeout of one request
+    /// @param pathPrefix the prefix of `/api/v2/alerts`
+    /// @param timeout for one request
     public record Endpoint(String scheme, String pathPrefix, Duration timeout) {}
 }

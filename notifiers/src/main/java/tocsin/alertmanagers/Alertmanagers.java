@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
-/// Sends the alerts of rules to every Alertmanager that is found, each with a queue of its own, so
-/// that a slow one holds up no other. What belongs to the loop is changed on it only.
+/// Sends alerts from rules to every discovered Alertmanager. Each has its own queue, so a slow one
+/// does not delay the others. State changes only on the event loop.
 public final class Alertmanagers {
     private final EventLoop loop;
     private final Executor io;
@@ -30,28 +30,28 @@ public final class Alertmanagers {
     private boolean stopping;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
-    /// How much may wait.
+    /// Queue limits.
     ///
-    /// @param queueCapacity alerts for each Alertmanager; beyond, the oldest are dropped
+    /// @param queueCapacity alerts for each Alertmanager; the oldest are dropped beyond it
     /// @param batchSize alerts in one request
-    /// @param drains whether what waits at the end is still sent
+    /// @param drains whether queued alerts are sent at shutdown
     public record Limits(int queueCapacity, int batchSize, boolean drains) {
-        /// Upstream's.
+        /// Prometheus's defaults.
         public static final Limits DEFAULT = new Limits(10_000, 256, true);
     }
 
-    /// A set with what it is found and sent by.
+    /// A set with its sender and discovery clients.
     ///
-    /// @param finders one for each discovery, in their order
+    /// @param finders one for each discovery configuration, in order
     public record Ready(AlertmanagerSet set, AlertPost post, List<Finder> finders) {
         /// Copies the list.
         public Ready {
             finders = List.copyOf(finders);
         }
 
-        /// A set that is spoken to over a network.
+        /// Connects a set to the network.
         ///
-        /// @throws IllegalArgumentException when the TLS files cannot be used; the message says why
+        /// @throws IllegalArgumentException if the TLS files are invalid
         public static Ready over(Network network, AlertmanagerSet set) {
             var sender = new HttpSender(set.http(), network);
             return new Ready(
@@ -62,9 +62,9 @@ public final class Alertmanagers {
         }
     }
 
-    /// Which Alertmanagers there are: their addresses without what may be secret in them.
+    /// The URLs of discovered Alertmanagers, without credentials.
     ///
-    /// @param dropped found, and left out by relabelling
+    /// @param dropped targets removed by relabelling
     public record View(List<String> active, List<String> dropped) {
         /// Copies the lists.
         public View {
@@ -73,7 +73,7 @@ public final class Alertmanagers {
         }
     }
 
-    /// A sender to nobody, until [#use] says to whom.
+    /// Creates a sender that has no targets until [#use] is called.
     public Alertmanagers(EventLoop loop, Executor io, Limits limits, AlertmanagersMetrics metrics) {
         this.loop = loop;
         this.io = io;
@@ -82,9 +82,9 @@ public final class Alertmanagers {
         metrics.capacity(limits.queueCapacity());
     }
 
-    /// Sends to these from now on. A set that was there before keeps its queues. Any thread.
+    /// Applies a configuration. Unchanged sets keep their queues. Thread-safe.
     ///
-    /// @param forAll steps that every alert goes through first
+    /// @param forAll relabelling applied to every alert first
     public void use(List<RelabelRule> forAll, List<Ready> ready) {
         loop.execute(() -> {
             relabel = forAll;
@@ -104,7 +104,7 @@ public final class Alertmanagers {
     }
 
     private LiveSet opened(Ready ready) {
-        var live = new LiveSet(ready, new LiveSet.Surroundings(loop, io, this::queue), this::count);
+        var live = new LiveSet(ready, new LiveSet.Dependencies(loop, io, this::queue), this::count);
         live.start();
         return live;
     }
@@ -112,7 +112,7 @@ public final class Alertmanagers {
     private AlertmanagerQueue queue(AlertmanagerQueue.Address address) {
         return new AlertmanagerQueue(
                 address,
-                new AlertmanagerQueue.Surroundings(loop, io, limits, metrics.of(address.shown())),
+                new AlertmanagerQueue.Dependencies(loop, io, limits, metrics.of(address.shown())),
                 this::idle);
     }
 
@@ -126,7 +126,7 @@ public final class Alertmanagers {
         idle();
     }
 
-    /// Forgets what has left and has nothing more to send; ends when that is all.
+    /// Removes retired queues that have drained, and completes a shutdown when none remain.
     private void idle() {
         List<String> before = shown(Stream.concat(leaving.stream(), sets.stream()));
         leaving.removeIf(LiveSet::hasLeft);
@@ -142,10 +142,10 @@ public final class Alertmanagers {
         return live.flatMap(LiveSet::queues).map(queue -> queue.address().shown()).toList();
     }
 
-    /// Sends alerts. Any thread.
+    /// Queues alerts. Thread-safe.
     ///
-    /// @param external labels that each gets unless it has them
-    /// @throws java.util.concurrent.RejectedExecutionException when too much waits already
+    /// @param external labels added to alerts that lack them
+    /// @throws java.util.concurrent.RejectedExecutionException if the event loop is full
     public void send(List<Alert> alerts, Labels external) {
         loop.execute(() -> {
             if (stopping || sets.isEmpty()) {
@@ -163,7 +163,7 @@ public final class Alertmanagers {
         });
     }
 
-    /// An alert's labels, with those external ones that it does not have.
+    /// An alert's labels with the missing external labels added.
     public static Labels full(Alert alert, Labels external) {
         var labels = external.toBuilder();
         alert.labels().forEachLabel(labels::set);
@@ -183,7 +183,7 @@ public final class Alertmanagers {
         return kept;
     }
 
-    /// Which there are now. Any thread.
+    /// The current targets. Thread-safe.
     public CompletableFuture<View> view() {
         return loop.ask(() ->
                 new View(
@@ -197,8 +197,7 @@ public final class Alertmanagers {
         return List.copyOf(shown.keySet());
     }
 
-    /// Takes nothing more; done when what waits is sent, or dropped if it is not to be drained. Any
-    /// thread.
+    /// Stops accepting alerts, and completes when the queues are drained or dropped. Thread-safe.
     public CompletableFuture<Void> stop() {
         loop.execute(() -> {
             stopping = true;

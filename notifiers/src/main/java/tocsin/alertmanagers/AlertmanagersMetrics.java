@@ -9,7 +9,7 @@ import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.core.metrics.Summary;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/// The instruments of sending alerts, under upstream's names.
+/// The `prometheus_notifications_*` metrics.
 public final class AlertmanagersMetrics {
     private static final String PREFIX = "prometheus_notifications_";
     private static final String LABEL = "alertmanager";
@@ -23,7 +23,7 @@ public final class AlertmanagersMetrics {
     private final Summary latency;
     private final Histogram latencies;
 
-    /// Instruments in a registry.
+    /// Registers the metrics.
     public AlertmanagersMetrics(PrometheusRegistry registry) {
         sent = counter(registry, "sent_total", "Alerts sent.");
         errors = counter(registry, "errors_total", "Sent alerts affected by errors.");
@@ -32,20 +32,17 @@ public final class AlertmanagersMetrics {
                         registry,
                         "dropped_total",
                         "Alerts dropped: the queue was full, or the request failed.");
-        length =
-                gauge("queue_length", "Alerts that wait to be sent.")
-                        .labelNames(LABEL)
-                        .register(registry);
+        length = gauge("queue_length", "Alerts in the queue.").labelNames(LABEL).register(registry);
         capacity =
-                gauge("queue_capacity", "Alerts that may wait for each Alertmanager.")
+                gauge("queue_capacity", "Capacity of each Alertmanager's queue.")
                         .register(registry);
         discovered =
-                gauge("alertmanagers_discovered", "Alertmanagers that are sent alerts.")
+                gauge("alertmanagers_discovered", "Discovered and active Alertmanagers.")
                         .register(registry);
         latency =
                 Summary.builder()
                         .name(PREFIX + "latency_seconds")
-                        .help("Time that requests with alerts took.")
+                        .help("Latency of requests that send alerts.")
                         .quantile(0.5, 0.05)
                         .quantile(0.9, 0.01)
                         .quantile(0.99, 0.001)
@@ -54,7 +51,7 @@ public final class AlertmanagersMetrics {
         latencies =
                 Histogram.builder()
                         .name(PREFIX + "latency_histogram_seconds")
-                        .help("Time that requests with alerts took.")
+                        .help("Latency of requests that send alerts.")
                         .labelNames(LABEL)
                         .register(registry);
     }
@@ -71,8 +68,8 @@ public final class AlertmanagersMetrics {
         return Gauge.builder().name(PREFIX + name).help(help);
     }
 
-    /// Those of one Alertmanager.
-    record OfOne(
+    /// The series of one Alertmanager.
+    record TargetMetrics(
             CounterDataPoint sent,
             CounterDataPoint errors,
             CounterDataPoint dropped,
@@ -85,8 +82,8 @@ public final class AlertmanagersMetrics {
         }
     }
 
-    OfOne of(String shown) {
-        return new OfOne(
+    TargetMetrics of(String shown) {
+        return new TargetMetrics(
                 sent.labelValues(shown),
                 errors.labelValues(shown),
                 dropped.labelValues(shown),
@@ -95,7 +92,7 @@ public final class AlertmanagersMetrics {
                 latencies.labelValues(shown));
     }
 
-    /// Forgets one that is gone.
+    /// Removes the series of a target that no longer exists.
     void forget(String shown) {
         sent.remove(shown);
         errors.remove(shown);

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// Where Alertmanagers are found.
+/// A service discovery configuration for Alertmanagers.
 public sealed interface Discovery {
-    /// How often it is looked up anew; zero for once.
+    /// The refresh interval; zero to resolve only once.
     Duration refresh();
 
     /// Addresses with labels in common.
@@ -21,7 +21,7 @@ public sealed interface Discovery {
         }
     }
 
-    /// As written: `static_configs`.
+    /// `static_configs`.
     record Static(List<TargetGroup> groups) implements Discovery {
         /// Copies the groups.
         public Static {
@@ -34,29 +34,29 @@ public sealed interface Discovery {
         }
     }
 
-    /// By names: `dns_sd_configs`.
+    /// `dns_sd_configs`.
     ///
-    /// @param port of addresses; services say theirs
+    /// @param port used with A and AAAA records
     record Dns(List<String> names, Kind kind, int port, Duration refresh) implements Discovery {
         /// Copies the names.
         public Dns {
             names = List.copyOf(names);
         }
 
-        /// What is asked for.
+        /// The DNS record type.
         public enum Kind {
             /// Services, with their ports.
             SRV,
-            /// Addresses of IPv4.
+            /// IPv4 addresses.
             A,
-            /// Addresses of IPv6.
+            /// IPv6 addresses.
             AAAA
         }
     }
 
-    /// In files: `file_sd_configs`.
+    /// `file_sd_configs`.
     ///
-    /// @param folder from which relative globs count
+    /// @param folder the base of relative globs
     record Files(Path folder, List<String> globs, Duration refresh) implements Discovery {
         /// Copies the globs.
         public Files {
@@ -64,6 +64,6 @@ public sealed interface Discovery {
         }
     }
 
-    /// From a server: `http_sd_configs`.
+    /// `http_sd_configs`.
     record Http(URI url, Duration refresh, HttpSettings http) implements Discovery {}
 }

@@ -5,11 +5,11 @@ import tocsin.alertmanagers.Discovery.TargetGroup;
 import java.io.IOException;
 import java.util.List;
 
-/// Looks up what a discovery says now. Blocks.
+/// Runs service discovery. Blocks.
 @FunctionalInterface
 public interface Finder {
-    /// The groups.
+    /// Returns the current target groups.
     ///
-    /// @throws IOException when it cannot be told: what was found last goes on
+    /// @throws IOException if discovery fails; the previous targets stay in use
     List<TargetGroup> find() throws IOException, InterruptedException;
 }

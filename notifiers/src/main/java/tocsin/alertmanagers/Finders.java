@@ -23,22 +23,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// How each kind of discovery is looked up.
+/// Implements each discovery mechanism.
 final class Finders {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final long MOST_BYTES = 64 << 20;
+    private static final long MAX_BYTES = 64 << 20;
     private static final int OK = 200;
 
     private Finders() {}
 
-    /// What looks up a discovery.
+    /// Creates the finder for a configuration.
     ///
-    /// @throws IllegalArgumentException when the TLS files cannot be used; the message says why
+    /// @throws IllegalArgumentException if the TLS files are invalid
     static Finder of(Discovery discovery, Network network) {
         return switch (discovery) {
             case Discovery.Static(List<TargetGroup> groups) -> () -> groups;
-            case Dns dns -> new EachByItself<>(dns::names, name -> dns(name, dns));
-            case Discovery.Files files -> new EachByItself<>(() -> files(files), Finders::file);
+            case Dns dns -> new MultiSourceFinder<>(dns::names, name -> dns(name, dns));
+            case Discovery.Files files ->
+                    new MultiSourceFinder<>(() -> files(files), Finders::file);
             case Discovery.Http http -> {
                 var sender = new HttpSender(http.http(), network);
                 yield () -> http(http, sender);
@@ -85,8 +86,8 @@ final class Finders {
     }
 
     private static List<TargetGroup> file(Path file) throws IOException {
-        if (Files.size(file) > MOST_BYTES) {
-            throw new IOException(file + " has more than " + MOST_BYTES + " bytes");
+        if (Files.size(file) > MAX_BYTES) {
+            throw new IOException(file + " has more than " + MAX_BYTES + " bytes");
         }
         String text = Files.readString(file).replaceFirst("^\ufeff", "");
         Labels from = Labels.of("__meta_filepath", file.toString());
@@ -112,18 +113,18 @@ final class Finders {
                         "application/json",
                         "X-Prometheus-Refresh-Interval-Seconds",
                         String.valueOf(http.refresh().toSeconds()));
-        HttpSender.Whole answer =
+        HttpSender.Whole response =
                 sender.whole(
                         new HttpSender.Request("GET", http.url(), new byte[0], headers, TIMEOUT));
-        if (answer.status() != OK) {
-            throw new IOException("server returned HTTP status " + answer.status());
+        if (response.status() != OK) {
+            throw new IOException("server returned HTTP status " + response.status());
         }
-        if (!answer.contentType().toLowerCase(Locale.ROOT).startsWith("application/json")) {
-            throw new IOException("unsupported content type \"" + answer.contentType() + "\"");
+        if (!response.contentType().toLowerCase(Locale.ROOT).startsWith("application/json")) {
+            throw new IOException("unsupported content type \"" + response.contentType() + "\"");
         }
         return json(
-                new String(answer.body(), StandardCharsets.UTF_8),
-                "the answer",
+                new String(response.body(), StandardCharsets.UTF_8),
+                "the response",
                 Labels.of("__meta_url", http.url().toString()));
     }
 
@@ -137,7 +138,7 @@ final class Finders {
             Map<String, Object> group = Json.object(each);
             if (!(group.get("targets") instanceof List<?> targets)
                     || !targets.stream().allMatch(String.class::isInstance)) {
-                throw new IOException(where + ": expected \"targets\", a list of texts");
+                throw new IOException(where + ": expected \"targets\", a list of strings");
             }
             var labels = from.toBuilder();
             Json.object(group.get("labels"))

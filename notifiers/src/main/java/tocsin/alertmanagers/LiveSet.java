@@ -19,31 +19,31 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The Alertmanagers of one set as they are found, looked up again and again. Belongs to its loop.
+/// Refreshes the targets of one set and keeps a queue for each. Confined to the event loop.
 final class LiveSet {
     private static final Logger LOG = LoggerFactory.getLogger(LiveSet.class);
 
-    /// How many Alertmanagers a set may have; more are left out, and told.
-    static final int MOST = 1_000;
+    /// Targets beyond this number are ignored, and an error is logged.
+    static final int MAX_TARGETS = 1_000;
 
     private final Alertmanagers.Ready ready;
-    private final Surroundings with;
+    private final Dependencies dependencies;
     private final Runnable changed;
     private final List<List<TargetGroup>> found = new ArrayList<>();
     private final Map<URI, AlertmanagerQueue> queues = new LinkedHashMap<>();
-    private final List<AlertmanagerQueue> gone = new ArrayList<>();
+    private final List<AlertmanagerQueue> draining = new ArrayList<>();
     private Targets targets = Targets.NONE;
     private boolean left;
 
-    /// Where it runs, and what makes its queues.
-    record Surroundings(
+    /// The set's executors and queue factory.
+    record Dependencies(
             EventLoop loop,
             Executor io,
             Function<AlertmanagerQueue.Address, AlertmanagerQueue> queues) {}
 
-    LiveSet(Alertmanagers.Ready ready, Surroundings with, Runnable changed) {
+    LiveSet(Alertmanagers.Ready ready, Dependencies dependencies, Runnable changed) {
         this.ready = ready;
-        this.with = with;
+        this.dependencies = dependencies;
         this.changed = changed;
         ready.finders().forEach(_ -> found.add(List.of()));
     }
@@ -54,15 +54,16 @@ final class LiveSet {
 
     void start() {
         for (int i = 0; i < found.size(); i++) {
-            look(i);
+            refresh(i);
         }
     }
 
-    private void look(int index) {
+    private void refresh(int index) {
         if (left) {
             return;
         }
-        with.io()
+        dependencies
+                .io()
                 .execute(() -> {
                     List<TargetGroup> groups;
                     try {
@@ -73,30 +74,32 @@ final class LiveSet {
                     } catch (IOException | RuntimeException e) {
                         LOG.atError()
                                 .addKeyValue("err", String.valueOf(e))
-                                .log("Alertmanagers cannot be looked up; those found last go on");
-                        tell(() -> again(index));
+                                .log("Alertmanager discovery failed; keeping the previous targets");
+                        onLoop(() -> scheduleRefresh(index));
                         return;
                     }
-                    tell(() -> {
+                    onLoop(() -> {
                         found.set(index, groups);
                         update();
-                        again(index);
+                        scheduleRefresh(index);
                     });
                 });
     }
 
-    private void tell(Runnable news) {
+    private void onLoop(Runnable task) {
         try {
-            with.loop().execute(news);
+            dependencies.loop().execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.atDebug().addKeyValue("err", e).log("Nobody asks for Alertmanagers any more");
+            LOG.atDebug()
+                    .addKeyValue("err", e)
+                    .log("Discovery result discarded: the event loop is unavailable");
         }
     }
 
-    private void again(int index) {
+    private void scheduleRefresh(int index) {
         Discovery discovery = ready.set().discoveries().get(index);
         if (discovery.refresh().isPositive()) {
-            with.loop().after(discovery.refresh(), () -> look(index));
+            dependencies.loop().after(discovery.refresh(), () -> refresh(index));
         }
     }
 
@@ -105,24 +108,27 @@ final class LiveSet {
             return;
         }
         targets = Targets.of(ready.set(), found.stream().flatMap(List::stream).toList());
-        targets.wrong().forEach(words -> LOG.atError().addKeyValue("err", words).log("No target"));
-        if (targets.active().size() > MOST) {
+        targets.errors()
+                .forEach(error ->
+                        LOG.atError().addKeyValue("err", error).log("Invalid Alertmanager target"));
+        if (targets.active().size() > MAX_TARGETS) {
             LOG.atError()
                     .addKeyValue("found", targets.active().size())
-                    .addKeyValue("used", MOST)
-                    .log("Too many Alertmanagers; the last are left out");
+                    .addKeyValue("used", MAX_TARGETS)
+                    .log("Too many Alertmanagers; ignoring those over the limit");
         }
-        List<URI> used = targets.active().stream().limit(MOST).toList();
+        List<URI> used = targets.active().stream().limit(MAX_TARGETS).toList();
         for (URI url : List.copyOf(queues.keySet())) {
             if (!used.contains(url)) {
-                gone.add(queues.remove(url));
+                draining.add(queues.remove(url));
             }
         }
         for (URI url : used) {
             queues.computeIfAbsent(
                     url,
                     _ ->
-                            with.queues()
+                            dependencies
+                                    .queues()
                                     .apply(
                                             new AlertmanagerQueue.Address(
                                                     url,
@@ -148,27 +154,27 @@ final class LiveSet {
     }
 
     Stream<AlertmanagerQueue> queues() {
-        return Stream.concat(queues.values().stream(), gone.stream());
+        return Stream.concat(queues.values().stream(), draining.stream());
     }
 
     void forgetIdle() {
-        gone.removeIf(AlertmanagerQueue::isIdle);
+        draining.removeIf(AlertmanagerQueue::isIdle);
     }
 
-    /// Looks for no more.
+    /// Stops discovery.
     ///
-    /// @param drains whether what waits is still sent
+    /// @param drains whether queued alerts are still sent
     void leave(boolean drains) {
         left = true;
-        gone.addAll(queues.values());
+        draining.addAll(queues.values());
         queues.clear();
         if (!drains) {
-            gone.forEach(AlertmanagerQueue::drop);
+            draining.forEach(AlertmanagerQueue::drop);
         }
     }
 
     boolean hasLeft() {
         forgetIdle();
-        return left && gone.isEmpty();
+        return left && draining.isEmpty();
     }
 }

@@ -13,13 +13,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// An alert under the labels that an Alertmanager is to know it by.
+/// An alert with its labels after relabelling.
 record SentAlert(Labels labels, Alert alert) {
     private static final DateTimeFormatter MILLIS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-    /// The body of a request: what API v2 calls postable alerts, field by field as Prometheus
-    /// writes them.
+    /// Encodes API v2 postable alerts in Prometheus's field order.
     static byte[] body(List<SentAlert> alerts) {
         var list = new ArrayList<@Nullable Object>();
         for (SentAlert each : alerts) {

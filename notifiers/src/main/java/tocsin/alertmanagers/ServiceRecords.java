@@ -13,7 +13,7 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 
-/// SRV records of the name service: the one kind that Java's own resolver does not look up.
+/// Looks up DNS SRV records, which `InetAddress` does not support.
 final class ServiceRecords {
     private static final String TIMEOUT_MILLIS = "2000";
     private static final String TRIES = "2";
@@ -21,14 +21,14 @@ final class ServiceRecords {
 
     private ServiceRecords() {}
 
-    /// A service on a host, without the dot at the end of its name.
+    /// An SRV target. The host has no trailing dot.
     record Service(String host, int port) {}
 
-    /// The records of a name; none when there is no such name.
+    /// The records of a name; empty if it does not exist.
     @SuppressWarnings({
         "BanJNDI",
         "JdkObsolete"
-    }) // the DNS provider makes no objects, and wants one
+    }) // JNDI requires a Hashtable, and its DNS provider deserializes nothing
     static List<Service> of(String name) throws IOException {
         var environment = new Hashtable<String, String>();
         environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
@@ -44,7 +44,7 @@ final class ServiceRecords {
         } catch (NameNotFoundException _) {
             return List.of();
         } catch (NamingException e) {
-            throw new IOException("cannot look up the services of " + name + ": " + e, e);
+            throw new IOException("SRV lookup failed for " + name + ": " + e, e);
         }
     }
 
@@ -58,11 +58,11 @@ final class ServiceRecords {
         return services;
     }
 
-    /// Priority, weight, port and host.
+    /// Parses `priority weight port host`.
     static Service service(String found) throws NamingException {
         String[] parts = found.split(" ", -1);
         if (parts.length != FIELDS || !parts[2].matches("\\d{1,5}")) {
-            throw new NamingException("no service record: " + found);
+            throw new NamingException("invalid SRV record: " + found);
         }
         return new Service(parts[3].replaceAll("\\.$", ""), Integer.parseInt(parts[2]));
     }

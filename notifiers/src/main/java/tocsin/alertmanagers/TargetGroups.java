@@ -14,14 +14,14 @@ import java.util.List;
 public final class TargetGroups {
     private TargetGroups() {}
 
-    /// The groups under a key.
+    /// Reads the groups under a key.
     ///
-    /// @param from what all of them are labelled with
+    /// @param from labels added to every group
     public static List<TargetGroup> read(Fields owner, String key, Labels from) {
         return read(owner.items(key), key, owner.problems(), from);
     }
 
-    /// The groups of a file that has nothing else.
+    /// Reads a file whose top level is a list of groups.
     static List<TargetGroup> of(YamlNode top, Problems problems, Labels from) {
         if (top instanceof YamlNode.Sequence sequence) {
             return read(sequence.items(), "target groups", problems, from);

@@ -12,18 +12,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The addresses of a set, in the order found, each once.
+/// The distinct URLs of a set, in discovery order.
 ///
-/// @param dropped those that relabelling left out
-/// @param wrong what is said of those that cannot be addresses
-record Targets(Set<URI> active, Set<URI> dropped, List<String> wrong) {
+/// @param dropped targets removed by relabelling
+/// @param errors a message for each invalid target
+record Targets(Set<URI> active, Set<URI> dropped, List<String> errors) {
     private static final String ADDRESS = "__address__";
     private static final String SCHEME = "__scheme__";
     private static final String PATH = "__alerts_path__";
 
     static final Targets NONE = new Targets(Set.of(), Set.of(), List.of());
 
-    /// What is in these groups.
+    /// Relabels the targets in these groups.
     static Targets of(AlertmanagerSet set, List<TargetGroup> groups) {
         var found =
                 new Targets(
@@ -48,7 +48,7 @@ record Targets(Set<URI> active, Set<URI> dropped, List<String> wrong) {
         if (url.isPresent()) {
             (after.isPresent() ? active : dropped).add(url.get());
         } else if (after.isPresent()) {
-            wrong.add("\"" + after.get().get(ADDRESS) + "\" is not a valid hostname");
+            errors.add("\"" + after.get().get(ADDRESS) + "\" is not a valid hostname");
         }
     }
 

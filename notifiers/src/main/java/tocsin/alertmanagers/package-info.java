@@ -1,5 +1,5 @@
-/// Alerts of rules on their way to Alertmanagers elsewhere, as Prometheus's notifier sends them:
-/// discovery, relabelling, a queue for each, metrics under upstream's names.
+/// Sends alerts from rules to external Alertmanagers as Prometheus does, with discovery,
+/// relabelling and a queue for each target.
 @NullMarked
 package tocsin.alertmanagers;
 

@@ -140,7 +140,7 @@ public final class EmailKind implements IntegrationKind {
         return headers;
     }
 
-    /// A capital at the beginning and after each hyphen, the rest small.
+    /// Converts a header name to its canonical case, such as `Reply-To`.
     private static String canonical(String name) {
         var text = new StringBuilder(name.toLowerCase(Locale.ROOT));
         for (int i = 0; i < text.length(); i++) {

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// `email_configs`: where mails go and what they say, the latter as templates.
+/// One item of `email_configs`. Addresses, headers and bodies are templates.
 ///
-/// @param headers by their canonical names
+/// @param headers keyed by canonical name
 record EmailSettings(
         String to,
         String from,
@@ -28,11 +28,11 @@ record EmailSettings(
         headers = new TreeMap<>(headers);
     }
 
-    /// The server and how it is spoken to.
+    /// SMTP connection settings.
     ///
-    /// @param hello how we name ourselves
-    /// @param requireTls whether a plain connection must become an encrypted one
-    /// @param implicitTls whether it is encrypted from the start
+    /// @param hello the name sent in `EHLO`
+    /// @param requireTls whether STARTTLS is required
+    /// @param implicitTls whether the connection starts with TLS
     record Server(
             String hello,
             String host,
@@ -47,14 +47,13 @@ record EmailSettings(
         }
     }
 
-    /// How long things may take.
+    /// SMTP timeouts.
     ///
-    /// @param silence how long the server may say nothing
-    /// @param verdict how long it may say nothing when it has the mail: who hangs up before it says
-    ///   that it took it sends it again
-    /// @param whole how long all of it may take
-    record Limits(Duration connect, Duration silence, Duration verdict, Duration whole) {
-        /// The verdict's are those of RFC 5321, section 4.5.3.2.6.
+    /// @param idle for each read or write
+    /// @param afterData for the reply to the message; giving up early causes a duplicate
+    /// @param whole for the entire connection
+    record Limits(Duration connect, Duration idle, Duration afterData, Duration whole) {
+        /// The ten minutes after the message follow RFC 5321, section 4.5.3.2.6.
         static final Limits DEFAULT =
                 new Limits(
                         Duration.ofSeconds(10),
@@ -63,7 +62,7 @@ record EmailSettings(
                         Duration.ofMinutes(15));
     }
 
-    /// Who we are to the server. Without a user name nobody logs in.
+    /// SMTP credentials. An empty user name disables authentication.
     ///
     /// @param secret for CRAM-MD5
     record Login(
@@ -71,11 +70,11 @@ record EmailSettings(
 
     /// Whether the mails of a group form a thread.
     enum Threading {
-        /// They do not.
+        /// No threading.
         OFF,
-        /// All of them.
+        /// One thread for each group.
         WHOLE,
-        /// Those of one day.
+        /// One thread for each group and day.
         DAILY
     }
 }

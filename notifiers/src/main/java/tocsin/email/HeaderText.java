@@ -4,8 +4,8 @@ import jakarta.mail.internet.MimeUtility;
 
 import java.nio.charset.StandardCharsets;
 
-/// Header values that cannot break out of their line: anything but printable ASCII is written as
-/// encoded words (RFC 2047, `Q`), the line feed that an alert's label may hold included.
+/// Encodes and folds header values. Anything but printable ASCII becomes RFC 2047 encoded words, so
+/// a line feed in a label cannot start a new header.
 final class HeaderText {
     private static final String BEGIN = "=?utf-8?q?";
     private static final String END = "?=";

@@ -16,18 +16,18 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import javax.net.SocketFactory;
 
-/// Makes the sockets of one attempt, and can close them from outside when it takes too long.
+/// Creates the sockets of one attempt, so that a timeout can close them from another thread.
 final class PlainSockets extends SocketFactory {
     private static final Logger LOG = LoggerFactory.getLogger(PlainSockets.class);
 
     private final Destinations destinations;
-    private final Queue<Socket> made = new ConcurrentLinkedQueue<>();
+    private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
 
     PlainSockets(Destinations destinations) {
         this.destinations = destinations;
     }
 
-    /// Connects only to where it may.
+    /// Applies the destination rules before connecting.
     private static final class Checked extends Socket {
         private final Destinations destinations;
 
@@ -47,26 +47,26 @@ final class PlainSockets extends SocketFactory {
     @Override
     public Socket createSocket() {
         var socket = new Checked(destinations);
-        made.add(socket);
+        sockets.add(socket);
         return socket;
     }
 
-    /// Lets the server say nothing for another while than before.
-    void waitFor(Duration silence) throws IOException {
-        for (Socket each : made) {
-            each.setSoTimeout((int) silence.toMillis());
+    /// Changes the read timeout.
+    void waitFor(Duration timeout) throws IOException {
+        for (Socket each : sockets) {
+            each.setSoTimeout((int) timeout.toMillis());
         }
     }
 
     void close() {
-        made.forEach(PlainSockets::close);
+        sockets.forEach(PlainSockets::close);
     }
 
     private static void close(Socket socket) {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.atDebug().addKeyValue("err", e).log("A connection that took too long is gone");
+            LOG.atDebug().addKeyValue("err", e).log("Closing an SMTP socket failed");
         }
     }
 
@@ -91,6 +91,6 @@ final class PlainSockets extends SocketFactory {
     }
 
     private static UnsupportedOperationException onlyUnconnected() {
-        return new UnsupportedOperationException("sockets are made first and connected then");
+        return new UnsupportedOperationException("only unconnected sockets are supported");
     }
 }

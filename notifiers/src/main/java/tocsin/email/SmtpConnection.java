@@ -163,7 +163,7 @@ final class SmtpConnection extends SMTPTransport {
 
     @Override
     protected void finishData() throws IOException, MessagingException {
-        sockets.waitFor(server.limits().verdict());
+        sockets.waitFor(server.limits().afterData());
         awaitingResult = true;
         super.finishData();
     }
@@ -192,9 +192,8 @@ final class SmtpConnection extends SMTPTransport {
         properties.put(
                 "mail.smtp.connectiontimeout",
                 String.valueOf(server.limits().connect().toMillis()));
-        properties.put("mail.smtp.timeout", String.valueOf(server.limits().silence().toMillis()));
-        properties.put(
-                "mail.smtp.writetimeout", String.valueOf(server.limits().silence().toMillis()));
+        properties.put("mail.smtp.timeout", String.valueOf(server.limits().idle().toMillis()));
+        properties.put("mail.smtp.writetimeout", String.valueOf(server.limits().idle().toMillis()));
         properties.put("mail.smtp.socketFactory", sockets);
         properties.put("mail.smtp.socketFactory.fallback", "false");
         boolean upgrades = server.requireTls() && !server.implicitTls();
@@ -204,7 +203,7 @@ final class SmtpConnection extends SMTPTransport {
         if (upgrades || server.implicitTls()) {
             properties.put(
                     "mail.smtp.ssl.socketFactory", new TlsSockets(server.tls(), server.host()));
-            properties.put("mail.smtp.ssl.checkserveridentity", "false"); // the factory does it
+            properties.put("mail.smtp.ssl.checkserveridentity", "false"); // TlsSockets verifies it
         }
         return properties;
     }

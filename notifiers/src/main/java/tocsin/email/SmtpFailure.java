@@ -20,11 +20,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What a failed attempt to send a mail means: a reply of 5xx is final, one of 4xx and trouble on
-/// the way are not.
+/// Classifies SMTP failures: 5xx replies are permanent; 4xx replies and network errors are retried.
 final class SmtpFailure {
     private static final Pattern REPLY = Pattern.compile("^([2-5]\\d\\d)[ -]");
-    private static final int LONGEST_CHAIN = 20;
+    private static final int MAX_CHAIN = 20;
 
     private SmtpFailure() {}
 
@@ -56,7 +55,7 @@ final class SmtpFailure {
     private static List<Exception> chain(MessagingException failure) {
         var chain = new ArrayList<Exception>();
         Exception next = failure;
-        while (next != null && chain.size() < LONGEST_CHAIN) {
+        while (next != null && chain.size() < MAX_CHAIN) {
             chain.add(next);
             next =
                     next instanceof MessagingException mail

@@ -21,12 +21,11 @@ import java.util.Set;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Logs in by the first mechanism that the server offers and the settings allow: CRAM-MD5, PLAIN or
-/// LOGIN. The server's order counts, as upstream has it, which is why this is not left to Jakarta
-/// Mail.
+/// Authenticates with the first usable mechanism that the server offers: CRAM-MD5, PLAIN or LOGIN.
+/// Alertmanager follows the server's order, which Jakarta Mail does not.
 final class SmtpLogin {
-    private static final Set<String> HERE = Set.of("localhost", "127.0.0.1", "::1");
-    private static final int GO_ON = 334;
+    private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1");
+    private static final int CHALLENGE = 334;
     private static final int ACCEPTED = 235;
 
     private final SMTPTransport server;
@@ -39,7 +38,7 @@ final class SmtpLogin {
         this.host = host;
     }
 
-    /// Nobody can log in, and trying again cannot help.
+    /// Authentication is impossible with these settings.
     static final class UnusableException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -88,7 +87,7 @@ final class SmtpLogin {
     }
 
     private void cramMd5(String secret) throws MessagingException {
-        byte[] challenge = Base64.getMimeDecoder().decode(ask("AUTH CRAM-MD5"));
+        byte[] challenge = Base64.getMimeDecoder().decode(challenge("AUTH CRAM-MD5"));
         try {
             Mac mac = Mac.getInstance("HmacMD5");
             mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacMD5"));
@@ -100,8 +99,8 @@ final class SmtpLogin {
     }
 
     private void plain(String password) throws MessagingException, UnusableException {
-        if (!server.isSSL() && !HERE.contains(host)) {
-            throw new UnusableException("unencrypted connection: PLAIN would show the password");
+        if (!server.isSSL() && !LOOPBACK.contains(host)) {
+            throw new UnusableException("unencrypted connection: PLAIN would expose the password");
         }
         server.issueCommand(
                 "AUTH PLAIN " + base64(login.identity() + "\0" + login.user() + "\0" + password),
@@ -109,13 +108,13 @@ final class SmtpLogin {
     }
 
     private void login(String password) throws MessagingException, UnusableException {
-        String prompt = ask("AUTH LOGIN");
+        String prompt = challenge("AUTH LOGIN");
         while (true) {
             String asked =
                     new String(Base64.getMimeDecoder().decode(prompt), StandardCharsets.UTF_8)
                             .toLowerCase(Locale.ROOT);
             switch (asked) {
-                case "username:" -> prompt = ask(base64(login.user()));
+                case "username:" -> prompt = challenge(base64(login.user()));
                 case "password:" -> {
                     server.issueCommand(base64(password), ACCEPTED);
                     return;
@@ -125,12 +124,12 @@ final class SmtpLogin {
         }
     }
 
-    /// Says something that the server answers with a question.
-    private String ask(String command) throws MessagingException {
-        server.issueCommand(command, GO_ON);
-        String answer = server.getLastServerResponse();
-        int blank = answer.indexOf(' ');
-        return blank < 0 ? "" : answer.substring(blank + 1).strip();
+    /// Sends a command and returns the server's challenge.
+    private String challenge(String command) throws MessagingException {
+        server.issueCommand(command, CHALLENGE);
+        String response = server.getLastServerResponse();
+        int blank = response.indexOf(' ');
+        return blank < 0 ? "" : response.substring(blank + 1).strip();
     }
 
     private static String base64(String text) {

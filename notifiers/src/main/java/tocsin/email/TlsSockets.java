@@ -12,7 +12,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/// Encrypts connections as a `tls_config` says, and makes sure whom they lead to.
+/// Adds TLS to a connection and verifies the server according to `tls_config`.
 final class TlsSockets extends SSLSocketFactory {
     private final SSLSocketFactory factory;
     private final Tls tls;
@@ -71,6 +71,6 @@ final class TlsSockets extends SSLSocketFactory {
     }
 
     private static UnsupportedOperationException onlyLayered() {
-        return new UnsupportedOperationException("connections are made first and encrypted then");
+        return new UnsupportedOperationException("only layered sockets are supported");
     }
 }

@@ -1,5 +1,4 @@
-/// The e-mail integration: a message of text and HTML parts over SMTP, with STARTTLS or TLS from
-/// the start.
+/// The email integration: text and HTML over SMTP, with STARTTLS or implicit TLS.
 @NullMarked
 package tocsin.email;
 

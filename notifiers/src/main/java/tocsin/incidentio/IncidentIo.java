@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Posts the alerts of a group to an alert source of incident.io, in the form of a webhook.
+/// Posts a webhook payload to an incident.io alert source.
 record IncidentIo(
         HttpSender sender, Secret url, long maxAlerts, Duration timeout, String externalUrl)
         implements Provider {
@@ -44,8 +44,8 @@ record IncidentIo(
             render.report(Cause.TRUNCATED, "the event exceeds 512 KiB");
             body = shortened(notification);
         }
-        Answer answer = sender.send(Request.json(Urls.of(url), body, timeout));
-        return Answers.judge(answer, details(answer), "");
+        Answer response = sender.send(Request.json(Urls.of(url), body, timeout));
+        return Answers.judge(response, details(response), "");
     }
 
     /// Shortens long annotations, then halves the number of alerts until the event fits.
@@ -94,10 +94,10 @@ record IncidentIo(
                 alert.timedOut());
     }
 
-    private static String details(Answer answer) {
-        Map<String, Object> reply = Json.object(answer.body());
+    private static String details(Answer response) {
+        Map<String, Object> reply = Json.object(response.body());
         if (reply.isEmpty()) {
-            return answer.body();
+            return response.body();
         }
         String errors =
                 reply.get("errors") instanceof List<?> list

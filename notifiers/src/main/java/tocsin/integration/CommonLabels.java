@@ -4,11 +4,11 @@ import tocsin.labels.Labels;
 
 import java.util.List;
 
-/// What all alerts of a notification have in common.
+/// Computes the common labels or annotations of a notification.
 public final class CommonLabels {
     private CommonLabels() {}
 
-    /// The names and values that are equal in all of them.
+    /// The pairs that every set contains.
     public static Labels of(List<Labels> all) {
         if (all.isEmpty()) {
             return Labels.EMPTY;

@@ -2,14 +2,14 @@ package tocsin.integration;
 
 import java.nio.charset.StandardCharsets;
 
-/// Shortens texts to what a provider takes, the cut shown as `…` where there is room for it.
+/// Shortens and cleans up short fields. For message bodies, use [Renderer#fit].
 public final class Cut {
     private static final String ELLIPSIS = "…";
     private static final int ELLIPSIS_BYTES = 3;
 
     private Cut() {}
 
-    /// At most `limit` characters (code points).
+    /// Truncates to `limit` code points, with an ellipsis if there is room.
     public static String toRunes(String text, int limit) {
         int count = text.codePointCount(0, text.length());
         if (count <= limit) {
@@ -21,7 +21,7 @@ public final class Cut {
         return text.substring(0, text.offsetByCodePoints(0, limit - 1)) + ELLIPSIS;
     }
 
-    /// At most `limit` bytes of UTF-8, never in the middle of a character.
+    /// Truncates to `limit` UTF-8 bytes at a character boundary, with an ellipsis.
     public static String toBytes(String text, int limit) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length <= limit) {
@@ -33,7 +33,7 @@ public final class Cut {
         return prefix(bytes, limit - ELLIPSIS_BYTES) + ELLIPSIS;
     }
 
-    /// At most `limit` bytes of UTF-8, without a sign that something is missing.
+    /// Truncates to `limit` UTF-8 bytes, without an ellipsis.
     public static String hard(String text, int limit) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return bytes.length <= limit ? text : prefix(bytes, limit);

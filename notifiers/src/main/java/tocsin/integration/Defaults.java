@@ -11,14 +11,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/// What `global` and the installation give to integrations that say nothing themselves.
+/// The `global` settings and the services that integrations share.
 ///
 /// @param http the global `http_config`
 /// @param smtpTls the global `smtp_tls_config`
-/// @param texts the single values of `global`, by name
-/// @param folder the configuration file's, from which relative paths of HTTP settings count
-/// @param externalUrl where people reach this installation
-/// @param network what all senders share
+/// @param texts the scalar values of `global`, by key
+/// @param folder the directory of the configuration file
+/// @param externalUrl the value of `--web.external-url`
 /// @param wording renders templates
 public record Defaults(
         HttpSettings http,
@@ -33,12 +32,12 @@ public record Defaults(
         texts = Map.copyOf(texts);
     }
 
-    /// A single value of `global`; empty when it is not there.
+    /// A scalar from `global`; empty if absent.
     public String text(String key) {
         return texts.getOrDefault(key, "");
     }
 
-    /// A secret of `global`, under `key` or in the file of `key`_file.
+    /// A secret from `key` or `key_file` in `global`.
     public Optional<Secret> secret(String key) {
         String text = text(key);
         if (!text.isEmpty()) {
@@ -48,15 +47,15 @@ public record Defaults(
         return file.isEmpty() ? Optional.empty() : Optional.of(Secret.in(file(file)));
     }
 
-    /// A file named in the settings of an integration. Upstream looks for it in the folder where
-    /// the process was started; where it is not there, the configuration's folder is meant.
+    /// Resolves a file against the working directory, as Alertmanager does. If it exists only
+    /// beside the configuration file, that copy is used.
     public Path file(String name) {
         var started = Path.of(name);
         Path beside = folder.resolve(name);
         return !Files.exists(started) && Files.exists(beside) ? beside : started;
     }
 
-    /// A sender.
+    /// Creates a sender on the shared network.
     public HttpSender sender(HttpSettings settings) {
         return new HttpSender(settings, network);
     }

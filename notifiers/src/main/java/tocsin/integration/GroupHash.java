@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/// The name under which a provider knows a group: the SHA-256 of its key, as upstream has it.
+/// Identifies a group to providers by the SHA-256 of its key, as Alertmanager does.
 public final class GroupHash {
     private GroupHash() {}
 
@@ -19,7 +19,7 @@ public final class GroupHash {
                             .digest(notification.groupKey().getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(hash);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is unavailable", e);
         }
     }
 }

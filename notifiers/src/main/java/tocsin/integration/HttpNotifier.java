@@ -11,17 +11,16 @@ import tocsin.notify.Notifier;
 
 import java.io.IOException;
 
-/// An integration that speaks HTTP: says what the failures of one attempt mean, so that the attempt
-/// itself can be written as if there were none.
+/// Runs a delivery attempt and converts its exceptions into results.
 public record HttpNotifier(Wording wording, Attempt attempt) implements Notifier {
-    private static final int LONGEST_CAUSE = 2_500;
+    private static final int MAX_CAUSE = 2_500;
 
-    /// One attempt to tell.
+    /// One delivery attempt.
     @FunctionalInterface
     public interface Attempt {
-        /// Tells; blocks.
+        /// Sends the notification. Blocks.
         ///
-        /// @throws IOException when the other side, or the file of a secret, cannot be reached
+        /// @throws IOException if the provider cannot be reached or a secret file cannot be read
         Delivery tell(Notification notification, Words words)
                 throws WordingException, IOException, InterruptedException;
     }
@@ -34,7 +33,7 @@ public record HttpNotifier(Wording wording, Attempt attempt) implements Notifier
     static Delivery run(Attempt attempt, Notification notification, Words words)
             throws InterruptedException {
         try {
-            return brief(attempt.tell(notification, words));
+            return truncated(attempt.tell(notification, words));
         } catch (WordingException e) {
             return new Refused(Reason.TEMPLATE_ERROR, String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -42,16 +41,16 @@ public record HttpNotifier(Wording wording, Attempt attempt) implements Notifier
         }
     }
 
-    /// A provider's words without the rest of a page that some other server answered with.
-    private static Delivery brief(Delivery delivery) {
+    /// Truncates the error, which can contain a proxy's whole error page.
+    private static Delivery truncated(Delivery delivery) {
         return switch (delivery) {
-            case Delivered told -> told;
-            case TryLater later -> later.saying(brief(later.cause()));
-            case Refused(Reason reason, String cause) -> new Refused(reason, brief(cause));
+            case Delivered delivered -> delivered;
+            case TryLater later -> later.saying(truncated(later.cause()));
+            case Refused(Reason reason, String cause) -> new Refused(reason, truncated(cause));
         };
     }
 
-    private static String brief(String cause) {
-        return cause.length() <= LONGEST_CAUSE ? cause : cause.substring(0, LONGEST_CAUSE) + "…";
+    private static String truncated(String cause) {
+        return cause.length() <= MAX_CAUSE ? cause : cause.substring(0, MAX_CAUSE) + "…";
     }
 }

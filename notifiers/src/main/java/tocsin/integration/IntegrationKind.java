@@ -3,21 +3,19 @@ package tocsin.integration;
 import tocsin.notify.Notifier;
 import tocsin.yaml.Fields;
 
-/// A kind of integration: how its part of `alertmanager.yml` becomes a notifier.
+/// A type of integration, which builds notifiers from its section of `alertmanager.yml`.
 public interface IntegrationKind {
-    /// The name, as in metrics and in the notification log: `webhook`. Its list in a receiver is
-    /// `webhook_configs`.
+    /// The name in metrics and the notification log, such as `webhook` for `webhook_configs`.
     String name();
 
-    /// Whether ends are told unless `send_resolved` says otherwise.
+    /// The default of `send_resolved`.
     boolean sendsResolved();
 
-    /// Whether it opens something that must be closed again, silenced or not.
+    /// Whether it opens incidents that must be closed even if their alerts are silenced.
     default boolean closesIncidents() {
         return false;
     }
 
-    /// Reads one element of the list; what is wrong becomes a problem of the fields.
-    /// `send_resolved` has been read.
+    /// Reads one item and adds any errors to `fields`. The caller reads `send_resolved`.
     Notifier read(Fields fields, Defaults defaults);
 }

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// JSON as providers get it and give it: trees of maps, lists, texts, numbers, booleans and null.
-/// What is written looks as Go's encoder has it: one line, and what could begin a tag escaped.
+/// Converts between JSON and trees of maps, lists and scalars. Output matches Go's encoder: one
+/// line, with HTML characters escaped.
 public final class Json {
     private static final JsonFactory FACTORY = new JsonFactory();
     private static final double SMALLEST_PLAIN = 1e-6;
@@ -27,7 +27,7 @@ public final class Json {
 
     private Json() {}
 
-    /// The bytes of a tree, with a line feed at the end.
+    /// Encodes a tree, with a trailing line feed.
     public static byte[] encode(@Nullable Object tree) {
         var bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
@@ -65,17 +65,19 @@ public final class Json {
                 json.writeEndArray();
             }
             case RawJson(String text) -> json.writeRawValue(text);
-            default -> throw new IllegalArgumentException("no JSON value: " + value.getClass());
+            default ->
+                    throw new IllegalArgumentException(
+                            "unsupported JSON type: " + value.getClass());
         }
     }
 
-    /// JSON that somebody else has made, to be put in as it stands.
+    /// Encoded JSON that is inserted unchanged.
     public record RawJson(String text) {}
 
-    /// Go's shortest form: plain between a millionth and 10²¹, else with an exponent.
+    /// Formats like Go, with an exponent only below 1e-6 and from 1e21.
     private static String plain(double number) {
         if (!Double.isFinite(number)) {
-            throw new IllegalArgumentException("JSON has no " + number);
+            throw new IllegalArgumentException("JSON cannot represent " + number);
         }
         double size = Math.abs(number);
         if (number == 0) {
@@ -96,7 +98,7 @@ public final class Json {
                 + Math.abs(exponent);
     }
 
-    /// The tree of a text; empty when it is not JSON.
+    /// Parses JSON; empty if it is invalid.
     public static Optional<Object> decode(String text) {
         try (JsonParser json = FACTORY.createParser(text)) {
             if (json.nextToken() == null) {
@@ -109,18 +111,18 @@ public final class Json {
         }
     }
 
-    /// The object of a text; empty when it is none.
+    /// Parses a JSON object; empty for any other input.
     public static Map<String, Object> object(String text) {
         return decode(text).map(Json::object).orElse(Map.of());
     }
 
-    /// A tree as an object; empty when it is none.
-    @SuppressWarnings("unchecked") // what `read` makes of an object has texts as keys
+    /// Casts a tree to an object; empty for any other value.
+    @SuppressWarnings("unchecked") // parsed objects have string keys
     public static Map<String, Object> object(@Nullable Object tree) {
         return tree instanceof Map<?, ?> map ? (Map<String, Object>) map : Map.of();
     }
 
-    /// A text in an object; empty when it is not there, or no text.
+    /// A string field; empty if it is absent or has another type.
     public static String text(Map<String, Object> object, String key) {
         return object.get(key) instanceof String text ? text : "";
     }

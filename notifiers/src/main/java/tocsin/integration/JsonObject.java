@@ -5,17 +5,17 @@ import org.jspecify.annotations.Nullable;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// An object in the making, its fields in the order given.
+/// Builds a JSON object with fields in insertion order.
 public final class JsonObject {
     private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 
-    /// A field that is always there.
+    /// Adds a field.
     public JsonObject with(String name, @Nullable Object value) {
         fields.put(name, value);
         return this;
     }
 
-    /// A field that is left out when it is empty: no text, no items, no fields, false, or nothing.
+    /// Adds a field unless its value is null, false or empty.
     public JsonObject some(String name, @Nullable Object value) {
         boolean empty =
                 switch (value) {
@@ -29,12 +29,12 @@ public final class JsonObject {
         return empty ? this : with(name, value);
     }
 
-    /// The object.
+    /// The fields, as a mutable map.
     public Map<String, @Nullable Object> map() {
         return fields;
     }
 
-    /// Its bytes.
+    /// Encodes the object.
     public byte[] bytes() {
         return Json.encode(fields);
     }

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Renders the labels of a route. One that names another with `routeLabels "other"` is rendered
-/// after it; those that name one another in a circle, and those that fail, are left out.
+/// Renders route labels in the order of their `routeLabels "other"` references. Labels that fail or
+/// form a cycle are omitted.
 public record RouteLabelWords(TemplateWording wording) implements RouteLabels {
     private static final Logger LOG = LoggerFactory.getLogger(RouteLabelWords.class);
     private static final Pattern NAMED = Pattern.compile("routeLabels\\s+[\"`]([^\"`]*)[\"`]");
@@ -29,9 +29,9 @@ public record RouteLabelWords(TemplateWording wording) implements RouteLabels {
         return Labels.of(rendered);
     }
 
-    /// One rendering of all labels.
+    /// The state of one rendering pass.
     ///
-    /// @param path those that are waited for
+    /// @param path the labels being rendered, for cycle detection
     private record Pass(
             Map<String, String> values,
             Notification about,
@@ -74,10 +74,10 @@ public record RouteLabelWords(TemplateWording wording) implements RouteLabels {
         }
     }
 
-    private static void failed(String name, String why) {
+    private static void failed(String name, String error) {
         LOG.atError()
                 .addKeyValue("label", name)
-                .addKeyValue("err", why)
+                .addKeyValue("err", error)
                 .log("failed to render route label");
     }
 }

@@ -16,57 +16,57 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads what the settings of all integrations have in common: secrets with their files, URLs,
-/// values that fall back to `global`.
+/// Reads the kinds of setting that integrations share: secrets, URLs, templates and values that
+/// default to `global`.
 public final class Settings {
     private final Fields fields;
     private final Defaults defaults;
     private final List<Secret> secrets = new ArrayList<>();
 
-    /// The settings of one integration.
+    /// Creates a reader for one integration.
     public Settings(Fields fields, Defaults defaults) {
         this.fields = fields;
         this.defaults = defaults;
     }
 
-    /// The fields below.
+    /// The underlying YAML fields.
     public Fields fields() {
         return fields;
     }
 
-    /// What `global` gives.
+    /// The global defaults.
     public Defaults defaults() {
         return defaults;
     }
 
-    /// A text or template.
+    /// Reads a string with a default.
     public String text(String key, String otherwise) {
         return fields.text(key, otherwise);
     }
 
-    /// A text or template; nothing when it is absent.
+    /// Reads a string; empty if absent.
     public String text(String key) {
         return fields.text(key, "");
     }
 
-    /// A template, or the default one of this name.
+    /// Reads a template that defaults to invoking the named one.
     public String standard(String key, String template) {
         return field(key, template).template();
     }
 
-    /// A text, or that of `global`.
+    /// Reads a string that defaults to a global setting.
     public String textOrGlobal(String key, String globalKey) {
         return fields.text(key)
                 .filter(text -> !text.isEmpty())
                 .orElseGet(() -> defaults.text(globalKey));
     }
 
-    /// Yes or no; no when it is absent.
+    /// Reads a boolean; false if absent.
     public boolean flag(String key) {
         return fields.bool(key).orElse(false);
     }
 
-    /// Yes or no, or that of `global`.
+    /// Reads a boolean that defaults to a global setting.
     public boolean flagOrGlobal(String key, String globalKey, boolean otherwise) {
         return fields.bool(key)
                 .orElseGet(() -> {
@@ -75,7 +75,7 @@ public final class Settings {
                 });
     }
 
-    /// A number that is not negative; 0 when it is absent.
+    /// Reads a non-negative integer; 0 if absent.
     public long count(String key) {
         long count = fields.integer(key).orElse(0L);
         if (count < 0) {
@@ -85,12 +85,12 @@ public final class Settings {
         return count;
     }
 
-    /// A duration in Go's notation.
+    /// Reads a duration in Go's syntax.
     public Duration duration(String key, Duration otherwise) {
         return fields.parsed(key, GoDuration::parse).orElse(otherwise);
     }
 
-    /// A secret that stands under `key` or in the file of `key`_file.
+    /// Reads a secret from `key` or `key_file`.
     public Optional<Secret> secret(String key) {
         Optional<Secret> direct = fields.text(key).filter(t -> !t.isEmpty()).map(Secret::of);
         Optional<Secret> filed =
@@ -101,26 +101,26 @@ public final class Settings {
         if (direct.isPresent() && filed.isPresent()) {
             fields.problem(key, "at most one of " + key + " & " + key + "_file must be configured");
         }
-        return kept(direct.or(() -> filed));
+        return redacted(direct.or(() -> filed));
     }
 
-    /// Remembers what nobody may be told.
-    private Optional<Secret> kept(Optional<Secret> secret) {
+    /// Registers a secret for redaction.
+    private Optional<Secret> redacted(Optional<Secret> secret) {
         secret.ifPresent(secrets::add);
         return secret;
     }
 
-    /// A secret of `global`.
+    /// Reads a secret from `global`.
     public Optional<Secret> globalSecret(String globalKey) {
-        return kept(defaults.secret(globalKey));
+        return redacted(defaults.secret(globalKey));
     }
 
-    /// A secret, or that of `global`.
+    /// Reads a secret that defaults to a global setting.
     public Optional<Secret> secretOrGlobal(String key, String globalKey) {
         return secret(key).or(() -> globalSecret(globalKey));
     }
 
-    /// A secret, or that of `global`; `missing` is the problem when there is none.
+    /// Like [#secretOrGlobal], but reports the error `missing` if neither is set.
     public Secret requiredSecret(String key, String globalKey, String missing) {
         return secretOrGlobal(key, globalKey)
                 .orElseGet(() -> {
@@ -129,7 +129,7 @@ public final class Settings {
                 });
     }
 
-    /// A secret that must be a URL where it stands in the configuration.
+    /// Reads a secret, and validates it as a URL if it is inline.
     public Optional<Secret> secretUrl(String key) {
         fields.text(key)
                 .filter(text -> !text.isEmpty() && !text.equals("<secret>"))
@@ -138,7 +138,7 @@ public final class Settings {
         return secret(key);
     }
 
-    /// One of `key` and `key`_file, which must be given.
+    /// Like [#secretUrl], but reports an error if it is absent.
     public Secret requiredSecretUrl(String key) {
         return secretUrl(key)
                 .orElseGet(() -> {
@@ -147,7 +147,8 @@ public final class Settings {
                 });
     }
 
-    /// A URL, or that of `global`, or `otherwise`; `missing` is the problem when there is none.
+    /// Reads a URL that defaults to a global setting and then to `otherwise`. Reports the error
+    /// `missing` if all are empty.
     public URI url(String key, String globalKey, String otherwise, String missing) {
         String text =
                 fields.text(key)
@@ -168,17 +169,17 @@ public final class Settings {
         }
     }
 
-    /// The same, with a slash at the end of its path.
+    /// Adds a trailing slash if there is none.
     public static URI folder(URI url) {
         return url.toString().endsWith("/") ? url : URI.create(url + "/");
     }
 
-    /// Something that must be given is not.
+    /// Reports a missing setting.
     public void missing(String message) {
         fields.problems().add(fields.node(), message);
     }
 
-    /// A text that must be given; `message` is the problem when it is not.
+    /// Reads a string, and reports `message` if it is empty.
     public String required(String key, String message) {
         String text = fields.text(key, "");
         if (text.isEmpty()) {
@@ -187,7 +188,7 @@ public final class Settings {
         return text;
     }
 
-    /// `http_config`, or the whole of that of `global`.
+    /// Reads `http_config`, which replaces the global one as a whole.
     public HttpSettings http() {
         HttpSettings http =
                 new HttpConfigReader(defaults.folder())
@@ -196,13 +197,12 @@ public final class Settings {
         return http;
     }
 
-    /// The notifier that makes these attempts. Whatever it says, it names no secret that was asked
-    /// for here.
+    /// Creates a redacting notifier for which every template error is fatal. Prefer [#build].
     public Notifier notifier(HttpNotifier.Attempt attempt) {
         return discreet(new HttpNotifier(defaults.wording(), attempt));
     }
 
-    /// The same notifier, which names no secret that was asked for here.
+    /// Wraps a notifier so that it redacts every secret that was read so far.
     public Notifier discreet(Notifier notifier) {
         return build((notification, _) -> notifier.send(notification));
     }
@@ -222,12 +222,12 @@ public final class Settings {
         return new MessageField(key, fields.text(key, fallback), fallback);
     }
 
-    /// A sender by `http_config`.
+    /// Creates a sender from `http_config`.
     public HttpSender sender() {
         return defaults.sender(http());
     }
 
-    /// The end of reading: what nobody asked for is unknown.
+    /// Reports all unread keys as unknown.
     public void done(String kind) {
         fields.done(kind + "_config");
     }

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// A tree of templates, such as the `payload` of a webhook: every text in it is rendered, keys
-/// included, and what a text becomes is read as YAML, so that `{{ .Alerts | len }}` is a number and
-/// `{{ .Alerts | toJson }}` a list.
+/// A tree of templates, such as a webhook's `payload`. Keys and values are rendered, and each value
+/// is then parsed as YAML: `{{ .Alerts | len }}` gives a number and `{{ .Alerts | toJson }}` a
+/// list.
 public final class Structured {
     private final @Nullable Object tree;
 
@@ -21,19 +21,19 @@ public final class Structured {
         this.tree = tree;
     }
 
-    /// The tree that stands in a file.
+    /// Creates a tree from YAML.
     public static Structured of(YamlNode node) {
         return new Structured(YamlValue.of(node));
     }
 
-    /// A tree of texts.
+    /// Creates a tree from a map of templates.
     public static Structured of(Map<String, ?> map) {
         Map<String, @Nullable Object> sorted = new TreeMap<>(Labels.BYTE_ORDER);
         sorted.putAll(map);
         return new Structured(sorted);
     }
 
-    /// The same, with the fields of another map put over these.
+    /// Merges two maps. Fields of `over` take precedence.
     public Structured with(Structured over) {
         Map<String, @Nullable Object> both = new TreeMap<>(Labels.BYTE_ORDER);
         both.putAll(Json.object(tree));
@@ -41,12 +41,12 @@ public final class Structured {
         return new Structured(both);
     }
 
-    /// What it becomes.
+    /// Renders the tree.
     public @Nullable Object render(Words words) throws WordingException {
         return expand(tree, words::text);
     }
 
-    /// What a map becomes; a tree that is none becomes an empty one.
+    /// Renders a map; empty if the tree is not a map.
     public Map<String, Object> renderMap(Words words) throws WordingException {
         return Json.object(expand(tree, words::text));
     }

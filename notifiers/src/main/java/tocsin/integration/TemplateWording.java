@@ -17,19 +17,19 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
-/// The language of templates, over the facts of notifications.
+/// Binds a set of templates to notifications.
 public record TemplateWording(Templates templates, String externalUrl) implements Wording {
     @Override
     public Words about(Notification notification) {
         return new Expanded(templates, data(notification, notification.routeLabels()));
     }
 
-    /// What templates see of a notification whose route has these labels.
+    /// The template data for a notification with these route labels.
     TemplateData data(Notification notification, Labels routeLabels) {
         return TemplateData.of(facts(notification, routeLabels, externalUrl));
     }
 
-    /// The facts that templates see of a notification whose route has these labels.
+    /// The values that templates can read for a notification with these route labels.
     public static Facts facts(Notification notification, Labels routeLabels, String externalUrl) {
         List<Alert> alerts = notification.alerts();
         return new Facts(

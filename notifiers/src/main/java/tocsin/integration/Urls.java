@@ -12,27 +12,27 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// URLs in the making.
+/// Builds and encodes URLs.
 public final class Urls {
     private Urls() {}
 
-    /// The URL that a secret holds.
+    /// Parses a secret as a URL.
     public static URI of(Secret secret) throws IOException {
         return of(secret.reveal());
     }
 
-    /// The URL of a text.
+    /// Parses a URL.
     ///
-    /// @throws UnsendableException when it is none; the text does not show
+    /// @throws UnsendableException if it is invalid; the message omits the URL
     public static URI of(String text) throws UnsendableException {
         try {
             return WebUrl.parse(text.strip());
         } catch (IllegalArgumentException e) {
-            throw new UnsendableException("the URL <redacted> is no URL");
+            throw new UnsendableException("the URL <redacted> is invalid");
         }
     }
 
-    /// What lies below an address, whose own query is kept: `b?u=2` below `http://h/a?t=1` is
+    /// Appends a path and merges the queries: `http://h/a?t=1` and `b?u=2` give
     /// `http://h/a/b?t=1&u=2`.
     public static URI below(URI base, String path) throws UnsendableException {
         String[] address = base.toString().split("\\?", 2);
@@ -49,17 +49,17 @@ public final class Urls {
                         + (query.isEmpty() ? "" : "?" + query));
     }
 
-    /// A text as one part of a path.
+    /// Encodes one path segment.
     public static String segment(String text) {
         return encoded(text).replace("+", "%20");
     }
 
-    /// A text as a name or value in a query or a form.
+    /// Encodes a name or value for a query or form.
     public static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /// Names and values as a query or a form, in the map's order.
+    /// Encodes a query or form in the map's order.
     public static String form(Map<String, String> values) {
         return values.entrySet().stream()
                 .map(each -> encoded(each.getKey()) + "=" + encoded(each.getValue()))

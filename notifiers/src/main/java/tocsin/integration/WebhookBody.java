@@ -19,8 +19,7 @@ import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.Locale;
 
-/// The body of a webhook, and of what looks like one: one line of JSON with upstream's fields in
-/// upstream's order, and what could begin a tag in HTML escaped.
+/// Alertmanager's webhook payload, with its field order and HTML escaping.
 public final class WebhookBody {
     private static final JsonFactory JSON = new JsonFactory();
     private static final String NEVER = "0001-01-01T00:00:00Z";
@@ -37,9 +36,9 @@ public final class WebhookBody {
     private final int truncated;
     private final String externalUrl;
 
-    /// The body for a notification.
+    /// Creates the payload for a notification.
     ///
-    /// @param maxAlerts how many alerts are told at most; 0 for all
+    /// @param maxAlerts the maximum number of alerts; 0 for all
     public WebhookBody(Notification notification, long maxAlerts, String externalUrl) {
         this.notification = notification;
         this.externalUrl = externalUrl;
@@ -49,14 +48,12 @@ public final class WebhookBody {
         this.truncated = all - kept;
     }
 
-    /// The notification with only those alerts that are told.
+    /// The notification with only the alerts that the payload includes.
     public Notification told() {
         return notification.with(alerts);
     }
 
-    /// The bytes.
-    ///
-    /// @param version the field of this name
+    /// Encodes the payload with this `version` field.
     public byte[] bytes(String version) {
         var bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
@@ -115,7 +112,7 @@ public final class WebhookBody {
         json.writeEndObject();
     }
 
-    /// Nine digits at most, trailing zeros left out.
+    /// Formats with up to nine fractional digits and no trailing zeros.
     private static String rfc3339(Instant at) {
         return RFC3339_NANO.format(at);
     }

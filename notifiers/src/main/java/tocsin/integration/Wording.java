@@ -2,9 +2,9 @@ package tocsin.integration;
 
 import tocsin.notify.Notification;
 
-/// The language that an installation's templates are written in, with the templates it has defined.
+/// The configured templates.
 @FunctionalInterface
 public interface Wording {
-    /// Templates over one notification.
+    /// Binds the templates to one notification.
     Words about(Notification notification);
 }

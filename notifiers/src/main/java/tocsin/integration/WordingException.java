@@ -2,16 +2,16 @@ package tocsin.integration;
 
 import java.io.Serial;
 
-/// A template cannot be rendered; the message says which, where and why.
+/// A template failed. The message gives its name, the position and the cause.
 public final class WordingException extends Exception {
     @Serial private static final long serialVersionUID = 1L;
 
-    /// A failure.
+    /// Creates an exception without a cause.
     public WordingException(String message) {
         super(message);
     }
 
-    /// A failure that has another below it.
+    /// Creates an exception with a cause.
     public WordingException(String message, Throwable cause) {
         super(message, cause);
     }

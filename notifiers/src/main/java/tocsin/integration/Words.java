@@ -1,11 +1,11 @@
 package tocsin.integration;
 
-/// Templates over the data of one notification.
+/// Renders templates with the data of one notification.
 public interface Words {
-    /// What a template says, as plain text; an empty template says nothing.
+    /// Renders plain text. An empty template gives an empty string.
     String text(String template) throws WordingException;
 
-    /// What a template says in HTML, with every value escaped for the place where it stands.
+    /// Renders HTML with contextual escaping.
     String html(String template) throws WordingException;
 
     /// The same data with only the built-in templates, which template files cannot redefine.

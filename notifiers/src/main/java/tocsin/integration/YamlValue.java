@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// What YAML means, by the rules of Go's YAML 1.1: `yes` is true, `012` is ten. Trees are of maps
-/// (by key), lists, texts, numbers, booleans and null.
+/// Converts YAML to maps, lists and scalars with Go's YAML 1.1 rules: `yes` is true and `012` is
+/// ten.
 final class YamlValue {
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
     private static final Set<String> TRUE =
@@ -31,7 +31,7 @@ final class YamlValue {
 
     private YamlValue() {}
 
-    /// The tree of a text; empty when it is not YAML, or has no value but a text.
+    /// Parses YAML; empty if it is invalid or only a string.
     static Optional<Tree> parse(String text) {
         var problems = new Problems();
         Optional<YamlNode> node = YamlReader.read("", text, problems);
@@ -82,7 +82,7 @@ final class YamlValue {
         return text;
     }
 
-    /// A number, or the text when it is too long for one.
+    /// Parses an integer, or returns the text if it overflows a double.
     private static Object integer(String digits, String text) {
         boolean negative = digits.startsWith("-");
         String rest = negative || digits.startsWith("+") ? digits.substring(1) : digits;

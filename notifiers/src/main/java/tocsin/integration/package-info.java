@@ -1,4 +1,4 @@
-/// The kinds of integration there are, and what they have in common.
+/// Settings, rendering and size limits that integrations share.
 @NullMarked
 package tocsin.integration;
 

@@ -30,9 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Keeps one issue for a group, found again by a label that holds the group's hash: created when
-/// the group first fires, updated with each notification, resolved at its end and reopened when it
-/// fires again.
+/// Maintains one issue for each group, identified by a label with the group's hash. The issue is
+/// created, updated, resolved and reopened as the group changes.
 record Jira(HttpSender sender, JiraSettings settings) implements Provider {
     /// The fields that place an issue, restrict access to it and let it be found again.
     private static final Set<String> ESSENTIAL =
@@ -41,16 +40,16 @@ record Jira(HttpSender sender, JiraSettings settings) implements Provider {
     private static final Map<String, String> HEADERS =
             Map.of("Content-Type", "application/json", "Accept-Language", "en");
 
-    /// An issue that was found.
+    /// An existing issue and its status category.
     private record Issue(String key, String category) {}
 
-    /// An answer that ends the attempt.
-    private static final class Stopped extends IOException {
+    /// Ends the attempt early with a result.
+    private static final class AttemptFailedException extends IOException {
         private static final long serialVersionUID = 1L;
 
         private final transient Delivery delivery;
 
-        private Stopped(Delivery delivery) {
+        private AttemptFailedException(Delivery delivery) {
             this.delivery = delivery;
         }
     }
@@ -59,13 +58,13 @@ record Jira(HttpSender sender, JiraSettings settings) implements Provider {
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         try {
-            return keep(notification, render);
-        } catch (Stopped stopped) {
+            return synchronize(notification, render);
+        } catch (AttemptFailedException stopped) {
             return stopped.delivery;
         }
     }
 
-    private Delivery keep(Notification notification, Renderer render)
+    private Delivery synchronize(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         var fields = new IssueFields(settings, render);
         boolean firing = notification.isFiring();
@@ -74,10 +73,10 @@ record Jira(HttpSender sender, JiraSettings settings) implements Provider {
             if (!firing) {
                 return new Delivered(Map.of(), "no issue to resolve");
             }
-            Answer answer =
+            Answer response =
                     write("POST", "/issue", fields.build(label(notification), false), render);
             return new Delivered(
-                    Map.of(), "created " + Json.text(Json.object(answer.body()), "key"));
+                    Map.of(), "created " + Json.text(Json.object(response.body()), "key"));
         }
         String key = issue.get().key();
         write(
@@ -94,7 +93,7 @@ record Jira(HttpSender sender, JiraSettings settings) implements Provider {
             transition = transitions.resolve();
         }
         if (!transition.isEmpty()) {
-            move(key, transition);
+            transition(key, transition);
         }
         return new Delivered(Map.of(), "updated " + key);
     }
@@ -108,12 +107,12 @@ record Jira(HttpSender sender, JiraSettings settings) implements Provider {
                 && Collections.disjoint(errors.keySet(), ESSENTIAL)
                 && fields.map().keySet().removeAll(errors.keySet())) {
             render.report(Cause.INVALID_CONTENT, "Jira rejected these fields: " + errors);
-            return ask(method, path, Json.encode(Map.of("fields", fields.map())));
+            return call(method, path, Json.encode(Map.of("fields", fields.map())));
         }
         return requireSuccess(response);
     }
 
-    private Answer ask(String method, String path, byte[] body)
+    private Answer call(String method, String path, byte[] body)
             throws IOException, InterruptedException {
         return requireSuccess(exchange(method, path, body));
     }
@@ -125,9 +124,9 @@ record Jira(HttpSender sender, JiraSettings settings) implements Provider {
                         method, URI.create(settings.api() + path), body, HEADERS, Duration.ZERO));
     }
 
-    private static Answer requireSuccess(Answer response) throws Stopped {
+    private static Answer requireSuccess(Answer response) throws AttemptFailedException {
         if (!response.isSuccess()) {
-            throw new Stopped(Answers.judge(response));
+            throw new AttemptFailedException(Answers.judge(response));
         }
         return response;
     }
@@ -140,17 +139,18 @@ record Jira(HttpSender sender, JiraSettings settings) implements Provider {
                         .with("jql", query(notification, render.exact(settings.project()).strip()))
                         .with("maxResults", 2)
                         .bytes();
-        Answer answer;
+        Answer response;
         if (settings.isCloud()) {
             String api = settings.api().toString();
-            String third = api.replace("/rest/api/2", "/rest/api/3");
-            answer = new Jira(sender, at(third)).ask("POST", "/search/jql", body);
+            String v3 = api.replace("/rest/api/2", "/rest/api/3");
+            response = new Jira(sender, at(v3)).call("POST", "/search/jql", body);
         } else {
-            answer = ask("POST", "/search", body);
+            response = call("POST", "/search", body);
         }
-        if (!(Json.object(answer.text()).get("issues") instanceof List<?> issues)) {
-            // an issue made now might be the second
-            throw new Stopped(new TryLater(Duration.ZERO, Reason.OTHER, "the answer is no search"));
+        if (!(Json.object(response.text()).get("issues") instanceof List<?> issues)) {
+            // Creating an issue without a search result could duplicate one.
+            throw new AttemptFailedException(
+                    new TryLater(Duration.ZERO, Reason.OTHER, "invalid search response from Jira"));
         }
         if (!issues.isEmpty()) {
             Map<String, Object> first = Json.object(issues.getFirst());
@@ -225,10 +225,11 @@ record Jira(HttpSender sender, JiraSettings settings) implements Provider {
         return "ALERT{" + GroupHash.of(notification) + "}";
     }
 
-    private void move(String key, String transition) throws IOException, InterruptedException {
+    private void transition(String key, String transition)
+            throws IOException, InterruptedException {
         String path = "/issue/" + Urls.segment(key) + "/transitions";
-        Answer answer = ask("GET", path, new byte[0]);
-        Object all = Json.object(answer.text()).get("transitions");
+        Answer response = call("GET", path, new byte[0]);
+        Object all = Json.object(response.text()).get("transitions");
         for (Object each : all instanceof List<?> list ? list : List.of()) {
             Map<String, Object> found = Json.object(each);
             if (Json.text(found, "name").equals(transition)) {
@@ -236,11 +237,11 @@ record Jira(HttpSender sender, JiraSettings settings) implements Provider {
                         "{\"transition\":{\"id\":\""
                                 + Json.text(found, "id").replaceAll("[^0-9A-Za-z-]", "")
                                 + "\"}}\n";
-                ask("POST", path, body.getBytes(StandardCharsets.UTF_8));
+                call("POST", path, body.getBytes(StandardCharsets.UTF_8));
                 return;
             }
         }
-        throw new Stopped(
+        throw new AttemptFailedException(
                 new Refused(
                         Reason.CLIENT_ERROR,
                         "can't find transition " + transition + " for issue " + key));

@@ -79,7 +79,7 @@ public final class JiraKind implements IntegrationKind {
         };
     }
 
-    /// A template, or one with the word whether it is also put into issues that are there.
+    /// Reads a template, or a mapping with `template` and `enable_update`.
     private static Text text(Fields fields, String key) {
         String standard = "{{ template \"jira.default." + key + "\" . }}";
         Optional<YamlNode> node = fields.node(key);

@@ -8,7 +8,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
-/// `jira_configs`: which Jira, which issue, and what it says, as templates.
+/// One item of `jira_configs`.
 record JiraSettings(
         URI api,
         Flavour flavour,
@@ -25,26 +25,26 @@ record JiraSettings(
         labels = List.copyOf(labels);
     }
 
-    /// A text.
+    /// The summary or description.
     ///
-    /// @param updates whether an issue that is there gets it too
+    /// @param updates whether it is also written to an existing issue
     record Text(MessageField field, boolean updates) {}
 
-    /// How an issue moves.
+    /// Workflow settings.
     ///
-    /// @param reopen the transition that opens it again; empty for none
-    /// @param resolve the one that closes it; empty for none
-    /// @param wontFix the resolution of issues that nobody shall touch again
-    /// @param reopenDuration how long a closed one is found again
+    /// @param reopen the transition that reopens an issue; empty for none
+    /// @param resolve the transition that resolves an issue; empty for none
+    /// @param wontFix issues with this resolution are ignored
+    /// @param reopenDuration how long after its resolution an issue can be reopened
     record Transitions(String reopen, String resolve, String wontFix, Duration reopenDuration) {}
 
-    /// Which of Jira's APIs.
+    /// The value of `api_type`.
     enum Flavour {
-        /// As the host's name says.
+        /// Detected from the host name.
         AUTO,
-        /// Atlassian's.
+        /// Jira Cloud.
         CLOUD,
-        /// One's own.
+        /// Jira Data Center.
         DATACENTER
     }
 
@@ -56,7 +56,7 @@ record JiraSettings(
         };
     }
 
-    /// Whether descriptions are documents of Atlassian's own format.
+    /// Whether descriptions use Atlassian Document Format.
     boolean wantsDocuments() {
         return api.getPath().replaceAll("/+$", "").endsWith("/3");
     }

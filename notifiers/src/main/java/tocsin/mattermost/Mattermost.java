@@ -36,9 +36,9 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements Provider 
             Set.of("title", "text", "pretext", "fields", "image_url");
     private static final Set<String> URGENCIES = Set.of("urgent", "important", "standard");
 
-    /// What a post says, as templates.
+    /// The templates of a post.
     ///
-    /// @param text above the attachments; only where they are one's own
+    /// @param text shown above the attachments; empty unless `attachments` is configured
     record Post(
             String channel,
             MessageField username,
@@ -66,7 +66,7 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements Provider 
     /// A field of an attachment.
     record Field(String title, String value, Optional<Boolean> isShort) {}
 
-    /// How loud a post is.
+    /// The priority of a post.
     record Priority(String priority, boolean requestedAck, boolean persistent) {}
 
     @Override
@@ -97,8 +97,8 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements Provider 
             object.with("priority", priority(post.priority().get(), render));
         }
         var request = Request.json(Urls.of(url), object.bytes(), Duration.ZERO);
-        var answer = sender.send(request);
-        return Answers.judge(answer, answer.body(), "channel \"" + channel + "\": ");
+        var response = sender.send(request);
+        return Answers.judge(response, response.body(), "channel \"" + channel + "\": ");
     }
 
     private static Map<String, @Nullable Object> attachment(

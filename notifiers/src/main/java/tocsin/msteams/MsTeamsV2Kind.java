@@ -8,7 +8,7 @@ import tocsin.integration.Settings;
 import tocsin.notify.Notifier;
 import tocsin.yaml.Fields;
 
-/// `msteamsv2_configs`. As upstream has it, its own `http_config` inherits the proxy of `global`.
+/// `msteamsv2_configs`. As in Alertmanager, its `http_config` inherits the global proxy.
 public final class MsTeamsV2Kind implements IntegrationKind {
     @Override
     public String name() {

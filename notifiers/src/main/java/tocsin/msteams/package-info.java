@@ -1,4 +1,4 @@
-/// The Microsoft Teams integrations: connectors, and the workflows that came after them.
+/// The Microsoft Teams integrations: Office 365 connectors and Workflows.
 @NullMarked
 package tocsin.msteams;
 

@@ -24,7 +24,7 @@ import java.util.List;
 
 /// Every kind of integration, in upstream's order.
 public final class Integrations {
-    /// The kinds.
+    /// All integration types.
     public static final List<IntegrationKind> KINDS =
             List.of(
                     new WebhookKind(),

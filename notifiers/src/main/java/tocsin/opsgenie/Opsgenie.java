@@ -35,9 +35,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Opens an alert for a group, under the group's hash as alias, and closes it when the group has
-/// ended.
-record Opsgenie(HttpSender sender, URI api, Secret key, Texts texts, boolean updates)
+/// Creates an alert with the group's hash as its alias, and closes it when the group resolves.
+record Opsgenie(HttpSender sender, URI api, Secret key, MessageTemplates texts, boolean updates)
         implements Provider {
     private static final int MESSAGE_RUNES = 130;
     private static final int SOURCE_RUNES = 100;
@@ -49,8 +48,8 @@ record Opsgenie(HttpSender sender, URI api, Secret key, Texts texts, boolean upd
     private static final TextLimit DESCRIPTION = new TextLimit(15_000, Unit.UTF16);
     private static final TextLimit DETAILS = new TextLimit(8_000, Unit.UTF16);
 
-    /// What an alert says, as templates.
-    record Texts(
+    /// The templates of an alert.
+    record MessageTemplates(
             MessageField message,
             MessageField description,
             MessageField source,
@@ -62,16 +61,16 @@ record Opsgenie(HttpSender sender, URI api, Secret key, Texts texts, boolean upd
             String priority,
             List<Responder> responders) {
         /// Copies the collections.
-        Texts {
+        MessageTemplates {
             details = Map.copyOf(details);
             responders = List.copyOf(responders);
         }
     }
 
-    /// Somebody to be told.
+    /// A team, user, escalation or schedule to notify.
     record Responder(String id, String name, String username, String type) {}
 
-    /// A request to come.
+    /// One API request.
     private record Step(String method, String path, JsonObject body) {}
 
     @Override
@@ -216,7 +215,7 @@ record Opsgenie(HttpSender sender, URI api, Secret key, Texts texts, boolean upd
         return all;
     }
 
-    /// Blanks beside the commas stay, as upstream has it.
+    /// Splits at commas. As in Alertmanager, spaces around them are kept.
     private static List<String> list(String text) {
         return Stream.of(text.strip().split(",")).filter(part -> !part.isEmpty()).toList();
     }

@@ -4,8 +4,8 @@ import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.Settings;
 import tocsin.notify.Notifier;
+import tocsin.opsgenie.Opsgenie.MessageTemplates;
 import tocsin.opsgenie.Opsgenie.Responder;
-import tocsin.opsgenie.Opsgenie.Texts;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
@@ -46,7 +46,7 @@ public final class OpsgenieKind implements IntegrationKind {
                                 "api_key",
                                 "opsgenie_api_key",
                                 "no global OpsGenie API Key set either inline or in a file"),
-                        new Texts(
+                        new MessageTemplates(
                                 settings.field("message", "opsgenie.default.message"),
                                 settings.field("description", "opsgenie.default.description"),
                                 settings.field("source", "opsgenie.default.source"),

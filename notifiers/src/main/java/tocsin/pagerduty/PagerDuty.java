@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Opens an incident for a group and closes it when the group has ended. The group's hash is the
-/// deduplication key, so that a second event changes nothing.
+/// Triggers and resolves one incident for each group. The group's hash is the deduplication key, so
+/// a repeated event is harmless.
 record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout)
         implements Provider {
     private static final Set<String> SEVERITIES = Set.of("critical", "error", "warning", "info");
@@ -43,16 +43,12 @@ record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout
             "Custom details have been removed because the original event exceeds the"
                     + " maximum size of 512KB";
 
-    /// Where events go.
+    /// The endpoints and keys.
     ///
-    /// @param serviceKey given for the first version of the API, which then is used
-    record Target(
-            URI url,
-            URI firstVersionUrl,
-            Optional<Secret> routingKey,
-            Optional<Secret> serviceKey) {}
+    /// @param serviceKey selects Events API v1 if present
+    record Target(URI url, URI v1Url, Optional<Secret> routingKey, Optional<Secret> serviceKey) {}
 
-    /// What an event says, as templates.
+    /// The templates of an event.
     record Event(
             MessageField client,
             MessageField clientUrl,
@@ -87,21 +83,21 @@ record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout
         String summary = Cut.toRunes(render.required(event.description()), FIELD_RUNES);
         if (target.serviceKey().isPresent()) {
             String service = key(target.serviceKey().get(), "service", render);
-            return judged(
+            return classify(
                     true,
                     post(
-                            target.firstVersionUrl(),
-                            first(render, service, key, action).with("description", summary),
+                            target.v1Url(),
+                            v1Event(render, service, key, action).with("description", summary),
                             details,
                             "details",
                             render));
         }
         Secret routing = target.routingKey().orElse(Secret.of(""));
-        return judged(
+        return classify(
                 false,
                 post(
                         target.url(),
-                        second(render, key(routing, "routing", render), key, action)
+                        v2Event(render, key(routing, "routing", render), key, action)
                                 .with("payload", payload(render, summary).map()),
                         details,
                         "payload",
@@ -117,7 +113,7 @@ record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout
         return key;
     }
 
-    private JsonObject first(Renderer render, String service, String key, String action) {
+    private JsonObject v1Event(Renderer render, String service, String key, String action) {
         var object =
                 new JsonObject()
                         .with("service_key", service)
@@ -134,7 +130,7 @@ record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout
                 .some("client_url", render.text(event.clientUrl()));
     }
 
-    private JsonObject second(Renderer render, String routing, String key, String action) {
+    private JsonObject v2Event(Renderer render, String routing, String key, String action) {
         var images = new ArrayList<Object>();
         for (Image image : event.images()) {
             String src = render.text(image.src());
@@ -205,18 +201,18 @@ record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout
         return object.with(place, payload.some("custom_details", details).map());
     }
 
-    private static Delivery judged(boolean firstVersion, Answer answer) {
-        if (firstVersion && answer.status() == 403) {
+    private static Delivery classify(boolean v1, Answer response) {
+        if (v1 && response.status() == 403) {
             return new TryLater(
-                    Answers.pause(answer), Reason.RATE_LIMITED, "unexpected status code 403");
+                    Answers.pause(response), Reason.RATE_LIMITED, "unexpected status code 403");
         }
-        return Answers.judge(answer, details(answer), "");
+        return Answers.judge(response, details(response), "");
     }
 
-    private static String details(Answer answer) {
-        Map<String, Object> reply = Json.object(answer.body());
+    private static String details(Answer response) {
+        Map<String, Object> reply = Json.object(response.body());
         if (reply.isEmpty()) {
-            return answer.body();
+            return response.body();
         }
         String errors =
                 reply.get("errors") instanceof List<?> list

@@ -24,7 +24,7 @@ import java.util.Optional;
 /// `pagerduty_configs`.
 public final class PagerDutyKind implements IntegrationKind {
     private static final String API = "https://events.pagerduty.com/v2/enqueue";
-    private static final String FIRST_API =
+    private static final String V1_API =
             "https://events.pagerduty.com/generic/2010-04-15/create_event.json";
     private static final Map<String, String> DETAILS =
             Map.of(
@@ -33,16 +33,16 @@ public final class PagerDutyKind implements IntegrationKind {
                     "num_firing", "{{ .Alerts.Firing | len }}",
                     "num_resolved", "{{ .Alerts.Resolved | len }}");
 
-    private final URI firstApi;
+    private final URI v1Api;
 
-    /// The kind.
+    /// Uses the provider's public endpoint.
     public PagerDutyKind() {
-        this(URI.create(FIRST_API));
+        this(URI.create(V1_API));
     }
 
-    /// The kind, with the first version of the API elsewhere than the provider has it.
-    public PagerDutyKind(URI firstApi) {
-        this.firstApi = firstApi;
+    /// Uses a custom endpoint for Events API v1.
+    public PagerDutyKind(URI v1Api) {
+        this.v1Api = v1Api;
     }
 
     @Override
@@ -72,7 +72,7 @@ public final class PagerDutyKind implements IntegrationKind {
         var pagerDuty =
                 new PagerDuty(
                         settings.sender(),
-                        new Target(url, firstApi, routing, service),
+                        new Target(url, v1Api, routing, service),
                         event(settings),
                         settings.duration("timeout", Duration.ZERO));
         settings.done("pagerduty");

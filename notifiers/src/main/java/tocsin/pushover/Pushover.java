@@ -22,8 +22,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Pushes a message to people's devices. Everything travels in the query, as upstream has it.
-record Pushover(HttpSender sender, URI api, Secret userKey, Secret token, Texts texts)
+/// Sends a Pushover message. As in Alertmanager, all parameters are in the query.
+record Pushover(HttpSender sender, URI api, Secret userKey, Secret token, MessageTemplates texts)
         implements Provider {
     private static final int TITLE_RUNES = 250;
     private static final TextLimit MESSAGE = new TextLimit(1024, Unit.CHARACTERS);
@@ -32,13 +32,12 @@ record Pushover(HttpSender sender, URI api, Secret userKey, Secret token, Texts 
     private static final long MIN_RETRY_SECONDS = 30;
     private static final long MAX_EXPIRE_SECONDS = 10_800;
 
-    /// What a message says, as templates, and how.
+    /// The templates and options of a message.
     ///
-    /// @param retry how often a message of the highest priority is repeated until somebody says
-    ///   that it was seen
-    /// @param expire for how long
-    /// @param ttl when it vanishes from devices; zero for never
-    record Texts(
+    /// @param retry the interval at which an emergency message repeats until acknowledged
+    /// @param expire how long it repeats
+    /// @param ttl when devices delete the message; zero for never
+    record MessageTemplates(
             MessageField title,
             MessageField message,
             MessageField url,
@@ -51,13 +50,13 @@ record Pushover(HttpSender sender, URI api, Secret userKey, Secret token, Texts 
             Duration ttl,
             Form form) {}
 
-    /// The form of the message.
+    /// The message format.
     enum Form {
-        /// As it stands.
+        /// Plain text.
         PLAIN,
-        /// With the few tags of HTML that Pushover knows.
+        /// Pushover's subset of HTML.
         HTML,
-        /// With letters of equal width.
+        /// A fixed-width font.
         MONOSPACE
     }
 

@@ -6,7 +6,7 @@ import tocsin.integration.IntegrationKind;
 import tocsin.integration.Settings;
 import tocsin.notify.Notifier;
 import tocsin.pushover.Pushover.Form;
-import tocsin.pushover.Pushover.Texts;
+import tocsin.pushover.Pushover.MessageTemplates;
 import tocsin.yaml.Fields;
 
 import java.net.URI;
@@ -19,12 +19,12 @@ public final class PushoverKind implements IntegrationKind {
 
     private final URI api;
 
-    /// The kind.
+    /// Uses the provider's public endpoint.
     public PushoverKind() {
         this(URI.create(API));
     }
 
-    /// The kind, with the API elsewhere than the provider has it.
+    /// Uses a custom endpoint.
     public PushoverKind(URI api) {
         this.api = api;
     }
@@ -58,8 +58,8 @@ public final class PushoverKind implements IntegrationKind {
                 key, "", "one of " + key + " or " + key + "_file must be configured");
     }
 
-    private static Texts texts(Settings settings) {
-        return new Texts(
+    private static MessageTemplates texts(Settings settings) {
+        return new MessageTemplates(
                 settings.field("title", "pushover.default.title"),
                 settings.field("message", "pushover.default.message"),
                 settings.field("url", "pushover.default.url"),

@@ -32,13 +32,13 @@ import java.util.List;
 import java.util.Map;
 
 /// Posts a message with one attachment to Rocket.Chat.
-record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Texts texts)
+record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, MessageTemplates texts)
         implements Provider {
     private static final int TITLE_RUNES = 1024;
     private static final TextLimit TEXT = new TextLimit(100_000, Unit.JSON_BYTES);
 
-    /// Where and what, as templates.
-    record Texts(
+    /// The templates of the destination and the message.
+    record MessageTemplates(
             String channel,
             MessageField emoji,
             MessageField iconUrl,
@@ -51,7 +51,7 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Text
             List<Field> fields,
             List<Action> actions) {
         /// Copies the lists.
-        Texts {
+        MessageTemplates {
             fields = List.copyOf(fields);
             actions = List.copyOf(actions);
         }
@@ -81,7 +81,8 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Text
                         "X-User-Id", tokenId.reveal());
         URI url = Urls.below(api, "api/v1/chat.postMessage");
         String before = "channel \"" + channel + "\": ";
-        return judged(before, sender.send(new Request("POST", url, body, headers, Duration.ZERO)));
+        return classify(
+                before, sender.send(new Request("POST", url, body, headers, Duration.ZERO)));
     }
 
     private Map<String, @Nullable Object> attachment(Renderer render) {
@@ -121,11 +122,11 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Text
                 .map();
     }
 
-    private static Delivery judged(String before, Answer answer) throws IOException {
-        if (!answer.isSuccess()) {
-            return Answers.judge(answer, answer.body(), before);
+    private static Delivery classify(String before, Answer response) throws IOException {
+        if (!response.isSuccess()) {
+            return Answers.judge(response, response.body(), before);
         }
-        Map<String, Object> reply = Json.object(answer.text());
+        Map<String, Object> reply = Json.object(response.text());
         if (reply.isEmpty()) {
             return new TryLater(
                     Duration.ZERO, Reason.OTHER, before + "could not unmarshal JSON response");

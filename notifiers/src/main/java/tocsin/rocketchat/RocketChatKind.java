@@ -7,7 +7,7 @@ import tocsin.integration.Settings;
 import tocsin.notify.Notifier;
 import tocsin.rocketchat.RocketChat.Action;
 import tocsin.rocketchat.RocketChat.Field;
-import tocsin.rocketchat.RocketChat.Texts;
+import tocsin.rocketchat.RocketChat.MessageTemplates;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
@@ -19,7 +19,7 @@ public final class RocketChatKind implements IntegrationKind {
     private static final String API = "https://open.rocket.chat/";
     private static final String COLOR = "{{ if eq .Status \"firing\" }}red{{ else }}green{{ end }}";
 
-    /// Read as upstream reads them, and as there never sent.
+    /// Keys that Alertmanager accepts but does not send.
     private static final List<String> UNSENT =
             List.of(
                     "type",
@@ -64,8 +64,8 @@ public final class RocketChatKind implements IntegrationKind {
         return settings.build(rocketChat);
     }
 
-    private static Texts texts(Settings settings) {
-        return new Texts(
+    private static MessageTemplates texts(Settings settings) {
+        return new MessageTemplates(
                 settings.text("channel"),
                 settings.field("emoji", "rocketchat.default.emoji"),
                 settings.field("icon_url", "rocketchat.default.iconurl"),

@@ -26,13 +26,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// Posts one message for a notification. With a bot token the message's id is remembered with the
-/// notification log, which all members share, so that whoever tells next can update the message or
-/// answer in its thread; when it is gone, a new one is posted.
+/// Posts a Slack message. With a bot token, its ID is stored in the replicated notification log, so
+/// any member can update it or reply in its thread. If that is no longer possible, a new message is
+/// posted.
 ///
-/// @param url where messages are posted
-/// @param update whether the first message is updated
-/// @param replies whether later notifications are posted in the first one's thread
+/// @param update whether to update the first message
+/// @param replies whether later notifications go to the first message's thread
 record Slack(
         HttpSender sender,
         Secret url,
@@ -41,13 +40,13 @@ record Slack(
         boolean replies,
         Duration timeout)
         implements Provider {
-    /// The names under which upstream remembers a message.
+    /// Alertmanager's keys for a message in the notification log.
     private static final String THREAD = "threadTs";
 
     private static final String CHANNEL = "channelId";
 
-    /// What Slack says of a message that can be updated no more.
-    private static final Set<String> GONE =
+    /// Errors after which a new message replaces the update or reply.
+    private static final Set<String> NEEDS_NEW_MESSAGE =
             Set.of(
                     "message_not_found",
                     "cant_update_message",
@@ -57,7 +56,7 @@ record Slack(
                     "is_archived",
                     "msg_too_long");
 
-    private static final Set<String> BUSY =
+    private static final Set<String> TEMPORARY =
             Set.of(
                     "ratelimited",
                     "rate_limited",
@@ -83,40 +82,40 @@ record Slack(
         String thread = notification.receiverData().getOrDefault(THREAD, "");
         String where = notification.receiverData().getOrDefault(CHANNEL, "");
         if (thread.isEmpty() || where.isEmpty() || !(update || replies)) {
-            return judged(channel, post(Urls.of(url), body, channel, Map.of()));
+            return classify(channel, post(Urls.of(url), body, channel, Map.of()));
         }
-        return again(body, channel, new Place(where, thread), render);
+        return followUp(body, channel, new MessageId(where, thread), render);
     }
 
-    /// Where the first message stands.
-    private record Place(String channel, String thread) {}
+    /// Identifies the group's first message.
+    private record MessageId(String channel, String thread) {}
 
-    private Delivery again(JsonObject body, String channel, Place first, Renderer render)
+    private Delivery followUp(JsonObject body, String channel, MessageId first, Renderer render)
             throws IOException, InterruptedException {
         var target = Urls.of(url);
-        Delivery delivery = new Delivered(remembered(first), "");
+        Delivery delivery = new Delivered(receiverData(first), "");
         if (update) {
-            Answer answer =
+            Answer response =
                     post(
                             updating(target),
                             message.forUpdate(render),
                             first.channel(),
                             Map.of("ts", first.thread()));
-            delivery = judged(channel, answer);
-            if (GONE.contains(error(answer))) {
-                return judged(channel, post(target, body, channel, Map.of()));
+            delivery = classify(channel, response);
+            if (NEEDS_NEW_MESSAGE.contains(error(response))) {
+                return classify(channel, post(target, body, channel, Map.of()));
             }
         }
         if (replies && delivery instanceof Delivered) {
-            Answer answer =
+            Answer response =
                     post(target, body, first.channel(), Map.of("thread_ts", first.thread()));
-            if (GONE.contains(error(answer))) {
-                return judged(channel, post(target, body, channel, Map.of()));
+            if (NEEDS_NEW_MESSAGE.contains(error(response))) {
+                return classify(channel, post(target, body, channel, Map.of()));
             }
             delivery =
-                    switch (judged(channel, answer)) {
+                    switch (classify(channel, response)) {
                         case Delivered(Map<String, String> _, String reply) ->
-                                new Delivered(remembered(first), reply);
+                                new Delivered(receiverData(first), reply);
                         case TryLater later -> later;
                         case Refused refused -> refused;
                     };
@@ -124,11 +123,11 @@ record Slack(
         return delivery;
     }
 
-    private static Map<String, String> remembered(Place first) {
+    private static Map<String, String> receiverData(MessageId first) {
         return Map.of(THREAD, first.thread(), CHANNEL, first.channel());
     }
 
-    /// Posting and updating differ in the last part of the path.
+    /// Derives the `chat.update` URL from the `chat.postMessage` URL.
     private static URI updating(URI post) {
         return URI.create(post.toString().replaceFirst("/chat\\.postMessage$", "/chat.update"));
     }
@@ -141,41 +140,42 @@ record Slack(
         return sender.send(Request.json(to, whole.bytes(), timeout));
     }
 
-    private static boolean isJson(Answer answer) {
-        return answer.contentType().toLowerCase(Locale.ROOT).startsWith("application/json");
+    private static boolean isJson(Answer response) {
+        return response.contentType().toLowerCase(Locale.ROOT).startsWith("application/json");
     }
 
-    private static String error(Answer answer) throws IOException {
-        return answer.isSuccess() && isJson(answer)
-                ? Json.text(Json.object(answer.text()), "error")
+    private static String error(Answer response) throws IOException {
+        return response.isSuccess() && isJson(response)
+                ? Json.text(Json.object(response.text()), "error")
                 : "";
     }
 
-    private static Delivery judged(String channel, Answer answer) throws IOException {
-        Delivery byStatus = Answers.judge(answer, answer.body(), "channel \"" + channel + "\": ");
+    private static Delivery classify(String channel, Answer response) throws IOException {
+        Delivery byStatus =
+                Answers.judge(response, response.body(), "channel \"" + channel + "\": ");
         if (!(byStatus instanceof Delivered)) {
             return byStatus;
         }
-        if (isJson(answer)) {
-            return json(channel, answer);
+        if (isJson(response)) {
+            return json(channel, response);
         }
-        return answer.text().strip().equals("ok")
+        return response.text().strip().equals("ok")
                 ? byStatus
-                : refused(channel, "received an error response from Slack: " + answer.body());
+                : refused(channel, "received an error response from Slack: " + response.body());
     }
 
-    private static Delivery json(String channel, Answer answer) throws IOException {
-        Map<String, Object> reply = Json.object(answer.text());
-        // Rocket.Chat's webhooks take Slack's messages, and answer in their own words.
-        Object verdict = reply.getOrDefault("ok", reply.getOrDefault("success", false));
-        if (reply.isEmpty() || !(verdict instanceof Boolean ok)) {
+    private static Delivery json(String channel, Answer response) throws IOException {
+        Map<String, Object> reply = Json.object(response.text());
+        // Rocket.Chat accepts Slack payloads, but responds with `success` instead of `ok`.
+        Object result = reply.getOrDefault("ok", reply.getOrDefault("success", false));
+        if (reply.isEmpty() || !(result instanceof Boolean ok)) {
             return new TryLater(
                     Duration.ZERO,
                     Reason.OTHER,
                     "channel \""
                             + channel
                             + "\": could not unmarshal JSON response: "
-                            + answer.body());
+                            + response.body());
         }
         if (ok) {
             var data = new HashMap<String, String>();
@@ -188,10 +188,10 @@ record Slack(
             return new Delivered(data, "ok");
         }
         String error = Json.text(reply, "error");
-        if (BUSY.contains(error)) {
+        if (TEMPORARY.contains(error)) {
             boolean limited = error.startsWith("rate");
             return new TryLater(
-                    Answers.pause(answer),
+                    Answers.pause(response),
                     limited ? Reason.RATE_LIMITED : Reason.SERVER_ERROR,
                     "channel \"" + channel + "\": error response from Slack: " + error);
         }

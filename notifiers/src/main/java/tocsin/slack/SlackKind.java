@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// `slack_configs`. Beyond upstream's fields, `thread_replies` posts what comes after a group's
-/// first message in that message's thread.
+/// `slack_configs`. Tocsin adds `thread_replies`, which posts later notifications in the thread of
+/// the group's first message.
 public final class SlackKind implements IntegrationKind {
     private static final String APP_URL = "https://slack.com/api/chat.postMessage";
 
@@ -48,7 +48,7 @@ public final class SlackKind implements IntegrationKind {
                         settings.flag("update_message"),
                         settings.flag("thread_replies"),
                         settings.duration("timeout", Duration.ZERO));
-        if ((slack.update() || slack.replies()) && !target.speaksJson()) {
+        if ((slack.update() || slack.replies()) && !target.returnsMessageId()) {
             fields.problem(
                     slack.update() ? "update_message" : "thread_replies",
                     "can only be used with bot tokens. api_url must be set to " + APP_URL);
@@ -57,10 +57,10 @@ public final class SlackKind implements IntegrationKind {
         return settings.build(slack);
     }
 
-    /// Where messages go, and how they identify themselves.
+    /// The endpoint and its authentication.
     ///
-    /// @param speaksJson whether this is an API that says which message it has made
-    private record Target(Secret url, HttpSettings http, boolean speaksJson) {}
+    /// @param returnsMessageId whether it is the Web API rather than an incoming webhook
+    private record Target(Secret url, HttpSettings http, boolean returnsMessageId) {}
 
     private static Target target(Settings settings) {
         Optional<Secret> url = settings.secretUrl("api_url");
@@ -108,7 +108,7 @@ public final class SlackKind implements IntegrationKind {
             String text = url.reveal();
             return text.equals(appUrl) || text.endsWith("/chat.postMessage");
         } catch (IOException e) {
-            return true; // the file may come later; then the answer will show
+            return true; // the file may be created later
         }
     }
 

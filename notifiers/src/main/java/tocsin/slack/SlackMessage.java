@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a message says, as templates.
+/// The templates of a message.
 ///
-/// @param text the message's own text, above the attachment
+/// @param text shown above the attachment
 record SlackMessage(
         String channel,
         MessageField username,
@@ -68,10 +68,10 @@ record SlackMessage(
             String value,
             Optional<Confirm> confirm) {}
 
-    /// A question before an action.
+    /// A confirmation dialog.
     record Confirm(String text, String title, String okText, String dismissText) {}
 
-    /// The body, except for what depends on where the message goes.
+    /// The body of a new message, without channel and thread.
     JsonObject forPost(Renderer render) {
         return body(render, TEXT);
     }

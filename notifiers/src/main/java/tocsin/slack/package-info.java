@@ -1,5 +1,4 @@
-/// The Slack integration: incoming webhooks, and bot tokens with messages that are updated in place
-/// and answered in their thread.
+/// The Slack integration: incoming webhooks, and bot tokens with updates and thread replies.
 @NullMarked
 package tocsin.slack;
 

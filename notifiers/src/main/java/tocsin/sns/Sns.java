@@ -47,13 +47,13 @@ final class Sns implements Provider {
 
     private final HttpSender sender;
     private final SigV4Settings sigv4;
-    private final Texts texts;
+    private final MessageTemplates texts;
     private final AwsEnvironment environment;
     private final InstantSource clock;
     private volatile @Nullable CachedSigner cached;
 
-    /// Where and what, as templates.
-    record Texts(
+    /// The templates of the destination and the message.
+    record MessageTemplates(
             String apiUrl,
             String topicArn,
             String phoneNumber,
@@ -62,7 +62,7 @@ final class Sns implements Provider {
             MessageField message,
             Map<String, String> attributes) {
         /// Copies the attributes.
-        Texts {
+        MessageTemplates {
             attributes = Map.copyOf(attributes);
         }
     }
@@ -70,7 +70,7 @@ final class Sns implements Provider {
     /// A signer, and the version of the files that it was built from.
     private record CachedSigner(String version, AwsSigner signer) {}
 
-    Sns(HttpSender sender, SigV4Settings sigv4, Texts texts, Network.Rules rules) {
+    Sns(HttpSender sender, SigV4Settings sigv4, MessageTemplates texts, Network.Rules rules) {
         this.sender = sender;
         this.sigv4 = sigv4;
         this.texts = texts;
@@ -98,23 +98,23 @@ final class Sns implements Provider {
         String apiUrl = render.exact(texts.apiUrl());
         URI url = Settings.folder(Urls.of(apiUrl.isEmpty() ? signer.endpoint() : apiUrl));
         byte[] body = Urls.form(form(notification, render)).getBytes(StandardCharsets.UTF_8);
-        return judged(sender.send(signer.sign(url, body, clock.instant())));
+        return classify(sender.send(signer.sign(url, body, clock.instant())));
     }
 
-    private static Delivery judged(Answer answer) throws IOException {
-        if (answer.isSuccess()
-                && !answer.text().isBlank()
-                && !answer.text().contains("<PublishResult")) {
-            return new TryLater(Duration.ZERO, Reason.OTHER, "the answer is no PublishResult");
+    private static Delivery classify(Answer response) throws IOException {
+        if (response.isSuccess()
+                && !response.text().isBlank()
+                && !response.text().contains("<PublishResult")) {
+            return new TryLater(Duration.ZERO, Reason.OTHER, "the response has no PublishResult");
         }
-        String said = element(answer.body(), "Message");
-        if (THROTTLED.contains(element(answer.body(), "Code"))) {
+        String error = element(response.body(), "Message");
+        if (THROTTLED.contains(element(response.body(), "Code"))) {
             return new TryLater(
-                    Answers.pause(answer),
+                    Answers.pause(response),
                     Reason.RATE_LIMITED,
-                    "SNS throttled the request: " + said);
+                    "SNS throttled the request: " + error);
         }
-        return Answers.judge(answer, said.isEmpty() ? answer.body() : said, "");
+        return Answers.judge(response, error.isEmpty() ? response.body() : error, "");
     }
 
     private Map<String, String> form(Notification notification, Renderer render)
@@ -159,7 +159,7 @@ final class Sns implements Provider {
             form.put(entry + ".Value.StringValue", each.getValue());
         }
         if (topic.endsWith(".fifo")) {
-            // Upstream's id is the group's, so that AWS drops what follows within five minutes.
+            // Alertmanager uses the group's hash, which makes AWS drop changes for five minutes.
             form.put("MessageDeduplicationId", Cut.hard(notification.idempotencyKey(), 128));
             form.put("MessageGroupId", GroupHash.of(notification));
         }

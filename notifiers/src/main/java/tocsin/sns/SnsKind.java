@@ -5,7 +5,7 @@ import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.Settings;
 import tocsin.notify.Notifier;
-import tocsin.sns.Sns.Texts;
+import tocsin.sns.Sns.MessageTemplates;
 import tocsin.yaml.Fields;
 
 import java.util.Optional;
@@ -28,7 +28,7 @@ public final class SnsKind implements IntegrationKind {
         var settings = new Settings(fields, defaults);
         HttpSender sender = settings.sender();
         var texts =
-                new Texts(
+                new MessageTemplates(
                         settings.text("api_url"),
                         settings.text("topic_arn"),
                         settings.text("phone_number"),

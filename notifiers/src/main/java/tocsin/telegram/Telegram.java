@@ -27,10 +27,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Sends a message to a Telegram chat as a bot. Parameters are texts, as upstream's library has
-/// them.
+/// Sends a message as a Telegram bot. As in Alertmanager, all parameters are strings.
 ///
-/// @param thread the topic of a forum; 0 for none
+/// @param thread the forum topic; 0 for none
 record Telegram(
         HttpSender sender,
         URI api,
@@ -65,7 +64,7 @@ record Telegram(
             render.report(Cause.INVALID_CONTENT, "message sent as plain text: " + error);
             response = post(render.fit(plain, MESSAGE), "");
         }
-        return judged(response);
+        return classify(response);
     }
 
     private Answer post(String text, String mode) throws IOException, InterruptedException {
@@ -91,21 +90,21 @@ record Telegram(
         };
     }
 
-    /// A limit's pause stands in the body. So does whether the message was taken: what answers 200
-    /// and says nothing of it is some other server on the way.
-    private static Delivery judged(Answer answer) throws IOException {
-        Map<String, Object> reply = Json.object(answer.isSuccess() ? answer.text() : answer.body());
+    /// The body holds the result and the retry delay. A 200 without `ok` comes from a proxy.
+    private static Delivery classify(Answer response) throws IOException {
+        Map<String, Object> reply =
+                Json.object(response.isSuccess() ? response.text() : response.body());
         String details = Json.text(reply, "description");
-        if (answer.status() == 429
+        if (response.status() == 429
                 && Json.object(reply.get("parameters")).get("retry_after") instanceof Long pause) {
             var asked = Duration.ofSeconds(Math.clamp(pause, 0, 600));
             return new TryLater(
                     asked, Reason.RATE_LIMITED, "unexpected status code 429: " + details);
         }
-        if (answer.isSuccess() && !Boolean.TRUE.equals(reply.get("ok"))) {
+        if (response.isSuccess() && !Boolean.TRUE.equals(reply.get("ok"))) {
             return new TryLater(
-                    Duration.ZERO, Reason.OTHER, "the answer is not one of Telegram: " + details);
+                    Duration.ZERO, Reason.OTHER, "unexpected response from Telegram: " + details);
         }
-        return Answers.judge(answer, details.isEmpty() ? answer.body() : details, "");
+        return Answers.judge(response, details.isEmpty() ? response.body() : details, "");
     }
 }

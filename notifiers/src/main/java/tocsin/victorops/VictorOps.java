@@ -28,13 +28,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Opens an incident for a group, under the group's hash, and recovers it when the group has ended.
-record VictorOps(HttpSender sender, URI api, Secret key, Texts texts) implements Provider {
+/// Opens an incident with the group's hash as its ID, and closes it when the group resolves.
+record VictorOps(HttpSender sender, URI api, Secret key, MessageTemplates texts)
+        implements Provider {
     private static final TextLimit STATE = new TextLimit(20_480, Unit.CHARACTERS);
     private static final Set<String> TYPES = Set.of("INFO", "WARNING", "CRITICAL");
 
-    /// What an incident says, as templates.
-    record Texts(
+    /// The templates of an incident.
+    record MessageTemplates(
             String routingKey,
             String messageType,
             MessageField stateMessage,
@@ -42,7 +43,7 @@ record VictorOps(HttpSender sender, URI api, Secret key, Texts texts) implements
             MessageField monitoringTool,
             Map<String, String> customFields) {
         /// Copies the fields.
-        Texts {
+        MessageTemplates {
             customFields = Map.copyOf(customFields);
         }
     }
@@ -74,11 +75,11 @@ record VictorOps(HttpSender sender, URI api, Secret key, Texts texts) implements
         if (List.of(path.split("/", -1)).contains("..")) {
             throw new UnsendableException("routing_key must not contain the path segment \"..\"");
         }
-        return judged(
+        return classify(
                 sender.send(Request.json(Urls.below(api, path), Json.encode(body), Duration.ZERO)));
     }
 
-    private static Delivery judged(Answer response) {
+    private static Delivery classify(Answer response) {
         Map<String, Object> reply = Json.object(response.body());
         return response.isSuccess() && Json.text(reply, "result").equals("failure")
                 ? new Refused(

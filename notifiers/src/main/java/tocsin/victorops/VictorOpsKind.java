@@ -4,7 +4,7 @@ import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.Settings;
 import tocsin.notify.Notifier;
-import tocsin.victorops.VictorOps.Texts;
+import tocsin.victorops.VictorOps.MessageTemplates;
 import tocsin.yaml.Fields;
 
 import java.util.Map;
@@ -14,7 +14,7 @@ import java.util.Set;
 public final class VictorOpsKind implements IntegrationKind {
     private static final String API =
             "https://alert.victorops.com/integrations/generic/20131114/alert/";
-    private static final Set<String> OURS =
+    private static final Set<String> RESERVED_FIELDS =
             Set.of(
                     "routing_key",
                     "message_type",
@@ -44,7 +44,7 @@ public final class VictorOpsKind implements IntegrationKind {
         var settings = new Settings(fields, defaults);
         Map<String, String> custom = fields.textMap("custom_fields");
         for (String name : custom.keySet()) {
-            if (OURS.contains(name)) {
+            if (RESERVED_FIELDS.contains(name)) {
                 fields.problem(
                         "custom_fields",
                         "victorOps config contains custom field "
@@ -61,7 +61,7 @@ public final class VictorOpsKind implements IntegrationKind {
                         settings.url("api_url", "victorops_api_url", API, ""),
                         settings.requiredSecret(
                                 "api_key", "victorops_api_key", "no global VictorOps API Key set"),
-                        new Texts(
+                        new MessageTemplates(
                                 routing,
                                 settings.text("message_type", "CRITICAL"),
                                 settings.field("state_message", "victorops.default.state_message"),

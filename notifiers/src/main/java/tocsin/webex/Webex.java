@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 
-/// Posts a message of Markdown to a Webex room.
+/// Posts a Markdown message to a Webex room.
 record Webex(HttpSender sender, URI url, String roomId, MessageField message) implements Provider {
     private static final TextLimit MESSAGE = new TextLimit(7439, Unit.BYTES);
 

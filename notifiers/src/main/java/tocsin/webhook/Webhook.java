@@ -18,11 +18,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/// Posts the alerts of a group as JSON, version 4 of upstream's format. The header
-/// `Idempotency-Key` is equal for equal events whichever member sends.
+/// Posts version 4 of Alertmanager's webhook payload. Every member sends the same `Idempotency-Key`
+/// for the same event.
 ///
-/// @param maxAlerts how many alerts are told at most; 0 for all
-/// @param payload a body of one's own
+/// @param maxAlerts the maximum number of alerts; 0 for all
+/// @param payload a custom body
 record Webhook(
         HttpSender sender,
         Secret url,

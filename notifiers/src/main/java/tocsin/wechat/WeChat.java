@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Sends a message to people of a company, with a token that is good for two hours.
+/// Sends a WeChat Work message, caching the access token for two hours.
 final class WeChat implements Provider {
     private static final Duration TOKEN_LIFE = Duration.ofHours(2);
     private static final TextLimit MESSAGE = new TextLimit(2_048, Unit.BYTES);
@@ -50,22 +50,22 @@ final class WeChat implements Provider {
                     45_033L,
                     Reason.RATE_LIMITED);
     private static final Delivery NO_JSON =
-            new TryLater(Duration.ZERO, Reason.OTHER, "the answer is no JSON");
+            new TryLater(Duration.ZERO, Reason.OTHER, "the response is not valid JSON");
 
     private final HttpSender sender;
     private final URI api;
     private final Secret secret;
-    private final Texts texts;
+    private final MessageTemplates texts;
     private final InstantSource clock;
     private final AtomicReference<@Nullable Token> token = new AtomicReference<>();
 
-    /// A token.
+    /// An access token and the time to refresh it.
     private record Token(String text, Instant until) {}
 
-    /// To whom and what, as templates.
+    /// The templates of the recipients and the message.
     ///
     /// @param type `text` or `markdown`
-    record Texts(
+    record MessageTemplates(
             String corpId,
             MessageField message,
             String type,
@@ -74,7 +74,7 @@ final class WeChat implements Provider {
             String toTag,
             String agentId) {}
 
-    WeChat(HttpSender sender, URI api, Secret secret, Texts texts, InstantSource clock) {
+    WeChat(HttpSender sender, URI api, Secret secret, MessageTemplates texts, InstantSource clock) {
         this.sender = sender;
         this.api = api;
         this.secret = secret;
@@ -85,14 +85,14 @@ final class WeChat implements Provider {
     @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
-        Token held = token.get();
+        Token cached = token.get();
         String corp = render.exact(texts.corpId()).strip();
-        if (held == null || !clock.instant().isBefore(held.until())) {
-            Answer answer = askForToken(corp, render.exact(secret.reveal()).strip());
-            if (!answer.isSuccess()) {
-                return Answers.judge(answer);
+        if (cached == null || !clock.instant().isBefore(cached.until())) {
+            Answer response = fetchToken(corp, render.exact(secret.reveal()).strip());
+            if (!response.isSuccess()) {
+                return Answers.judge(response);
             }
-            Map<String, Object> reply = Json.object(answer.text());
+            Map<String, Object> reply = Json.object(response.text());
             if (reply.isEmpty()) {
                 return NO_JSON;
             }
@@ -104,14 +104,14 @@ final class WeChat implements Provider {
                                         Reason.AUTH_ERROR,
                                         "invalid APISecret for CorpID: " + corp));
             }
-            held = new Token(text, clock.instant().plus(TOKEN_LIFE));
-            token.set(held);
+            cached = new Token(text, clock.instant().plus(TOKEN_LIFE));
+            token.set(cached);
         }
-        URI url = Urls.below(api, "message/send?access_token=" + Urls.encoded(held.text()));
-        return judged(sender.send(Request.json(url, body(render), Duration.ZERO)), render);
+        URI url = Urls.below(api, "message/send?access_token=" + Urls.encoded(cached.text()));
+        return classify(sender.send(Request.json(url, body(render), Duration.ZERO)), render);
     }
 
-    private Answer askForToken(String corp, String key) throws IOException, InterruptedException {
+    private Answer fetchToken(String corp, String key) throws IOException, InterruptedException {
         Map<String, String> query = new LinkedHashMap<>();
         query.put("corpid", corp);
         query.put("corpsecret", key);
@@ -139,11 +139,11 @@ final class WeChat implements Provider {
                 .bytes();
     }
 
-    private Delivery judged(Answer answer, Renderer render) throws IOException {
-        if (!answer.isSuccess()) {
-            return Answers.judge(answer);
+    private Delivery classify(Answer response, Renderer render) throws IOException {
+        if (!response.isSuccess()) {
+            return Answers.judge(response);
         }
-        Map<String, Object> reply = Json.object(answer.text());
+        Map<String, Object> reply = Json.object(response.text());
         if (!(reply.getOrDefault("errcode", 0L) instanceof Long code) || reply.isEmpty()) {
             return NO_JSON;
         }

@@ -5,7 +5,7 @@ import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.Settings;
 import tocsin.notify.Notifier;
-import tocsin.wechat.WeChat.Texts;
+import tocsin.wechat.WeChat.MessageTemplates;
 import tocsin.yaml.Fields;
 
 /// `wechat_configs`.
@@ -48,7 +48,7 @@ public final class WeChatKind implements IntegrationKind {
                         settings.sender(),
                         settings.url("api_url", "wechat_api_url", API, ""),
                         secret,
-                        new Texts(
+                        new MessageTemplates(
                                 corp,
                                 settings.field("message", "wechat.default.message"),
                                 type,

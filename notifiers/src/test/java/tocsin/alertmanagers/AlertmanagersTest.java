@@ -33,8 +33,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/// Alerts on their way to Alertmanagers elsewhere, in virtual time: requests run when the test
-/// says.
+/// Sends to external Alertmanagers in virtual time. Each test decides when requests run.
 final class AlertmanagersTest {
     private static final Instant START = Instant.parse("2026-01-02T03:04:05.678Z");
     private static final Labels EXTERNAL = Labels.of("cluster", "eu", "severity", "low");
@@ -179,7 +178,7 @@ final class AlertmanagersTest {
     }
 
     @Test
-    void whatRelabellingDropsIsToldButNotSentTo() {
+    void droppedTargetsAreListedButGetNoAlerts() {
         Alertmanagers sender = sender(Limits.DEFAULT);
         found = List.of(group("am1:9093", "user:word@am3:1", "bad/name", "am2:9093"));
         sender.use(
@@ -214,7 +213,7 @@ final class AlertmanagersTest {
     }
 
     @Test
-    void aFullQueueLosesItsOldest() {
+    void aFullQueueDropsTheOldestAlerts() {
         Alertmanagers sender = sender(new Limits(3, 1, true));
         found = List.of(group("am1"));
         sender.use(List.of(), List.of(ready("", "")));
@@ -223,14 +222,14 @@ final class AlertmanagersTest {
         loop.settle();
         sender.send(List.of(alert("b0"), alert("b1")), Labels.EMPTY);
         settle();
-        // a2 was under way when b0 and b1 came; a3 had to make room.
+        // a2 was in flight when b0 and b1 arrived, so a3 was dropped.
         assertThat(posted.stream().map(each -> each.replaceAll(".*alertname\":\"(..).*", "$1")))
                 .containsExactly("a2", "a4", "b0", "b1");
         assertThat(counter("dropped", "http://am1/am/api/v2/alerts")).isEqualTo(3);
     }
 
     @Test
-    void whatFailsIsLetGoAndCounted() {
+    void failedAlertsAreDroppedAndCounted() {
         Alertmanagers sender = sender(Limits.DEFAULT);
         found = List.of(group("am1"));
         sender.use(List.of(), List.of(ready("", "")));
@@ -248,7 +247,7 @@ final class AlertmanagersTest {
     }
 
     @Test
-    void theyAreLookedUpAgainAndThoseGoneAreSentWhatWaits() {
+    void removedTargetsAreDrainedAfterARefresh() {
         Alertmanagers sender = sender(new Limits(100, 1, true));
         sender.use(List.of(), List.of(ready("", "")));
         settle();
@@ -262,12 +261,12 @@ final class AlertmanagersTest {
         settle();
         assertThat(posted).filteredOn(each -> each.contains("am1")).hasSize(2);
         assertThat(posted).filteredOn(each -> each.contains("am2")).hasSize(3);
-        assertThat(counter("sent", "http://am1:9093/am/api/v2/alerts")).isZero(); // forgotten
+        assertThat(counter("sent", "http://am1:9093/am/api/v2/alerts")).isZero(); // removed
         assertThat(gauge("alertmanagers_discovered")).isEqualTo(1);
     }
 
     @Test
-    void thoseFoundLastGoOnWhenTheLookupFails() {
+    void targetsAreKeptWhenDiscoveryFails() {
         Alertmanagers sender = sender(Limits.DEFAULT);
         sender.use(List.of(), List.of(ready("", "")));
         settle();
@@ -287,7 +286,7 @@ final class AlertmanagersTest {
     }
 
     @Test
-    void aReloadKeepsTheQueuesOfWhatIsTheSame() {
+    void aReloadKeepsTheQueuesOfUnchangedSets() {
         Alertmanagers sender = sender(new Limits(100, 1, true));
         found = List.of(group("am1"));
         sender.use(List.of(), List.of(ready("", "")));
@@ -296,14 +295,14 @@ final class AlertmanagersTest {
         loop.settle();
         sender.use(List.of(), List.of(ready("", "")));
         loop.settle();
-        assertThat(requests).hasSize(1); // still one request: no second sender to the same
+        assertThat(requests).hasSize(1); // still one request: the queue is reused
         assertThat(gauge("queue_length")).isEqualTo(2);
         settle();
         assertThat(posted).hasSize(3);
     }
 
     @Test
-    void theEndSendsWhatWaits() {
+    void shutdownDrainsTheQueues() {
         Alertmanagers sender = sender(new Limits(100, 1, true));
         sender.use(List.of(), List.of(ready("", "")));
         settle();
@@ -318,7 +317,7 @@ final class AlertmanagersTest {
     }
 
     @Test
-    void orDropsItWhenToldSo() {
+    void shutdownDropsAlertsIfDrainingIsDisabled() {
         Alertmanagers sender = sender(new Limits(100, 1, false));
         found = List.of(group("am1"));
         sender.use(List.of(), List.of(ready("", "")));
@@ -326,14 +325,14 @@ final class AlertmanagersTest {
         sender.send(alerts(3), Labels.EMPTY);
         CompletableFuture<Void> stopped = sender.stop();
         loop.settle();
-        assertThat(stopped).isNotDone(); // one request is under way
+        assertThat(stopped).isNotDone(); // one request is in flight
         settle();
         assertThat(stopped).isDone();
         assertThat(posted).hasSize(1);
     }
 
     @Test
-    void nobodyToSendToIsNoTrouble() {
+    void sendingWithoutTargetsSucceeds() {
         Alertmanagers sender = sender(Limits.DEFAULT);
         sender.send(alerts(1), Labels.EMPTY);
         CompletableFuture<Void> stopped = sender.stop();

@@ -30,7 +30,7 @@ import java.util.Map;
 
 import javax.naming.NamingException;
 
-/// What each kind of discovery finds.
+/// Tests each discovery mechanism.
 final class FindersTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -55,7 +55,7 @@ final class FindersTest {
     }
 
     @Test
-    void filesOfBothKinds() throws Exception {
+    void jsonAndYamlFilesAreRead() throws Exception {
         Files.writeString(
                 folder.resolve("a.yml"), "- targets: [am1:9093]\n  labels: {zone: west}\n");
         Files.writeString(folder.resolve("b.json"), "[{\"targets\": [\"am2:9093\", \"am3\"]}]");
@@ -74,7 +74,7 @@ final class FindersTest {
     }
 
     @Test
-    void aFileOrANameThatCannotBeLookedUpDoesNotHideOthers() throws Exception {
+    void aFailingSourceDoesNotHideOthers() throws Exception {
         Path good = Files.writeString(folder.resolve("a.yml"), "---\n- targets: ['am1:9093']\n");
         Path half = Files.writeString(folder.resolve("b.yml"), "- targets: ['am2:9093']\n");
         Finder finder = Finders.of(new Discovery.Files(folder, List.of("*.yml"), MINUTE), network);
@@ -93,7 +93,7 @@ final class FindersTest {
     }
 
     @Test
-    void aFileThatIsWrongIsNamed() throws Exception {
+    void anInvalidFileIsReported() throws Exception {
         Files.writeString(folder.resolve("a.yml"), "- targets: am1\n");
         var discovery = new Discovery.Files(folder, List.of("a.*"), MINUTE);
         assertThatThrownBy(() -> find(discovery))
@@ -104,11 +104,11 @@ final class FindersTest {
         Files.writeString(folder.resolve("a.json"), "{}");
         assertThatThrownBy(() -> find(discovery)).hasMessageContaining("a.json");
         Files.writeString(folder.resolve("a.json"), "[{\"targets\": [1]}]");
-        assertThatThrownBy(() -> find(discovery)).hasMessageContaining("a list of texts");
+        assertThatThrownBy(() -> find(discovery)).hasMessageContaining("a list of strings");
     }
 
     @Test
-    void aServerThatTellsThem() throws Exception {
+    void httpDiscoveryReturnsTargets() throws Exception {
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         byte[] groups =
@@ -141,7 +141,7 @@ final class FindersTest {
     }
 
     @Test
-    void addressesOfAName() throws Exception {
+    void dnsDiscoveryReturnsAddresses() throws Exception {
         assertThat(find(new Dns(List.of("127.0.0.1"), Dns.Kind.A, 9093, MINUTE)))
                 .containsExactly(
                         new TargetGroup(
@@ -157,7 +157,7 @@ final class FindersTest {
     }
 
     @Test
-    void recordsOfServices() throws Exception {
+    void srvRecordsAreParsed() throws Exception {
         assertThat(ServiceRecords.service("0 5 9093 am-0.am.svc."))
                 .isEqualTo(new ServiceRecords.Service("am-0.am.svc", 9093));
         assertThatThrownBy(() -> ServiceRecords.service("0 5 x am."))

@@ -21,13 +21,13 @@ final class DiscordTest {
                         + "/secret-token', content: c, username: u, avatar_url: a}");
     }
 
-    private static Sink.Reply taken() {
+    private static Sink.Reply success() {
         return Sink.reply(204, "", "");
     }
 
     @Test
     void anEmbedIsPosted() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+        try (var sink = new Sink(success())) {
             notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
             assertThat(sink.request().json())
                     .isEqualTo(
@@ -41,8 +41,8 @@ final class DiscordTest {
     }
 
     @Test
-    void itsColorSaysThatItIsOver() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+    void aResolvedEmbedIsGreen() throws InterruptedException {
+        try (var sink = new Sink(success())) {
             notifier(sink.url()).send(Fixtures.notification(Fixtures.resolved("a")));
             assertThat(sink.request().json())
                     .isEqualTo(
@@ -56,7 +56,7 @@ final class DiscordTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new DiscordKind(), "{}"))
                 .contains("one of webhook_url or webhook_url_file must be configured");
         assertThat(

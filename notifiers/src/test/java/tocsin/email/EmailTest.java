@@ -88,7 +88,7 @@ final class EmailTest {
     }
 
     @Test
-    void everyRecipientGetsItAndHeadersAreOnesOwn() throws Exception {
+    void everyRecipientGetsTheMailWithCustomHeaders() throws Exception {
         mail.start();
         notifier(
                         """
@@ -107,7 +107,7 @@ final class EmailTest {
     }
 
     @Test
-    void namesOfPeopleAreEncodedAndTheirAddressesAreNot() throws Exception {
+    void onlyDisplayNamesAreEncoded() throws Exception {
         mail.start();
         notifier("{to: 'Jörg <a@example.org>, b@example.org', from: '\"Wächter, T.\" <t@x.org>'}")
                 .send(about());
@@ -119,7 +119,7 @@ final class EmailTest {
     }
 
     @Test
-    void aLineFeedInAValueMakesNoHeader() throws Exception {
+    void aLineFeedCannotStartAHeader() throws Exception {
         mail.start();
         notifier("{to: 'a@example.org', headers: {Subject: \"x\\r\\nBcc: evil@example.org\"}}")
                 .send(about());
@@ -138,7 +138,7 @@ final class EmailTest {
     }
 
     @Test
-    void aDotAloneOnALineIsNoEnd() throws Exception {
+    void aSingleDotDoesNotEndTheMessage() throws Exception {
         mail.start();
         notifier("{to: 'a@example.org', html: '', text: \"one\\n.\\ntwo\"}").send(about());
         Object text = ((MimeMultipart) received().getContent()).getBodyPart(0).getContent();
@@ -157,7 +157,7 @@ final class EmailTest {
     }
 
     @Test
-    void orThoseOfADay() throws Exception {
+    void dailyThreadsIncludeTheDate() throws Exception {
         mail.start();
         notifier("{to: 'a@example.org', threading: {enabled: true, thread_by_date: daily}}")
                 .send(about());
@@ -165,30 +165,30 @@ final class EmailTest {
                 .matches("<alert-[0-9a-f]{16}-2026-08-1\\d@alertmanager>");
     }
 
-    /// Who hangs up before the answer sends the mail again, and again.
+    /// Disconnecting before the reply would repeat the mail on every attempt.
     @Test
-    void aServerThatHasTheMailMayTakeItsTime() throws Exception {
-        try (var server = new BluntServer(Duration.ofSeconds(3), false)) {
+    void theFinalReplyHasALongerTimeout() throws Exception {
+        try (var server = new FakeSmtpServer(Duration.ofSeconds(3), false)) {
             assertThat(plain(server, "b@x.org").send(about())).isInstanceOf(Delivered.class);
         }
     }
 
     @Test
-    void aServerThatHasTheMailMayHangUp() throws Exception {
+    void aResetAfterAcceptanceIsASuccess() throws Exception {
         for (int i = 0; i < 5; i++) {
-            try (var server = new BluntServer(Duration.ZERO, true)) {
+            try (var server = new FakeSmtpServer(Duration.ZERO, true)) {
                 assertThat(plain(server, "b@x.org").send(about())).isInstanceOf(Delivered.class);
             }
         }
     }
 
-    /// A character's low byte alone would be another one, and so another address.
+    /// Sending only the low byte of a character would change the address.
     @Test
-    void addressesMayBeOfAnyLettersAndHostsOfAnyName() throws Exception {
-        try (var server = new BluntServer(Duration.ZERO, false)) {
+    void addressesMayContainUtf8AndUnderscores() throws Exception {
+        try (var server = new FakeSmtpServer(Duration.ZERO, false)) {
             assertThat(plain(server, "ops@mail_host, kučera@x.org, Wü <почта@x.org>").send(about()))
                     .isInstanceOf(Delivered.class);
-            assertThat(server.heard())
+            assertThat(server.commands())
                     .anyMatch(line -> line.matches("MAIL FROM:<a@x.org>.* SMTPUTF8.*"))
                     .contains(
                             "RCPT TO:<ops@mail_host>",
@@ -201,8 +201,8 @@ final class EmailTest {
         }
     }
 
-    /// A mail of two seconds' silence at most.
-    private static Notifier plain(BluntServer server, String to) {
+    /// A notifier with an idle timeout of two seconds.
+    private static Notifier plain(FakeSmtpServer server, String to) {
         var settings =
                 new EmailSettings.Server(
                         "here",
@@ -238,7 +238,7 @@ final class EmailTest {
     }
 
     @Test
-    void manyFromAddressesAreTooMany() throws Exception {
+    void severalSendersAreRejected() throws Exception {
         mail.start();
         Delivery delivery =
                 notifier("{to: 'a@example.org', from: 'a@x.org, b@x.org'}").send(about());
@@ -247,7 +247,7 @@ final class EmailTest {
     }
 
     @Test
-    void tlsFromTheStart() throws Exception {
+    void implicitTlsWorks() throws Exception {
         secure.start();
         Delivery delivery =
                 Fixtures.read(
@@ -268,7 +268,7 @@ final class EmailTest {
     }
 
     @Test
-    void aCertificateOfNobodyKnownIsNotTrusted() throws Exception {
+    void anUnknownCertificateIsRejected() throws Exception {
         secure.start();
         Delivery delivery =
                 Fixtures.read(
@@ -285,7 +285,7 @@ final class EmailTest {
     }
 
     @Test
-    void aServerWithoutStartTlsIsNotTrustedWhereTlsIsRequired() throws Exception {
+    void requireTlsRejectsAServerWithoutStartTls() throws Exception {
         mail.start();
         Delivery delivery = notifier("{to: 'a@example.org', require_tls: true}").send(about());
         assertThat(((TryLater) delivery).cause())
@@ -307,7 +307,7 @@ final class EmailTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsTriedAgain() throws IOException, InterruptedException {
+    void aConnectionFailureIsRetried() throws IOException, InterruptedException {
         mail.start();
         Notifier notifier = notifier("{to: 'a@example.org'}");
         mail.stop();
@@ -315,7 +315,7 @@ final class EmailTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamedWithTheirLines() {
+    void invalidSettingsAreReportedWithTheirLines() {
         assertThat(Fixtures.problems(new EmailKind(), "{smarthost: x}"))
                 .contains("missing to address in email config")
                 .contains("no global SMTP from set")

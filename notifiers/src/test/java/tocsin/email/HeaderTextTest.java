@@ -11,7 +11,7 @@ import java.io.UnsupportedEncodingException;
 
 final class HeaderTextTest {
     @Property(tries = 500, seed = "1")
-    void whateverIsEncodedIsReadBackAndBreaksNoLine(@ForAll String text)
+    void encodingRoundTripsAndAddsNoHeader(@ForAll String text)
             throws UnsupportedEncodingException {
         String value =
                 new String(

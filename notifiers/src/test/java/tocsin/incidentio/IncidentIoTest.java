@@ -18,13 +18,13 @@ final class IncidentIoTest {
                 "{url: '" + url + "', alert_source_token: secret-token}");
     }
 
-    private static Sink.Reply taken() {
+    private static Sink.Reply success() {
         return Sink.json(202, "{}");
     }
 
     @Test
-    void theBodyIsThatOfAWebhook() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+    void theBodyIsAWebhookPayload() throws InterruptedException {
+        try (var sink = new Sink(success())) {
             notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
             assertThat(sink.request().json())
                     .containsEntry("version", "1")
@@ -34,7 +34,7 @@ final class IncidentIoTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new IncidentIoKind(), "{url: http://x}"))
                 .contains(
                         "at least one of alert_source_token, alert_source_token_file or"

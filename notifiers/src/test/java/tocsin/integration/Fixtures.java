@@ -26,20 +26,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What tests of integrations have in common: alerts, settings from YAML, and a wording that shows
-/// which template was asked for.
+/// Alerts, settings and templates for the tests of integrations.
 public final class Fixtures {
     public static final Instant NOW = TestNetworks.NOW;
 
-    /// Waits for answers as long as a busy machine may need.
+    /// Has timeouts that allow for a busy machine.
     public static final Network NETWORK = TestNetworks.NETWORK;
 
-    /// Waits no longer than a test of a server that hangs may last.
-    public static final Network IMPATIENT =
+    /// Has a short timeout, for tests of servers that hang.
+    public static final Network SHORT_TIMEOUT =
             TestNetworks.network(Destinations.DEFAULT, Map.of(), Duration.ofSeconds(5));
 
-    /// Takes `{{ template "x" . }}` to `<x>`, `{{ status }}` to the status and a template that
-    /// begins with `{{ fail` to a failure; HTML is marked as such.
+    /// Renders `{{ template "x" . }}` as `<x>` and `{{ status }}` as the status, fails on `{{
+    /// fail`, and prefixes HTML with `html:`.
     public static final Wording WORDING =
             notification ->
                     new Words() {
@@ -109,7 +108,7 @@ public final class Fixtures {
         return kind.read(fields, defaults);
     }
 
-    /// The problems of settings, one a line.
+    /// The configuration errors, one on each line.
     public static String problems(IntegrationKind kind, String yaml) {
         var problems = new Problems();
         read(kind, Map.of(), yaml, problems);

@@ -51,7 +51,7 @@ final class TemplateWordingTest {
     }
 
     @Test
-    void routeLabelsMayNameOneAnotherButNotInACircle() {
+    void routeLabelsMayReferenceEachOtherWithoutCycles() {
         Labels labels =
                 new RouteLabelWords(wording)
                         .render(

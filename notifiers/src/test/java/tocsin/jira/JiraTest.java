@@ -73,7 +73,7 @@ final class JiraTest {
     }
 
     @Test
-    void updatedAndResolved() throws InterruptedException {
+    void anIssueIsUpdatedAndResolved() throws InterruptedException {
         try (var sink =
                 new Sink(
                         found("new"),
@@ -98,7 +98,7 @@ final class JiraTest {
     }
 
     @Test
-    void aTransitionThatIsNotThereIsSaid() throws InterruptedException {
+    void aMissingTransitionIsReported() throws InterruptedException {
         try (var sink =
                 new Sink(
                         found("done"),
@@ -112,7 +112,7 @@ final class JiraTest {
     }
 
     @Test
-    void anEndWithoutAnIssueNeedsNothing() throws InterruptedException {
+    void resolvingWithoutAnIssueSucceeds() throws InterruptedException {
         try (var sink = new Sink(NONE)) {
             assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.resolved("a"))))
                     .isInstanceOf(Delivered.class);
@@ -121,7 +121,7 @@ final class JiraTest {
     }
 
     @Test
-    void theCloudIsAskedByItsThirdVersionAndGetsDocuments() throws InterruptedException {
+    void jiraCloudUsesApiV3AndDocuments() throws InterruptedException {
         try (var sink = new Sink(NONE, Sink.json(201, "{}"))) {
             Fixtures.read(
                             new JiraKind(),
@@ -138,7 +138,7 @@ final class JiraTest {
     }
 
     @Test
-    void whatShallNotBeUpdatedIsNot() throws InterruptedException {
+    void updatesCanBeDisabledForAField() throws InterruptedException {
         try (var sink = new Sink(found("new"), Sink.reply(204, "", ""))) {
             Fixtures.read(
                             new JiraKind(),
@@ -153,7 +153,7 @@ final class JiraTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new JiraKind(), "{}"))
                 .contains("no global Jira Cloud URL set");
         assertThat(Fixtures.problems(new JiraKind(), "{api_url: http://x}"))

@@ -43,7 +43,7 @@ final class MattermostTest {
     }
 
     @Test
-    void attachmentsOfOnesOwnStandBelowTheText() throws InterruptedException {
+    void customAttachmentsFollowTheText() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
             Fixtures.read(
                             new MattermostKind(),
@@ -62,7 +62,7 @@ final class MattermostTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new MattermostKind(), "{}"))
                 .contains("missing webhook_url or webhook_url_file on mattermost_config");
         assertThat(Fixtures.problems(new MattermostKind(), "{webhook_url: http://x, fields: [{}]}"))

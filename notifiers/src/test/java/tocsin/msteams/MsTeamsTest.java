@@ -33,7 +33,7 @@ final class MsTeamsTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new MsTeamsKind(), "{}"))
                 .contains("one of webhook_url or webhook_url_file must be configured");
     }

@@ -37,7 +37,7 @@ final class MsTeamsV2Test {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new MsTeamsV2Kind(), "{}"))
                 .contains("one of webhook_url or webhook_url_file must be configured");
     }

@@ -32,49 +32,47 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What every integration that speaks HTTP makes of every answer, as one table. E-mail has a table
-/// of its own.
+/// Checks how every HTTP integration classifies each kind of response.
 final class ContractTest {
-    /// An answer, the verdict, and who comes to another. A verdict is `told`, or `later` or `no`
-    /// with the reason of upstream's metric and the pause that was asked for.
+    /// Columns: response, result, exceptions. A result is `sent`, `retry` or `fail`, followed by
+    /// the metric's reason and any requested delay.
     private static final String TABLE =
             """
-            taken           | told
-            page of another | told | slack slack-bot: no clientError; \
-                                     wechat telegram jira rocketchat sns: later other
-            204             | told | slack slack-bot: no clientError; \
-                                     wechat telegram jira rocketchat: later other
-            302 kept        | told
-            303             | told
-            307             | told
-            307 in a circle | later other
-            307 to denied   | no other
-            400             | no clientError
-            401             | no authError
-            403             | no authError | pagerduty-v1: later rateLimited
-            404             | no clientError
-            408             | later clientError
-            413             | no clientError
-            422             | no clientError
-            429, for 17 s   | later rateLimited PT17S
-            500             | later serverError
-            503, to a date  | later serverError PT30S
-            not there       | later other
-            reset           | later other
-            cut off         | told | slack slack-bot wechat telegram jira rocketchat sns: later other
-            endless 200     | told | slack slack-bot: no clientError; \
-                                     wechat telegram jira rocketchat sns: later other
-            endless 400     | no clientError
-            repeats it all  | no clientError
-            hangs           | later contextDeadlineExceeded
-            dripping head   | later contextDeadlineExceeded
-            dripping body   | told | slack slack-bot wechat telegram jira rocketchat sns: \
-                                     later contextDeadlineExceeded
+            success         | sent
+            proxy HTML page | sent | slack slack-bot: fail clientError; \
+                                     wechat telegram jira rocketchat sns: retry other
+            204             | sent | slack slack-bot: fail clientError; \
+                                     wechat telegram jira rocketchat: retry other
+            302 kept        | sent
+            303             | sent
+            307             | sent
+            307 in a circle | retry other
+            307 to denied   | fail other
+            400             | fail clientError
+            401             | fail authError
+            403             | fail authError | pagerduty-v1: retry rateLimited
+            404             | fail clientError
+            408             | retry clientError
+            413             | fail clientError
+            422             | fail clientError
+            429, for 17 s   | retry rateLimited PT17S
+            500             | retry serverError
+            503, to a date  | retry serverError PT30S
+            no server       | retry other
+            reset           | retry other
+            cut off         | sent | slack slack-bot wechat telegram jira rocketchat sns: retry other
+            endless 200     | sent | slack slack-bot: fail clientError; \
+                                     wechat telegram jira rocketchat sns: retry other
+            endless 400     | fail clientError
+            echoed request  | fail clientError
+            hangs           | retry contextDeadlineExceeded
+            dripping head   | retry contextDeadlineExceeded
+            dripping body   | sent | slack slack-bot wechat telegram jira rocketchat sns: \
+                                     retry contextDeadlineExceeded
             """;
 
-    /// Where another attempt is made and upstream makes none, or the other way round. Upstream
-    /// tries again after 5xx and trouble on the way, and after 429 where the provider is known for
-    /// it.
+    /// Where the decision to retry differs from Alertmanager's, which retries 5xx, network errors
+    /// and, for some providers, 429.
     private static final String UNLIKE_UPSTREAM =
             """
             400           | wechat telegram
@@ -87,7 +85,7 @@ final class ContractTest {
             422           | wechat telegram
             429, for 17 s | discord mattermost msteams msteamsv2 pagerduty-v1 pushover rocketchat slack \
                             slack-bot sns victorops webex webhook
-            not there     | jira
+            no server     | jira
             reset         | jira
             """;
 
@@ -95,10 +93,10 @@ final class ContractTest {
     private static final Map<String, Sink.Reply> SLOW = new LinkedHashMap<>();
 
     static {
-        QUICK.put("page of another", Sink.reply(200, "Content-Type: text/html\r\n", "<p>Hi</p>"));
+        QUICK.put("proxy HTML page", Sink.reply(200, "Content-Type: text/html\r\n", "<p>Hi</p>"));
         QUICK.put("204", Sink.reply(204, "", ""));
         for (int status : List.of(400, 401, 403, 404, 408, 413, 422, 500)) {
-            QUICK.put(String.valueOf(status), Sink.text(status, "the provider's words"));
+            QUICK.put(String.valueOf(status), Sink.text(status, "provider error"));
         }
         QUICK.put("429, for 17 s", Sink.reply(429, "Retry-After: 17\r\n", "slow down"));
         QUICK.put(
@@ -108,7 +106,7 @@ final class ContractTest {
         QUICK.put("cut off", Sink.cutOff(200));
         QUICK.put("endless 200", Sink.flood(200));
         QUICK.put("endless 400", Sink.flood(400));
-        QUICK.put("repeats it all", Sink.echo(400));
+        QUICK.put("echoed request", Sink.echo(400));
 
         QUICK.put("307 in a circle", redirect(307, "/again"));
         SLOW.put("hangs", Sink.hang());
@@ -120,9 +118,9 @@ final class ContractTest {
         return Sink.reply(status, "Location: " + to + "\r\n", "");
     }
 
-    private static final Map<String, Map<String, String>> VERDICTS = table();
+    private static final Map<String, Map<String, String>> EXPECTED = table();
 
-    /// The verdicts of the table, by answer and integration.
+    /// The expected results by response and integration.
     private static Map<String, Map<String, String>> table() {
         Map<String, Map<String, String>> table = new LinkedHashMap<>();
         TABLE.lines()
@@ -144,12 +142,12 @@ final class ContractTest {
         return table;
     }
 
-    private static String verdict(Delivery delivery) {
+    private static String result(Delivery delivery) {
         return switch (delivery) {
-            case Delivered _ -> "told";
+            case Delivered _ -> "sent";
             case TryLater(var pause, var reason, _, _) ->
-                    "later " + reason.label() + (pause.isZero() ? "" : " " + pause);
-            case Refused(var reason, String _) -> "no " + reason.label();
+                    "retry " + reason.label() + (pause.isZero() ? "" : " " + pause);
+            case Refused(var reason, String _) -> "fail " + reason.label();
         };
     }
 
@@ -161,33 +159,32 @@ final class ContractTest {
                                 Map.of(), Fixtures.firing("a"), Fixtures.resolved("b")));
     }
 
-    private static Delivery answer(Subject subject, String answer) throws InterruptedException {
-        return switch (answer) {
-            case "taken" -> answer(subject, subject.taken(), Fixtures.NETWORK);
+    private static Delivery response(Subject subject, String response) throws InterruptedException {
+        return switch (response) {
+            case "success" -> response(subject, subject.success(), Fixtures.NETWORK);
             case "302 kept" -> redirected(subject, 302);
             case "303" -> redirected(subject, 303);
             case "307" -> redirected(subject, 307);
             case "307 to denied" -> redirectedToDenied(subject);
-            case "not there" -> {
-                var sink = new Sink(subject.taken());
+            case "no server" -> {
+                var sink = new Sink(subject.success());
                 sink.close();
                 yield send(subject, sink.url(), Fixtures.NETWORK);
             }
-            default -> answer(subject, QUICK.get(answer), Fixtures.NETWORK);
+            default -> response(subject, QUICK.get(response), Fixtures.NETWORK);
         };
     }
 
-    private static Delivery answer(Subject subject, Sink.Reply reply, Network network)
+    private static Delivery response(Subject subject, Sink.Reply reply, Network network)
             throws InterruptedException {
         try (var sink = new Sink(reply)) {
             return send(subject, sink.url(), network);
         }
     }
 
-    /// Redirects wherever the integration asks to a place that takes everything, and sees that what
-    /// arrives there is what was sent.
+    /// Redirects every request, and checks that the method and body are kept.
     private static Delivery redirected(Subject subject, int status) throws InterruptedException {
-        try (var target = new Sink(subject.taken());
+        try (var target = new Sink(subject.success());
                 var sink = new Sink(redirect(status, target.url() + "/there"))) {
             Delivery delivery = send(subject, sink.url(), Fixtures.NETWORK);
             if (status != 303) {
@@ -202,8 +199,8 @@ final class ContractTest {
     }
 
     @TestFactory
-    Stream<DynamicNode> everyAnswerHasItsVerdict() {
-        return VERDICTS.entrySet().stream()
+    Stream<DynamicNode> everyResponseIsClassified() {
+        return EXPECTED.entrySet().stream()
                 .filter(row -> !SLOW.containsKey(row.getKey()))
                 .map(row ->
                         dynamicContainer(
@@ -214,47 +211,47 @@ final class ContractTest {
                                                         name, () -> check(row.getKey(), name)))));
     }
 
-    private static void check(String answer, String name) throws InterruptedException {
-        Delivery delivery = answer(Subjects.named(name), answer);
-        assertThat(verdict(delivery)).isEqualTo(VERDICTS.get(answer).get(name));
+    private static void check(String response, String name) throws InterruptedException {
+        Delivery delivery = response(Subjects.named(name), response);
+        assertThat(result(delivery)).isEqualTo(EXPECTED.get(response).get(name));
         assertThat(delivery.toString()).doesNotContain("secret-token").hasSizeLessThan(3_000);
-        if (QUICK.get(answer) != null
-                && answer.matches("4\\d\\d")
+        if (QUICK.get(response) != null
+                && response.matches("4\\d\\d")
                 && !name.equals("pagerduty-v1")) {
-            assertThat(delivery.toString()).contains(answer).contains("the provider's words");
+            assertThat(delivery.toString()).contains(response).contains("provider error");
         }
-        if (answer.equals("repeats it all")) {
+        if (response.equals("echoed request")) {
             assertThat(delivery.toString()).contains("<secret>");
         }
-        if (answer.equals("not there")) {
+        if (response.equals("no server")) {
             assertThat(delivery.toString()).contains("<redacted>");
         }
-        if (answer.equals("307 to denied")) {
+        if (response.equals("307 to denied")) {
             assertThat(delivery.toString()).contains("127.0.0.1").contains("denied");
         }
     }
 
-    /// All at once, for each lasts as long as is waited for an answer.
+    /// The cases run concurrently, because each waits for a timeout.
     @Test
-    void whoDoesNotComeToAnEndIsGivenUpInTime() throws InterruptedException, ExecutionException {
+    void slowResponsesTimeOut() throws InterruptedException, ExecutionException {
         for (Subject subject : Subjects.ALL) {
-            answer(subject, "taken"); // loads the classes, which takes longer than the others wait
+            response(subject, "success"); // class loading could exceed the short timeout
         }
-        Map<String, Future<Delivery>> answers = new LinkedHashMap<>();
+        Map<String, Future<Delivery>> responses = new LinkedHashMap<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            SLOW.forEach((answer, reply) ->
+            SLOW.forEach((response, reply) ->
                     Subjects.ALL.forEach(subject ->
-                            answers.put(
-                                    answer + "|" + subject.name(),
-                                    threads.submit(
-                                            () -> answer(subject, reply, Fixtures.IMPATIENT)))));
+                            responses.put(
+                                    response + "|" + subject.name(),
+                                    threads.submit(() ->
+                                            response(subject, reply, Fixtures.SHORT_TIMEOUT)))));
         }
         var wrong = new ArrayList<String>();
-        for (Map.Entry<String, Future<Delivery>> each : answers.entrySet()) {
+        for (Map.Entry<String, Future<Delivery>> each : responses.entrySet()) {
             String[] cell = each.getKey().split("\\|");
-            String verdict = verdict(each.getValue().get());
-            if (!verdict.equals(VERDICTS.get(cell[0]).get(cell[1]))) {
-                wrong.add(each.getKey() + ": " + verdict);
+            String result = result(each.getValue().get());
+            if (!result.equals(EXPECTED.get(cell[0]).get(cell[1]))) {
+                wrong.add(each.getKey() + ": " + result);
             }
         }
         assertThat(wrong).isEmpty();
@@ -269,25 +266,25 @@ final class ContractTest {
     }
 
     @Test
-    void whereAttemptsDifferFromUpstreamsIsKnown() {
-        VERDICTS.forEach((answer, row) -> {
-            if (!answer.matches("[45]\\d\\d.*|not there|reset")) {
+    void retryDifferencesFromAlertmanagerAreListed() {
+        EXPECTED.forEach((response, row) -> {
+            if (!response.matches("[45]\\d\\d.*|no server|reset")) {
                 return;
             }
             String unlike =
                     row.keySet().stream()
                             .filter(name ->
-                                    row.get(name).startsWith("later") != retries(name, answer))
+                                    row.get(name).startsWith("retry") != retries(name, response))
                             .sorted()
                             .collect(Collectors.joining(" "));
-            assertThat(unlike).as(answer).isEqualTo(unlike(answer));
+            assertThat(unlike).as(response).isEqualTo(unlike(response));
         });
     }
 
-    private static String unlike(String answer) {
+    private static String unlike(String response) {
         return UNLIKE_UPSTREAM
                 .lines()
-                .filter(line -> line.split("\\|")[0].strip().equals(answer))
+                .filter(line -> line.split("\\|")[0].strip().equals(response))
                 .map(line -> line.split("\\|")[1].strip())
                 .map(names ->
                         Stream.of(names.split(" +")).sorted().collect(Collectors.joining(" ")))
@@ -295,15 +292,15 @@ final class ContractTest {
                 .orElse("");
     }
 
-    /// Whether upstream 0.34 tries again.
-    private static boolean retries(String name, String answer) {
+    /// Whether Alertmanager 0.34 retries.
+    private static boolean retries(String name, String response) {
         if (List.of("wechat", "telegram").contains(name)) {
             return true;
         }
-        if (!Character.isDigit(answer.charAt(0))) {
+        if (!Character.isDigit(response.charAt(0))) {
             return !name.equals("jira");
         }
-        int status = Integer.parseInt(answer.substring(0, 3));
+        int status = Integer.parseInt(response.substring(0, 3));
         return status >= 500
                 || (status == 429
                         && List.of("pagerduty", "opsgenie", "jira", "incidentio").contains(name))
@@ -313,7 +310,7 @@ final class ContractTest {
     @Test
     void userAgentIsUpstreams() throws InterruptedException {
         for (Subject subject : Subjects.ALL) {
-            try (var sink = new Sink(subject.taken())) {
+            try (var sink = new Sink(subject.success())) {
                 send(subject, sink.url(), Fixtures.NETWORK);
                 assertThat(sink.requests())
                         .as(subject.name())
@@ -326,14 +323,14 @@ final class ContractTest {
     /// Denies loopback once the first request has arrived, then redirects to a second local server.
     private static Delivery redirectedToDenied(Subject subject) throws InterruptedException {
         try (var network = TestNetworks.network(Destinations.DEFAULT, Map.of());
-                var target = new Sink(subject.taken())) {
+                var target = new Sink(subject.success())) {
             Sink.Reply denyAndRedirect =
                     (socket, sink) -> {
                         network.use(
                                 new Destinations(List.of(), List.of(Cidr.parse("127.0.0.0/8"))));
                         redirect(307, target.url()).to(socket, sink);
                     };
-            Delivery delivery = answer(subject, denyAndRedirect, network);
+            Delivery delivery = response(subject, denyAndRedirect, network);
             assertThat(target.requests()).isEmpty();
             return delivery;
         }

@@ -78,7 +78,7 @@ final class DegradationTest {
             String name, String field, String value, Notification notification, Sink.Reply... first)
             throws InterruptedException {
         Subjects.Subject subject = Subjects.named(name);
-        try (var sink = new Sink(first).then(subject.taken())) {
+        try (var sink = new Sink(first).then(subject.success())) {
             Notifier notifier = subject.with(sink.url(), defaults, field, value);
             return new Sent(
                     notifier.send(notification), sink.requests(), Fixtures.degradations(notifier));
@@ -266,7 +266,7 @@ final class DegradationTest {
                         "priority",
                         "Unknown",
                         ONE,
-                        Subjects.named("jira").taken(),
+                        Subjects.named("jira").success(),
                         Sink.json(400, "{\"errors\":{\"priority\":\"invalid\"}}"));
         assertThat(sent.result()).isInstanceOf(Delivered.class);
         assertThat(sent.requests().getLast().body()).contains("summary").doesNotContain("priority");

@@ -28,12 +28,11 @@ import java.net.URI;
 import java.util.List;
 import java.util.function.Function;
 
-/// Every integration that speaks HTTP, once for each API that it knows; what is secret is
-/// `secret-token`.
+/// Every HTTP integration, once for each API that it supports. All secrets are `secret-token`.
 final class Subjects {
     private static final Sink.Reply OK = Sink.text(200, "");
 
-    /// All of them.
+    /// One thread for each group.
     static final List<Subject> ALL =
             List.of(
                     of("webhook", new WebhookKind(), "{url: 'URL/hook/secret-token'}", OK),
@@ -130,16 +129,16 @@ final class Subjects {
 
     private Subjects() {}
 
-    /// An integration.
+    /// An integration under test.
     ///
     /// @param kind its name in the configuration
-    /// @param taken by what answer the provider says that it has taken a message
+    /// @param success the provider's response to an accepted message
     record Subject(
             String name,
             String kind,
             Function<String, IntegrationKind> factory,
             String settings,
-            Sink.Reply taken) {
+            Sink.Reply success) {
         Notifier at(String url, Network network) {
             return Fixtures.read(factory.apply(url), network, settings.replace("URL", url));
         }
@@ -157,16 +156,16 @@ final class Subjects {
     }
 
     private static Subject of(
-            String name, IntegrationKind kind, String settings, Sink.Reply taken) {
-        return of(name, _ -> kind, settings, taken);
+            String name, IntegrationKind kind, String settings, Sink.Reply success) {
+        return of(name, _ -> kind, settings, success);
     }
 
     private static Subject of(
             String name,
             Function<String, IntegrationKind> kind,
             String settings,
-            Sink.Reply taken) {
-        return new Subject(name, kind.apply("http://x").name(), kind, settings, taken);
+            Sink.Reply success) {
+        return new Subject(name, kind.apply("http://x").name(), kind, settings, success);
     }
 
     static Subject named(String name) {

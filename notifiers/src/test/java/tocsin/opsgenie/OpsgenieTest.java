@@ -18,7 +18,7 @@ final class OpsgenieTest {
                 new OpsgenieKind(), Map.of(), "{api_url: '" + url + "', api_key: secret-token}");
     }
 
-    private static Sink.Reply taken() {
+    private static Sink.Reply success() {
         return Sink.json(202, "{}");
     }
 
@@ -26,7 +26,7 @@ final class OpsgenieTest {
 
     @Test
     void anAlertIsOpened() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+        try (var sink = new Sink(success())) {
             Fixtures.read(
                             new OpsgenieKind(),
                             Map.of("opsgenie_api_url", sink.url(), "opsgenie_api_key", "k"),
@@ -57,8 +57,8 @@ final class OpsgenieTest {
     }
 
     @Test
-    void theQueryOfAnAddressStaysAtItsEnd() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+    void theQueryOfTheApiUrlIsKept() throws InterruptedException {
+        try (var sink = new Sink(success())) {
             var notifier =
                     Fixtures.read(
                             new OpsgenieKind(),
@@ -79,8 +79,8 @@ final class OpsgenieTest {
     }
 
     @Test
-    void andUpdatedWhereThatIsWanted() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+    void updateAlertsUpdatesTheAlert() throws InterruptedException {
+        try (var sink = new Sink(success())) {
             Fixtures.read(
                             new OpsgenieKind(),
                             Map.of(),
@@ -98,8 +98,8 @@ final class OpsgenieTest {
     }
 
     @Test
-    void andClosed() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+    void aResolvedGroupClosesTheAlert() throws InterruptedException {
+        try (var sink = new Sink(success())) {
             notifier(sink.url()).send(Fixtures.notification(Fixtures.resolved("a")));
             assertThat(sink.request().target())
                     .isEqualTo("/v2/alerts/" + HASH + "/close?identifierType=alias");
@@ -109,7 +109,7 @@ final class OpsgenieTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new OpsgenieKind(), "{}"))
                 .contains("no global OpsGenie API Key set either inline or in a file");
         assertThat(Fixtures.problems(new OpsgenieKind(), "{api_key: k, responders: [{type: x}]}"))

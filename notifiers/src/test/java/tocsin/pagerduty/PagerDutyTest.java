@@ -22,7 +22,7 @@ final class PagerDutyTest {
                 new PagerDutyKind(), Map.of(), "{url: '" + url + "', routing_key: secret-token}");
     }
 
-    private static Sink.Reply taken() {
+    private static Sink.Reply success() {
         return Sink.json(202, "{\"status\":\"success\"}");
     }
 
@@ -30,7 +30,7 @@ final class PagerDutyTest {
 
     @Test
     void anEventOpensAnIncident() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+        try (var sink = new Sink(success())) {
             Fixtures.read(
                             new PagerDutyKind(),
                             Map.of("pagerduty_url", sink.url()),
@@ -63,16 +63,16 @@ final class PagerDutyTest {
     }
 
     @Test
-    void anEndClosesIt() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+    void aResolvedGroupClosesTheIncident() throws InterruptedException {
+        try (var sink = new Sink(success())) {
             notifier(sink.url()).send(Fixtures.notification(Fixtures.resolved("a")));
             assertThat(sink.request().json()).containsEntry("event_action", "resolve");
         }
     }
 
     @Test
-    void detailsThatAreTooMuchAreLeftOut() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+    void oversizedDetailsAreRemoved() throws InterruptedException {
+        try (var sink = new Sink(success())) {
             Fixtures.read(
                             new PagerDutyKind(),
                             Map.of(),
@@ -87,8 +87,8 @@ final class PagerDutyTest {
     }
 
     @Test
-    void theFirstVersionOfTheApiStillWorks() throws InterruptedException {
-        try (var sink = new Sink(taken(), Sink.text(403, ""))) {
+    void eventsApiV1Works() throws InterruptedException {
+        try (var sink = new Sink(success(), Sink.text(403, ""))) {
             Notifier first =
                     Fixtures.read(
                             new PagerDutyKind(URI.create(sink.url() + "/create_event.json")),
@@ -109,7 +109,7 @@ final class PagerDutyTest {
     }
 
     @Test
-    void whatIsWrongWithAnEventIsSaid() throws InterruptedException {
+    void validationErrorsAreReported() throws InterruptedException {
         try (var sink =
                 new Sink(Sink.json(400, "{\"message\":\"bad\",\"errors\":[\"x\",\"y\"]}"))) {
             Delivery delivery =
@@ -120,7 +120,7 @@ final class PagerDutyTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new PagerDutyKind(), "{}"))
                 .contains("missing service or routing key in PagerDuty config");
         assertThat(Fixtures.problems(new PagerDutyKind(), "{routing_key: a, routing_key_file: b}"))

@@ -21,7 +21,7 @@ final class PushoverTest {
     }
 
     @Test
-    void everythingStandsInTheQuery() throws InterruptedException {
+    void allParametersAreInTheQuery() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
             notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
             assertThat(sink.request().target())
@@ -36,7 +36,7 @@ final class PushoverTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new PushoverKind(), "{token: x}"))
                 .contains("one of user_key or user_key_file must be configured");
         assertThat(Fixtures.problems(new PushoverKind(), "{user_key: x}"))

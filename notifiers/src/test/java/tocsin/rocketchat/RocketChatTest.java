@@ -25,13 +25,13 @@ final class RocketChatTest {
                         + "actions: [{type: x, text: t, url: u, msg: m}]}");
     }
 
-    private static Sink.Reply taken() {
+    private static Sink.Reply success() {
         return Sink.json(200, "{\"success\":true}");
     }
 
     @Test
     void aMessageIsPosted() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+        try (var sink = new Sink(success())) {
             notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
             assertThat(sink.request().json())
                     .isEqualTo(
@@ -49,7 +49,7 @@ final class RocketChatTest {
     }
 
     @Test
-    void whatIsRefusedIsSaid() throws InterruptedException {
+    void anErrorResponseIsReported() throws InterruptedException {
         try (var sink = new Sink(Sink.json(200, "{\"success\":false,\"error\":\"no room\"}"))) {
             Delivery delivery =
                     notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
@@ -62,7 +62,7 @@ final class RocketChatTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new RocketChatKind(), "{}"))
                 .contains("no global Rocketchat TokenID set");
         assertThat(Fixtures.problems(new RocketChatKind(), "{token_id: x}"))

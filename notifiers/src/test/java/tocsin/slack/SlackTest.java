@@ -26,7 +26,7 @@ final class SlackTest {
                 "{api_url: '" + url + "/services/secret-token', channel: '#ops'}");
     }
 
-    private static Sink.Reply taken() {
+    private static Sink.Reply success() {
         return Sink.text(200, "ok");
     }
 
@@ -44,7 +44,7 @@ final class SlackTest {
 
     @Test
     void theDefaultMessageIsUpstreams() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+        try (var sink = new Sink(success())) {
             notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
             assertThat(sink.request().target()).isEqualTo("/services/secret-token");
             assertThat(sink.request().header("Content-Type")).isEqualTo("application/json");
@@ -117,7 +117,7 @@ final class SlackTest {
 
     @Test
     void everyFieldIsSent() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+        try (var sink = new Sink(success())) {
             Fixtures.read(
                             new SlackKind(),
                             Map.of("slack_api_url", sink.url() + "/global"),
@@ -129,7 +129,7 @@ final class SlackTest {
     }
 
     @Test
-    void anIncomingWebhookThatDoesNotSayOkHasRefused() throws InterruptedException {
+    void aWebhookResponseOtherThanOkIsAFailure() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, "no_text"))) {
             Delivery delivery =
                     notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
@@ -139,7 +139,7 @@ final class SlackTest {
     }
 
     @Test
-    void rocketChatsWebhooksSayItInTheirWords() throws InterruptedException {
+    void rocketChatResponsesAreUnderstood() throws InterruptedException {
         try (var sink = new Sink(Sink.json(200, "{\"success\":true}"))) {
             assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a"))))
                     .isInstanceOf(Delivered.class);
@@ -151,7 +151,7 @@ final class SlackTest {
     }
 
     @Test
-    void aBotRemembersItsMessage() throws InterruptedException {
+    void aBotStoresTheMessageId() throws InterruptedException {
         try (var sink =
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"1.2\",\"channel\":\"C042\"}"))) {
             Delivery delivery =
@@ -164,7 +164,7 @@ final class SlackTest {
     }
 
     @Test
-    void andUpdatesIt() throws InterruptedException {
+    void aBotUpdatesItsMessage() throws InterruptedException {
         try (var sink =
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"1.2\",\"channel\":\"C042\"}"))) {
             Delivery delivery =
@@ -179,7 +179,7 @@ final class SlackTest {
     }
 
     @Test
-    void orAnswersInItsThread() throws InterruptedException {
+    void aBotRepliesInTheThread() throws InterruptedException {
         try (var sink =
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"9.9\",\"channel\":\"C042\"}"))) {
             Delivery delivery =
@@ -206,7 +206,7 @@ final class SlackTest {
     }
 
     @Test
-    void aMessageThatIsGoneIsPostedAnew() throws InterruptedException {
+    void aDeletedMessageIsPostedAgain() throws InterruptedException {
         try (var sink =
                 new Sink(
                         Sink.json(200, "{\"ok\":false,\"error\":\"message_not_found\"}"),
@@ -223,7 +223,7 @@ final class SlackTest {
     }
 
     @Test
-    void slacksOwnErrorsAreToldApart() throws InterruptedException {
+    void slackErrorsAreClassified() throws InterruptedException {
         try (var sink =
                 new Sink(
                         Sink.json(200, "{\"ok\":false,\"error\":\"ratelimited\"}"),
@@ -240,7 +240,7 @@ final class SlackTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamedWithTheirLines() {
+    void invalidSettingsAreReportedWithTheirLines() {
         assertThat(Fixtures.problems(new SlackKind(), "{channel: x}"))
                 .contains("no Slack API URL nor App token set either inline or in a file");
         assertThat(Fixtures.problems(new SlackKind(), "{api_url: 'ftp://x'}"))
@@ -269,13 +269,13 @@ final class SlackTest {
                 .contains("unknown field \"chanel\" in slack_config");
     }
 
-    /// Slack answers with the message that it took: half of that must not count as no answer.
+    /// Slack echoes the message, so a success response can be large.
     @Test
-    void aLongAnswerIsReadWhole() throws InterruptedException {
-        String answer =
+    void aLongResponseIsReadCompletely() throws InterruptedException {
+        String response =
                 "{\"message\":\"%s\",\"ok\":true,\"ts\":\"1.2\",\"channel\":\"C042\"}"
                         .formatted("x".repeat(100_000));
-        try (var sink = new Sink(Sink.json(200, answer))) {
+        try (var sink = new Sink(Sink.json(200, response))) {
             Delivery delivery =
                     bot(sink.url(), "").send(Fixtures.notification(Fixtures.firing("a")));
             assertThat(delivery).isInstanceOf(Delivered.class);

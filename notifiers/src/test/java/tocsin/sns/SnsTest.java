@@ -56,7 +56,7 @@ final class SnsTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new SnsKind(), "{}"))
                 .contains(
                         "must provide either a Target ARN, Topic ARN, or Phone Number for SNS"

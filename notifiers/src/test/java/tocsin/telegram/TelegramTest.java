@@ -25,13 +25,13 @@ final class TelegramTest {
                         + "message_thread_id: 7, disable_notifications: true}");
     }
 
-    private static Sink.Reply taken() {
+    private static Sink.Reply success() {
         return Sink.json(200, "{\"ok\":true}");
     }
 
     @Test
     void aMessageIsSent() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+        try (var sink = new Sink(success())) {
             notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
             assertThat(sink.request().json())
                     .isEqualTo(
@@ -44,7 +44,7 @@ final class TelegramTest {
     }
 
     @Test
-    void aLimitsPauseStandsInTheBody() throws InterruptedException {
+    void theRetryDelayIsReadFromTheBody() throws InterruptedException {
         try (var sink =
                 new Sink(
                         Sink.json(
@@ -58,7 +58,7 @@ final class TelegramTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new TelegramKind(), "{}"))
                 .contains("missing bot_token or bot_token_file on telegram_config");
         assertThat(Fixtures.problems(new TelegramKind(), "{bot_token: x}"))

@@ -43,7 +43,7 @@ final class VictorOpsTest {
     }
 
     @Test
-    void andRecovered() throws InterruptedException {
+    void aResolvedGroupSendsARecovery() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
             notifier(sink.url()).send(Fixtures.notification(Fixtures.resolved("a")));
             assertThat(sink.request().json()).containsEntry("message_type", "RECOVERY");
@@ -52,7 +52,7 @@ final class VictorOpsTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new VictorOpsKind(), "{}"))
                 .contains("missing Routing key in VictorOps config");
         assertThat(

@@ -36,7 +36,7 @@ final class WebexTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new WebexKind(), "{}"))
                 .contains("missing room_id on webex_config");
         assertThat(Fixtures.problems(new WebexKind(), "{room_id: x}"))

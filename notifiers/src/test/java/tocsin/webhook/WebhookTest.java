@@ -54,7 +54,7 @@ final class WebhookTest {
     }
 
     @Test
-    void aPayloadOfOnesOwnIsReadAsYamlLeafByLeaf() throws InterruptedException {
+    void customPayloadValuesAreParsedAsYaml() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, ""))) {
             Fixtures.read(
                             new WebhookKind(),
@@ -97,7 +97,7 @@ final class WebhookTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new WebhookKind(), "{}"))
                 .contains("one of url or url_file must be configured");
         assertThat(Fixtures.problems(new WebhookKind(), "{url: http://x, url_file: y}"))

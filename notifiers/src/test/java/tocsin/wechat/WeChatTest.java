@@ -23,13 +23,13 @@ final class WeChatTest {
                 "{api_url: '" + url + "', api_secret: secret-token, corp_id: corp, to_user: u}");
     }
 
-    private static Sink.Reply taken() {
+    private static Sink.Reply success() {
         return Sink.json(200, "{\"errcode\":0,\"access_token\":\"t\"}");
     }
 
     @Test
-    void aTokenIsFetchedAndKept() throws InterruptedException {
-        try (var sink = new Sink(taken())) {
+    void aTokenIsFetchedAndCached() throws InterruptedException {
+        try (var sink = new Sink(success())) {
             Notifier notifier = notifier(sink.url());
             notifier.send(Fixtures.notification(Fixtures.firing("a")));
             notifier.send(Fixtures.notification(Fixtures.firing("a")));
@@ -53,9 +53,9 @@ final class WeChatTest {
     }
 
     @Test
-    void anExpiredTokenIsFetchedAnew() throws InterruptedException {
+    void anExpiredTokenIsReplaced() throws InterruptedException {
         try (var sink =
-                new Sink(taken(), Sink.json(200, "{\"errcode\":42001}"), taken(), taken())) {
+                new Sink(success(), Sink.json(200, "{\"errcode\":42001}"), success(), success())) {
             Notifier notifier = notifier(sink.url());
             assertThat(notifier.send(Fixtures.notification(Fixtures.firing("a"))))
                     .isInstanceOf(TryLater.class);
@@ -76,7 +76,7 @@ final class WeChatTest {
     }
 
     @Test
-    void settingsThatCannotBeAreNamed() {
+    void invalidSettingsAreReported() {
         assertThat(Fixtures.problems(new WeChatKind(), "{}"))
                 .contains("no global Wechat CorpID set");
         assertThat(Fixtures.problems(new WeChatKind(), "{corp_id: x}"))

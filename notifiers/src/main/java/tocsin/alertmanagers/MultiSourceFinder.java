@@ -12,26 +12,26 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Looks up a discovery of several names or files: one that cannot be looked up keeps what it gave
-/// last, and does not hide what the others give. Used by one thread at a time.
-final class EachByItself<S> implements Finder {
-    private static final Logger LOG = LoggerFactory.getLogger(EachByItself.class);
+/// Resolves several names or files independently. A source that fails keeps its previous targets.
+/// Not thread-safe.
+final class MultiSourceFinder<S> implements Finder {
+    private static final Logger LOG = LoggerFactory.getLogger(MultiSourceFinder.class);
 
     private final Sources<S> sources;
     private final Lookup<S> lookup;
     private final Map<S, List<TargetGroup>> last = new HashMap<>();
 
-    /// The names or files that there are now.
+    /// Lists the current names or files.
     interface Sources<S> {
         List<S> now() throws IOException;
     }
 
-    /// What one of them gives.
+    /// Resolves one source.
     interface Lookup<S> {
         List<TargetGroup> find(S source) throws IOException;
     }
 
-    EachByItself(Sources<S> sources, Lookup<S> lookup) {
+    MultiSourceFinder(Sources<S> sources, Lookup<S> lookup) {
         this.sources = sources;
         this.lookup = lookup;
     }
@@ -49,7 +49,7 @@ final class EachByItself<S> implements Finder {
                 LOG.atWarn()
                         .addKeyValue("source", source)
                         .addKeyValue("err", e.toString())
-                        .log("Alertmanagers of one source cannot be looked up");
+                        .log("Alertmanager discovery failed for one source");
                 first = first == null ? e : first;
                 failed++;
             }

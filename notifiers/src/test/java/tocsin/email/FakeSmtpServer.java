@@ -13,21 +13,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// A mail server with just enough words to take a mail, which may take its time for that and hang
-/// up on the sender afterwards.
-final class BluntServer implements AutoCloseable {
+/// A minimal SMTP server that can delay its final reply or reset the connection after it.
+final class FakeSmtpServer implements AutoCloseable {
     private final ServerSocket server;
     private final Duration pause;
     private final boolean resets;
-    private final List<String> heard = new CopyOnWriteArrayList<>();
+    private final List<String> commands = new CopyOnWriteArrayList<>();
 
-    /// @param pause until it says that it has the mail
-    /// @param resets whether it breaks the connection off then
-    BluntServer(Duration pause, boolean resets) throws IOException {
+    /// @param pause the delay before it accepts the message
+    /// @param resets whether it then resets the connection
+    FakeSmtpServer(Duration pause, boolean resets) throws IOException {
         this.server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         this.pause = pause;
         this.resets = resets;
-        Thread.ofVirtual().start(this::talk);
+        Thread.ofVirtual().start(this::serve);
     }
 
     int port() {
@@ -35,41 +34,41 @@ final class BluntServer implements AutoCloseable {
     }
 
     /// The commands so far.
-    List<String> heard() {
-        return heard;
+    List<String> commands() {
+        return commands;
     }
 
-    private void talk() {
+    private void serve() {
         try (Socket socket = server.accept();
                 var in =
                         new BufferedReader(
                                 new InputStreamReader(
                                         socket.getInputStream(), StandardCharsets.UTF_8))) {
-            say(socket, "220 here");
+            reply(socket, "220 here");
             boolean isData = false;
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 if (isData && !line.equals(".")) {
                     continue;
                 }
-                heard.add(line);
+                commands.add(line);
                 if (isData) {
                     Thread.sleep(pause);
                 }
-                boolean isTaken = isData;
+                boolean isAccepted = isData;
                 isData = line.equals("DATA");
                 if (line.startsWith("EHLO")) {
-                    say(socket, "250-here\r\n250 SMTPUTF8");
+                    reply(socket, "250-here\r\n250 SMTPUTF8");
                 } else {
-                    say(socket, isData ? "354 go on" : "250 ok");
+                    reply(socket, isData ? "354 go on" : "250 ok");
                 }
-                if (isTaken && resets) {
-                    Thread.sleep(50); // or the answer would be lost with the connection
+                if (isAccepted && resets) {
+                    Thread.sleep(50); // lets the reply arrive before the reset
                     socket.setSoLinger(true, 0);
                     return;
                 }
             }
         } catch (SocketException e) {
-            // the sender left, or the test is over
+            // The client disconnected or the test ended.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -77,8 +76,8 @@ final class BluntServer implements AutoCloseable {
         }
     }
 
-    private static void say(Socket socket, String words) throws IOException {
-        socket.getOutputStream().write((words + "\r\n").getBytes(StandardCharsets.US_ASCII));
+    private static void reply(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write((text + "\r\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override
