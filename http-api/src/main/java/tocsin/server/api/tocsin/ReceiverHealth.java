@@ -1,5 +1,7 @@
 package tocsin.server.api.tocsin;
 
+import tocsin.integration.Degradation;
+import tocsin.integration.ProviderNotifier;
 import tocsin.notify.Destination;
 import tocsin.notify.Integration;
 import tocsin.notify.Receiver;
@@ -28,6 +30,7 @@ public final class ReceiverHealth {
     /// @param dead letters of all members that were given up
     /// @param oldest how long the oldest letter has waited
     /// @param pausedUntil until when it asked to be left alone
+    /// @param degradations the latest of each cause on this member, most serious first
     public record Line(
             Place place,
             boolean sendResolved,
@@ -36,7 +39,8 @@ public final class ReceiverHealth {
             int pending,
             int dead,
             Duration oldest,
-            Optional<Instant> pausedUntil) {}
+            Optional<Instant> pausedUntil,
+            List<Degradation> degradations) {}
 
     private static final class Backlog {
         private int pending;
@@ -90,6 +94,9 @@ public final class ReceiverHealth {
                 backlog.pending,
                 backlog.dead,
                 backlog.oldest,
-                known.map(Destination::pausedUntil).filter(until -> until.isAfter(now)));
+                known.map(Destination::pausedUntil).filter(until -> until.isAfter(now)),
+                integration.notifier() instanceof ProviderNotifier notifier
+                        ? notifier.degradations()
+                        : List.of());
     }
 }

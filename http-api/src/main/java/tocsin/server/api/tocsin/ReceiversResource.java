@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.Response;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.config.web.Role;
+import tocsin.integration.Degradation;
 import tocsin.integration.WordingException;
 import tocsin.server.api.tocsin.Outgoing.Tested;
 import tocsin.server.api.tocsin.ReceiverHealth.Line;
@@ -74,6 +75,15 @@ public final class ReceiversResource {
         json.writeNumberField("dead", line.dead());
         json.writeNumberField("oldestSeconds", line.oldest().toNanos() / 1e9);
         instant(json, "pausedUntil", line.pausedUntil());
+        json.writeArrayFieldStart("degradations");
+        for (Degradation each : line.degradations()) {
+            json.writeStartObject();
+            json.writeStringField("at", each.at().toString());
+            json.writeStringField("cause", each.cause().label());
+            json.writeStringField("error", each.detail());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
         json.writeEndObject();
     }
 

@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.UriInfo;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.integration.Degradation;
 import tocsin.outbox.Health;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.GroupView;
@@ -144,14 +145,21 @@ public final class StatusPages {
     static Way way(ReceiverHealth.Line line, Instant now) {
         Optional<Health.Failure> failure = line.health().lastFailure();
         boolean failing = line.health().failures() > 0;
+        Optional<Degradation> degraded =
+                line.degradations().stream().findFirst().filter(_ -> !failing);
         return new Way(
                 line.place().toString(),
                 failing ? "failing" : line.health().lastSuccess().isPresent() ? "well" : "idle",
                 line.health().lastSuccess().map(at -> Ago.of(at, now)).orElse(null),
                 Math.max(line.queued(), line.pending()),
                 line.dead(),
-                failure.map(found -> Ago.of(found.at(), now)).orElse(null),
-                failure.map(Health.Failure::cause).orElse(""));
+                degraded.map(Degradation::at)
+                        .or(() -> failure.map(Health.Failure::at))
+                        .map(at -> Ago.of(at, now))
+                        .orElse(null),
+                degraded.map(each -> "Degraded message: " + each.detail())
+                        .or(() -> failure.map(Health.Failure::cause))
+                        .orElse(""));
     }
 
     private static Receiver receiver(String name, List<GroupView> groups) {
