@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
+import tocsin.promql.ast.Aggregator;
+import tocsin.promql.ast.Function;
+import tocsin.promql.ast.Functions;
+import tocsin.promql.ast.Operator;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -34,6 +40,26 @@ final class ScriptsTest {
     @Test
     void ownScripts() throws IOException {
         run(OWN);
+    }
+
+    @Test
+    void ownScriptsUseEveryFunctionAndOperator() throws IOException {
+        var words = new HashSet<String>();
+        try (var scripts = Files.newDirectoryStream(OWN)) {
+            for (Path script : scripts) {
+                Files.readAllLines(script).stream()
+                        .filter(line -> line.startsWith("eval"))
+                        .forEach(line ->
+                                words.addAll(
+                                        List.of(
+                                                line.replaceFirst("^eval \\w+", "")
+                                                        .split("[ (]"))));
+            }
+        }
+        assertThat(words)
+                .containsAll(Functions.all().stream().map(Function::name).toList())
+                .containsAll(Stream.of(Operator.values()).map(Operator::symbol).toList())
+                .containsAll(Stream.of(Aggregator.values()).map(Aggregator::word).toList());
     }
 
     @Test
