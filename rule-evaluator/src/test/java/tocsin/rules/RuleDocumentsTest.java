@@ -2,15 +2,13 @@ package tocsin.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-
 import tocsin.yaml.Problems;
-
-import java.time.Duration;
-import java.util.List;
 
 class RuleDocumentsTest {
     private static final String GROUPS = "groups: [{name: g, rules: [{alert: A, expr: up}, ~]}, ~]";
@@ -61,14 +59,14 @@ class RuleDocumentsTest {
     void keysWithAnEquivalentAreHonoured() {
         var groups =
                 read(
-                        "groups: [{name: g, eval_delay: 30s, type: prometheus, partial_response_strategy: ABORT}]");
+                        "groups: [{name: g, eval_delay: 30s, type: prometheus, partial_response_strategy: WARN}]");
         assertThat(groups.getFirst().queryOffset()).contains(Duration.ofSeconds(30));
         assertThat(problems.report()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "partial_response_strategy: warn, Thanos",
+        "partial_response_strategy: abort, Thanos",
         "type: graphite, vmalert",
         "source_tenants: [a], Mimir"
     })
