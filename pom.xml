@@ -55,6 +55,8 @@
     <aws.version>2.59.7</aws.version>
     <jakarta.mail.version>2.1.5</jakarta.mail.version>
     <re2j.version>1.8</re2j.version>
+    <opentelemetry.version>1.66.0</opentelemetry.version>
+    <kafka.version>4.2.0</kafka.version>
     <roaring.version>1.6.29</roaring.version>
     <aircompressor.version>3.14</aircompressor.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -125,6 +127,9 @@
       <dependency><groupId>io.tocsin</groupId><artifactId>http-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
+      <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-trace</artifactId><version>${opentelemetry.version}</version></dependency>
+      <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-otlp-common</artifactId><version>${opentelemetry.version}</version></dependency>
+      <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml.engine.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>

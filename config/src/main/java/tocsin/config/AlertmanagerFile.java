@@ -44,16 +44,36 @@ public final class AlertmanagerFile {
             String printed,
             List<String> warnings,
             Wording wording,
-            List<String> templates) {
+            List<String> templates,
+            Optional<TracingSettings> tracing,
+            List<EventOutput> eventOutputs) {
         /// Copies the lists.
         public Read {
             warnings = List.copyOf(warnings);
             templates = List.copyOf(templates);
+            eventOutputs = List.copyOf(eventOutputs);
+        }
+
+        /// A configuration without tracing or an event recorder.
+        public Read(
+                PipelineConfig pipeline,
+                String printed,
+                List<String> warnings,
+                Wording wording,
+                List<String> templates) {
+            this(pipeline, printed, warnings, wording, templates, Optional.empty(), List.of());
         }
 
         /// The same with receivers spoken to as `tocsin.yml` says.
         public Read with(OutboxTerms terms) {
-            return new Read(pipeline.with(terms), printed, warnings, wording, templates);
+            return new Read(
+                    pipeline.with(terms),
+                    printed,
+                    warnings,
+                    wording,
+                    templates,
+                    tracing,
+                    eventOutputs);
         }
     }
 
@@ -89,8 +109,13 @@ public final class AlertmanagerFile {
         }
         Fields fields = Fields.of(mustache.over(top.get()), problems);
         Path folder = file.toAbsolutePath().getParent();
-        var warnings = new ArrayList<>(TracingReader.read(fields));
+        var warnings = new ArrayList<String>();
         Path base = folder == null ? Path.of("") : folder;
+        Optional<TracingSettings> tracing = fields.fields("tracing").flatMap(TracingReader::read);
+        List<EventOutput> eventOutputs =
+                fields.fields("event_recorder")
+                        .map(new EventRecorderReader(base)::read)
+                        .orElse(List.of());
         Optional<Templates> templates =
                 new TemplateReader(network.rules().clock()).read(fields, base);
         if (templates.isEmpty()) {
@@ -108,7 +133,9 @@ public final class AlertmanagerFile {
                                 ConfigPrinter.print(top.get(), matchers),
                                 warnings,
                                 wording,
-                                templateGlobs(file, fields)));
+                                templateGlobs(file, fields),
+                                tracing,
+                                eventOutputs));
     }
 
     /// The patterns of the template files that a text names, even if it has errors.

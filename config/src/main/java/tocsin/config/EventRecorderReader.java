@@ -1,53 +1,88 @@
 package tocsin.config;
 
+import tocsin.http.HttpConfigReader;
+import tocsin.http.HttpSettings;
+import tocsin.http.Tls;
+import tocsin.http.TlsReader;
 import tocsin.url.WebUrl;
 import tocsin.yaml.Fields;
+import tocsin.yaml.YamlNode;
 
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
-/// Checks `event_recorder` as upstream does. What it would write Tocsin's own history holds.
+/// Reads `event_recorder`.
 final class EventRecorderReader {
     private static final String BATCH = "event_recorder webhook output batch settings ";
     private static final List<String> BATCH_SIZES = List.of("batch_max_events", "batch_max_bytes");
 
-    private EventRecorderReader() {}
+    private final Path folder;
 
-    static void check(Fields recorder) {
-        recorder.items("file_outputs").stream()
-                .map(node -> Fields.of(node, recorder.problems()))
-                .forEach(EventRecorderReader::file);
-        recorder.items("stdout_outputs").stream()
-                .map(node -> Fields.of(node, recorder.problems()))
-                .forEach(output -> output.done("event_recorder stdout output"));
-        recorder.items("webhook_outputs").stream()
-                .map(node -> Fields.of(node, recorder.problems()))
-                .forEach(EventRecorderReader::webhook);
-        recorder.items("kafka_outputs").stream()
-                .map(node -> Fields.of(node, recorder.problems()))
-                .forEach(EventRecorderReader::kafka);
-        recorder.done("event_recorder");
+    EventRecorderReader(Path folder) {
+        this.folder = folder;
     }
 
-    private static void file(Fields output) {
+    List<EventOutput> read(Fields recorder) {
+        var outputs = new ArrayList<EventOutput>();
+        outputs.addAll(each(recorder, "file", this::file));
+        outputs.addAll(each(recorder, "webhook", this::webhook));
+        outputs.addAll(each(recorder, "kafka", this::kafka));
+        outputs.addAll(each(recorder, "stdout", _ -> Optional.of(new EventOutput.Stdout())));
+        recorder.done("event_recorder");
+        return outputs;
+    }
+
+    private static List<EventOutput> each(
+            Fields recorder, String kind, Function<Fields, Optional<EventOutput>> reader) {
+        var outputs = new ArrayList<EventOutput>();
+        for (YamlNode item : recorder.items(kind + "_outputs")) {
+            Fields output = Fields.of(item, recorder.problems());
+            reader.apply(output).ifPresent(outputs::add);
+            output.done("event_recorder " + kind + " output");
+        }
+        return outputs;
+    }
+
+    private Optional<EventOutput> file(Fields output) {
         if (output.text("path", "").isEmpty()) {
             output.problem("path", "event_recorder file output requires a path");
         }
-        output.done("event_recorder file output");
+        return output.parsed("path", path -> new EventOutput.File(folder.resolve(path)));
     }
 
-    private static void webhook(Fields output) {
+    private Optional<EventOutput> webhook(Fields output) {
         String url = output.text("url", "");
         if (url.isEmpty()) {
             output.problem("url", "event_recorder webhook output requires a url");
         } else if (!isAbsolute(url)) {
             output.problem("url", "event_recorder webhook output requires an absolute http(s) url");
         }
-        output.node("http_config");
-        output.duration("timeout");
-        output.integer("workers");
-        output.integer("max_retries");
-        output.duration("retry_backoff");
-        output.duration("batch_flush_interval");
+        Duration timeout = positive(output, "timeout", Duration.ofSeconds(10));
+        int workers = positive(output, "workers", 4);
+        int attempts = positive(output, "max_retries", 3);
+        Duration backoff = positive(output, "retry_backoff", Duration.ofMillis(500));
+        Optional<EventOutput.Batch> batch = batch(output);
+        return TelemetryFields.read(
+                output,
+                List.of("http_config"),
+                rest ->
+                        new EventOutput.Webhook(
+                                WebUrl.http(url),
+                                new HttpConfigReader(folder)
+                                        .read(rest, "http_config", HttpSettings.DEFAULT),
+                                timeout,
+                                workers,
+                                attempts,
+                                backoff,
+                                batch));
+    }
+
+    private static Optional<EventOutput.Batch> batch(Fields output) {
+        Duration interval = positive(output, "batch_flush_interval", Duration.ofMillis(100));
         boolean batch = output.bool("batch").orElse(false);
         for (String size : BATCH_SIZES) {
             if (output.integer(size).filter(value -> value < 0).isPresent()) {
@@ -57,7 +92,13 @@ final class EventRecorderReader {
                 output.problem(size, BATCH + "require batch: true");
             }
         }
-        output.done("event_recorder webhook output");
+        return batch
+                ? Optional.of(
+                        new EventOutput.Batch(
+                                positive(output, "batch_max_events", 100),
+                                positive(output, "batch_max_bytes", 1 << 20),
+                                interval))
+                : Optional.empty();
     }
 
     /// `<secret>` stands for one in a configuration that was shown.
@@ -70,20 +111,34 @@ final class EventRecorderReader {
         }
     }
 
-    private static void kafka(Fields output) {
+    private Optional<EventOutput> kafka(Fields output) {
         if (output.texts("brokers").isEmpty()) {
             output.problem("brokers", "event_recorder kafka: brokers are required");
         }
         if (output.text("topic", "").isEmpty()) {
             output.problem("topic", "event_recorder kafka: a topic is required");
         }
-        output.text("client_id");
+        String clientId = output.text("client_id", "alertmanager");
         oneOf(output, "format", List.of("json", "protobuf"));
         oneOf(output, "acks", List.of("none", "leader", "all"));
         oneOf(output, "compression", List.of("", "none", "gzip", "snappy", "lz4", "zstd"));
-        output.integer("buffer_size");
-        output.node("tls_config");
-        output.done("event_recorder kafka output");
+        int bufferSize = positive(output, "buffer_size", 1024);
+        return TelemetryFields.read(
+                output,
+                List.of("tls_config"),
+                rest ->
+                        new EventOutput.Kafka(
+                                rest.texts("brokers"),
+                                rest.text("topic", ""),
+                                clientId,
+                                rest.text("format", "json").equals("protobuf"),
+                                rest.text("acks", "leader"),
+                                rest.text("compression", "none"),
+                                bufferSize,
+                                rest.node("tls_config")
+                                        .map(_ ->
+                                                new TlsReader(folder::resolve)
+                                                        .read(rest, "tls_config", Tls.DEFAULT))));
     }
 
     private static void oneOf(Fields output, String key, List<String> words) {
@@ -94,5 +149,16 @@ final class EventRecorderReader {
                                 key,
                                 "event_recorder kafka: unknown %s \"%s\", expected one of %s"
                                         .formatted(key, word, String.join(", ", words))));
+    }
+
+    private static int positive(Fields output, String key, int otherwise) {
+        return output.integer(key)
+                .filter(value -> value > 0)
+                .map(value -> Math.clamp(value, 1, Integer.MAX_VALUE))
+                .orElse(otherwise);
+    }
+
+    private static Duration positive(Fields output, String key, Duration otherwise) {
+        return output.duration(key).filter(Duration::isPositive).orElse(otherwise);
     }
 }

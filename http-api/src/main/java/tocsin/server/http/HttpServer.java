@@ -11,6 +11,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import jakarta.servlet.DispatcherType;
 
+import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.glassfish.jersey.CommonProperties;
@@ -34,7 +35,8 @@ public final class HttpServer implements AutoCloseable {
 
     /// Starts to listen and to answer, without encryption and to everybody.
     ///
-    /// @param resources JAX-RS resources, filters and providers, and [FastPathHandler]s
+    /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, and Jetty
+    ///   wrappers around all requests
     /// @throws Exception when an address cannot be had
     public static HttpServer start(
             HttpSettings settings, Collection<Object> resources, PrometheusRegistry metrics)
@@ -44,7 +46,8 @@ public final class HttpServer implements AutoCloseable {
 
     /// Starts to listen and to answer.
     ///
-    /// @param resources JAX-RS resources, filters and providers, and [FastPathHandler]s
+    /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, and Jetty
+    ///   wrappers around all requests
     /// @throws Exception when an address cannot be had
     public static HttpServer start(
             HttpSettings settings,
@@ -77,16 +80,20 @@ public final class HttpServer implements AutoCloseable {
         jersey.property(ServerProperties.LOCATION_HEADER_RELATIVE_URI_RESOLUTION_DISABLED, true);
         jersey.register(roles);
         jersey.register(new BodyLimits());
+        var wrappers = new ArrayList<Handler.Wrapper>();
         var handlers = new ArrayList<FastPathHandler>();
         for (Object resource : resources) {
             if (resource instanceof FastPathHandler handler) {
                 handlers.add(handler);
+            } else if (resource instanceof Handler.Wrapper wrapper) {
+                wrappers.add(wrapper);
             } else {
                 jersey.register(resource);
             }
         }
         var router = new FastPathRouter(settings.prefix(), handlers, roles, deadlines, bodies);
         Server jetty = new JettyFactory(settings, security, router, metrics).build(environment);
+        wrappers.forEach(jetty::insertHandler);
         jetty.start();
         return new HttpServer(jetty);
     }

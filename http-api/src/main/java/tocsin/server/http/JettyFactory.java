@@ -20,7 +20,10 @@ import org.eclipse.jetty.util.VirtualThreads;
 import org.eclipse.jetty.util.thread.ThreadPool;
 import org.eclipse.jetty.util.thread.VirtualThreadPool;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.Set;
 
@@ -140,6 +143,7 @@ final class JettyFactory extends AbstractServerFactory {
                         .orElseGet(HttpConnectorFactory::new);
         factory.setBindHost(address.getAddress().isAnyLocalAddress() ? null : host(address));
         factory.setPort(address.getPort());
+        factory.setInheritChannel(isInherited(address));
         factory.setMaxRequestHeaderSize(HEADERS);
         factory.setInputBufferSize(INPUT_BUFFER);
         factory.setIdleTimeout(IDLE);
@@ -149,5 +153,16 @@ final class JettyFactory extends AbstractServerFactory {
 
     private static String host(InetSocketAddress address) {
         return address.getAddress().getHostAddress();
+    }
+
+    /// Whether the process was started with a socket that listens on this port.
+    private static boolean isInherited(InetSocketAddress address) {
+        try {
+            return System.inheritedChannel() instanceof ServerSocketChannel socket
+                    && socket.getLocalAddress() instanceof InetSocketAddress bound
+                    && bound.getPort() == address.getPort();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

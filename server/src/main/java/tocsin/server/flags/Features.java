@@ -18,6 +18,7 @@ final class Features {
                     "auto-gomemlimit",
                     "auto-gomaxprocs",
                     "alert-names-in-metrics",
+                    "group-key-in-metrics",
                     "event-recorder",
                     "created-timestamp-zero-ingestion",
                     "promql-experimental-functions",

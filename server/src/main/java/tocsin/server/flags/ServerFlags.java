@@ -55,8 +55,18 @@ public class ServerFlags {
     @Option(
             names = "--enable-feature",
             paramLabel = "LIST",
-            description = "Experimental features, separated by commas.")
+            description = {
+                "Features, separated by commas.",
+                "Alerts: alert-names-in-metrics, receiver-name-in-metrics, group-key-in-metrics, classic-mode, utf8-strict-mode, event-recorder.",
+                "PromQL: promql-experimental-functions, promql-extended-range-selectors, promql-binop-fill-modifiers, promql-delayed-name-removal, use-start-timestamps, type-and-unit-labels, created-timestamp-zero-ingestion.",
+                "No effect: auto-gomemlimit and auto-gomaxprocs (the JVM follows container limits), promql-duration-expr (always on)."
+            })
     String features = "";
+
+    @Option(
+            names = "--auto-gomemlimit.ratio",
+            description = "No effect: set -XX:MaxRAMPercentage in TOCSIN_JAVA_OPTS.")
+    double memoryRatio = 0.9;
 
     @Option(names = "--query.lookback-delta", description = "How old a sample may be.")
     Duration lookback = Duration.ofMinutes(5);
@@ -97,7 +107,7 @@ public class ServerFlags {
     boolean version;
 
     @Option(
-            names = {"-h", "--help", "--help-long"},
+            names = {"-h", "--help", "--help-long", "--help-man"},
             usageHelp = true,
             description = "Show this help.")
     boolean help;

@@ -17,7 +17,8 @@ final class StorageFlags {
 
     @Option(
             names = "--data.maintenance-interval",
-            description = "Interval between garbage collections and snapshots.")
+            description =
+                    "No effect: each change is written at once, and logs are compacted as they grow.")
     Duration maintenance = Duration.ofMinutes(15);
 
     @Option(
@@ -53,7 +54,9 @@ final class StorageFlags {
     @Option(names = "--log.silences", negatable = true, description = "Log each silence change.")
     boolean logSilences;
 
-    @Option(names = "--alerts.gc-interval", description = "Interval between alert collections.")
+    @Option(
+            names = "--alerts.gc-interval",
+            description = "No effect: old alerts are removed every minute.")
     Duration gcInterval = Duration.ofMinutes(30);
 
     @Option(
@@ -112,7 +115,7 @@ final class StorageFlags {
 
     @Option(
             names = "--dispatch.maintenance-interval",
-            description = "Interval between collections of empty groups.")
+            description = "No effect: a group is removed as soon as it is empty.")
     Duration dispatchMaintenance = Duration.ofSeconds(30);
 
     @Option(

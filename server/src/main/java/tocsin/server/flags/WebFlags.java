@@ -4,6 +4,9 @@ import picocli.CommandLine.Option;
 
 import tocsin.url.WebUrl;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,18 +55,26 @@ final class WebFlags {
             description = "Take metrics of OpenTelemetry at /api/v1/otlp/v1/metrics.")
     boolean otlpReceiver;
 
-    @Option(names = "--web.systemd-socket", negatable = true, description = "Not supported.")
+    @Option(
+            names = "--web.systemd-socket",
+            negatable = true,
+            description =
+                    "Listen on the first socket that systemd passes. Without one, --web.listen-address applies.")
     boolean systemdSocket;
 
+    @Option(
+            names = "--web.ui-path",
+            paramLabel = "DIR",
+            description = "No effect: the web UI is built in.")
+    String uiPath = "";
+
     Options.Web options() {
-        if (systemdSocket) {
-            throw new IllegalArgumentException(
-                    "--web.systemd-socket is not supported: Java is handed no listening sockets;"
-                            + " use --web.listen-address");
-        }
+
         List<String> addresses = listen.isEmpty() ? List.of(":9093") : listen;
         return new Options.Web(
-                addresses.stream().map(WebFlags::address).toList(),
+                activatedSocket()
+                        .map(List::of)
+                        .orElseGet(() -> addresses.stream().map(WebFlags::address).toList()),
                 text(externalUrl).map(WebFlags::checkedUrl),
                 text(routePrefix),
                 ServerFlags.path(configFile),
@@ -71,6 +82,20 @@ final class WebFlags {
                 timeout,
                 adminApi,
                 otlpReceiver);
+    }
+
+    /// Java inherits a socket only as standard input, where the launcher moves it.
+    private Optional<HostPort> activatedSocket() {
+        try {
+            return systemdSocket
+                            && System.inheritedChannel() instanceof ServerSocketChannel socket
+                            && socket.getLocalAddress() instanceof InetSocketAddress bound
+                    ? Optional.of(
+                            new HostPort(bound.getAddress().getHostAddress(), bound.getPort()))
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new IllegalArgumentException("--web.systemd-socket: " + e.getMessage(), e);
+        }
     }
 
     private static HostPort address(String text) {

@@ -23,6 +23,7 @@ public final class Logging {
                     "org.hibernate",
                     "jakarta",
                     "io.netty",
+                    "org.apache.kafka",
                     "io.atomix",
                     "io.camunda");
 

@@ -4,6 +4,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 
 import tocsin.durable.DurableLog;
 import tocsin.mesh.Links;
@@ -11,6 +12,7 @@ import tocsin.mesh.Links;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoubleSupplier;
@@ -53,7 +55,28 @@ public final class ClusterMetrics {
                 .callback(gauge -> gauge.call(1, links.self()))
                 .register(registry);
         health(links);
+        updates("sent");
+        updates("received");
         comingsAndGoings(links);
+    }
+
+    /// Alertmanager gossips one message for each entry, so entries are the comparable count.
+    private void updates(String direction) {
+        String source = "tocsin_mesh_entries_" + direction;
+        CounterWithCallback.builder()
+                .name("alertmanager_cluster_messages_" + direction + "_total")
+                .help("Replicated entries " + direction + ".")
+                .labelNames("msg_type")
+                .callback(counter -> counter.call(sum(source), "update"))
+                .register(registry);
+    }
+
+    private double sum(String counter) {
+        return registry.scrape(name -> name.startsWith(counter)).stream()
+                .filter(CounterSnapshot.class::isInstance)
+                .flatMap(snapshot -> ((CounterSnapshot) snapshot).getDataPoints().stream())
+                .mapToDouble(CounterSnapshot.CounterDataPointSnapshot::getValue)
+                .sum();
     }
 
     private void health(Links links) {
@@ -119,6 +142,15 @@ public final class ClusterMetrics {
 
     /// The logs of maps, by name; the map may grow.
     public void logs(Map<String, DurableLog> logs) {
+        for (String map : List.of("silences", "nflog")) {
+            gauge(
+                    "alertmanager_" + map + "_snapshot_size_bytes",
+                    "Size of the " + map + " map on disk.",
+                    () ->
+                            Optional.ofNullable(logs.get(map))
+                                    .map(log -> (double) log.size())
+                                    .orElse(0.0));
+        }
         byMap("tocsin_log_size_bytes", "Bytes of a map's log.", logs, DurableLog::size);
         byMap(
                 "tocsin_log_lost_bytes",

@@ -1,9 +1,12 @@
 package tocsin.server.metrics;
 
 import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.version.Version;
 
 import java.time.Instant;
 
@@ -21,6 +24,7 @@ public final class ProcessMetrics {
         JvmMetrics.builder().register(registry);
         build(registry, "alertmanager_build", alertmanager);
         build(registry, "tocsin_build", version);
+        build(registry, "prometheus_build", Version.PROMETHEUS);
         reloadSuccess =
                 Gauge.builder()
                         .name("alertmanager_config_last_reload_successful")
@@ -31,6 +35,8 @@ public final class ProcessMetrics {
                         .name("alertmanager_config_last_reload_success_timestamp_seconds")
                         .help("Timestamp of the last successful configuration reload.")
                         .register(registry);
+        alias(registry, "prometheus_config_last_reload_successful", reloadSuccess);
+        alias(registry, "prometheus_config_last_reload_success_timestamp_seconds", reloadTime);
         configHash =
                 Gauge.builder()
                         .name("alertmanager_config_hash")
@@ -46,6 +52,15 @@ public final class ProcessMetrics {
     /// Rule files that are not used as they are.
     public void quarantined(int files) {
         quarantined.set(files);
+    }
+
+    /// One reload covers the routing configuration and the rules, so both programs' metrics agree.
+    private static void alias(PrometheusRegistry registry, String name, Gauge source) {
+        GaugeWithCallback.builder()
+                .name(name)
+                .help("The same as " + source.collect().getMetadata().getName() + ".")
+                .callback(gauge -> gauge.call(source.get()))
+                .register(registry);
     }
 
     private static void build(PrometheusRegistry registry, String name, String version) {

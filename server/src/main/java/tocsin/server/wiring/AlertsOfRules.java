@@ -4,7 +4,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
-import tocsin.pipeline.AlertPipeline;
 import tocsin.rules.AlertSink;
 
 import java.util.List;
@@ -28,7 +27,7 @@ public record AlertsOfRules(PipelinePart pipeline, AlertmanagersPart elsewhere)
     /// What does not get through is sent again after the resend delay.
     private void hand(List<Alert> alerts) {
         try {
-            pipeline.loop().execute(() -> put(alerts, pipeline.pipeline()));
+            pipeline.loop().execute(() -> put(alerts));
         } catch (RejectedExecutionException e) {
             LOG.atWarn()
                     .addKeyValue("alerts", alerts.size())
@@ -37,9 +36,10 @@ public record AlertsOfRules(PipelinePart pipeline, AlertmanagersPart elsewhere)
     }
 
     /// On the pipeline's loop, which nothing may wait on: a failure is told when it comes.
-    private static void put(List<Alert> alerts, AlertPipeline pipeline) {
+    private void put(List<Alert> alerts) {
         CompletableFuture<Integer> _ =
-                pipeline.put(alerts)
+                pipeline.telemetry()
+                        .ingest(alerts, () -> pipeline.pipeline().put(alerts))
                         .exceptionally(failure -> {
                             LOG.atWarn()
                                     .addKeyValue("err", failure)

@@ -29,6 +29,7 @@ import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.GaugeReading;
 import tocsin.server.metrics.LoopMetrics;
 import tocsin.server.metrics.ProcessMetrics;
+import tocsin.server.metrics.RequestMetrics;
 import tocsin.server.metrics.SelfScrape;
 import tocsin.server.reload.ConfigPart;
 import tocsin.server.replay.Replays;
@@ -101,8 +102,13 @@ public final class Assembly {
         var storages =
                 StoragesPart.open(options, config::own, external, store, lifecycle, registry);
         MeshPart mesh = MeshPart.open(options, home, lifecycle, registry);
+        var telemetry =
+                lifecycle.opened(
+                        "telemetry",
+                        new Telemetry(
+                                options, first.routing(), Assembly::hostName, network, registry));
         PipelinePart pipeline =
-                PipelinePart.create(options, first.routing(), mesh, lifecycle, registry);
+                PipelinePart.create(options, first.routing(), telemetry, mesh, lifecycle, registry);
         var elsewhere = AlertmanagersPart.open(options, own, lifecycle, registry);
         var alerts = new AlertsOfRules(pipeline, elsewhere);
         var joined = new RulesPart.Joined(storages.rules(), mesh, alerts);
@@ -118,6 +124,8 @@ public final class Assembly {
         var readiness = new HealthCheckRegistry();
         readiness.register("durability", new DurabilityCheck(mesh::trouble));
         List<Object> pages = pages(routes, external, new ControlPages(reloading, readiness));
+        pages.add(new RequestMetrics(settings(options.web()).prefix(), registry));
+        pages.add(telemetry.requestHandler());
         HttpServer http =
                 lifecycle.opened("http", listen(options.web(), security, pages, registry));
         SelfScraping scraping = scraping(store, registry, http, own.selfScrape());

@@ -16,6 +16,7 @@ import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Parts;
 import tocsin.silence.Silence;
 import tocsin.silence.SilenceRequest;
+import tocsin.silence.Silences;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +86,7 @@ public final class PipelineAlerting implements Alerting {
 
     @Override
     public int put(List<Alert> alerts) throws InterruptedException {
-        return answer(putting(alerts));
+        return answer(part.telemetry().ingest(alerts, () -> putting(alerts)));
     }
 
     private CompletableFuture<Integer> putting(List<Alert> alerts) {
@@ -266,7 +267,7 @@ public final class PipelineAlerting implements Alerting {
                         posted.createdBy(),
                         posted.comment(),
                         posted.annotations());
-        return switch (order(pipeline -> pipeline.silences().put(request))) {
+        return switch (order(pipeline -> store(pipeline.silences(), request))) {
             case tocsin.silence.SilenceAnswer.Stored(var id) -> new SilenceAnswer.Stored(id);
             case tocsin.silence.SilenceAnswer.Unknown() -> new SilenceAnswer.Unknown();
             case tocsin.silence.SilenceAnswer.Invalid(var why) -> new SilenceAnswer.Invalid(why);
@@ -275,7 +276,33 @@ public final class PipelineAlerting implements Alerting {
 
     @Override
     public boolean expireSilence(String id) throws InterruptedException {
-        return order(pipeline -> pipeline.silences().expire(id));
+        return order(pipeline -> expire(pipeline.silences(), id));
+    }
+
+    private CompletionStage<tocsin.silence.SilenceAnswer> store(
+            Silences silences, SilenceRequest request) {
+        Optional<Silence> before = request.id().flatMap(silences::get);
+        return silences.put(request)
+                .thenApply(answer -> {
+                    if (answer instanceof tocsin.silence.SilenceAnswer.Stored(var id)) {
+                        // An edit either updates the silence, or expires it and creates another.
+                        part.telemetry()
+                                .silenceChanged(before, request.id().flatMap(silences::get));
+                        if (!request.id().equals(Optional.of(id))) {
+                            part.telemetry().silenceChanged(Optional.empty(), silences.get(id));
+                        }
+                    }
+                    return answer;
+                });
+    }
+
+    private CompletionStage<Boolean> expire(Silences silences, String id) {
+        Optional<Silence> before = silences.get(id);
+        return silences.expire(id)
+                .thenApply(known -> {
+                    part.telemetry().silenceChanged(before, silences.get(id));
+                    return known;
+                });
     }
 
     @Override

@@ -12,6 +12,7 @@ import tocsin.loop.EventLoop;
 import tocsin.loop.LoopThread;
 import tocsin.notify.Peers;
 import tocsin.pipeline.AlertPipeline;
+import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
@@ -42,18 +43,25 @@ public final class PipelinePart {
 
     private final EventLoop loop;
     private final AlertPipeline pipeline;
+    private final Telemetry telemetry;
     private volatile AlertmanagerFile.Read config;
 
-    private PipelinePart(EventLoop loop, AlertPipeline pipeline, AlertmanagerFile.Read config) {
+    private PipelinePart(
+            EventLoop loop,
+            AlertPipeline pipeline,
+            AlertmanagerFile.Read config,
+            Telemetry telemetry) {
+        this.telemetry = telemetry;
         this.loop = loop;
         this.pipeline = pipeline;
         this.config = config;
     }
 
     /// A pipeline with what its maps recovered; it sends nothing until it is opened.
-    public static PipelinePart create(
+    static PipelinePart create(
             Options options,
             AlertmanagerFile.Read config,
+            Telemetry telemetry,
             MeshPart mesh,
             Lifecycle lifecycle,
             PrometheusRegistry registry)
@@ -63,6 +71,7 @@ public final class PipelinePart {
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("send-", 0).factory());
         lifecycle.opened("senders", senders::shutdownNow);
         LoopThread loop = lifecycle.opened("pipeline", new LoopThread("pipeline", LOOP_LIMIT));
+        PipelineConfig observed = telemetry.use(config);
         AlertPipeline pipeline =
                 loop.ask(() ->
                                 new AlertPipeline(
@@ -71,15 +80,16 @@ public final class PipelinePart {
                                                 senders,
                                                 mesh.replication(),
                                                 Peers.of(mesh.cluster(loop)),
-                                                history,
+                                                telemetry.observing(history),
                                                 () -> UUID.randomUUID().toString(),
                                                 new Random()),
                                         settings(options),
-                                        config.pipeline(),
+                                        observed,
                                         registry))
                         .join();
         lifecycle.opened("notifications", () -> leave(loop, pipeline, mesh));
-        return new PipelinePart(loop, pipeline, config);
+        telemetry.attach(loop, pipeline);
+        return new PipelinePart(loop, pipeline, config, telemetry);
     }
 
     /// Lets what is being told come to its end: what others would not know of they would tell
@@ -137,9 +147,10 @@ public final class PipelinePart {
 
     /// Replaces the configuration.
     public void use(AlertmanagerFile.Read read) {
+        PipelineConfig observed = telemetry.use(read);
         loop.ask(
                         () -> {
-                            pipeline.use(read.pipeline());
+                            pipeline.use(observed);
                             return read;
                         })
                 .join();
@@ -159,5 +170,9 @@ public final class PipelinePart {
     /// The pipeline, to be used on its loop only.
     public AlertPipeline pipeline() {
         return pipeline;
+    }
+
+    Telemetry telemetry() {
+        return telemetry;
     }
 }

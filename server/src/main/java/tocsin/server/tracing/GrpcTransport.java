@@ -1,0 +1,124 @@
+package tocsin.server.tracing;
+
+import org.eclipse.jetty.client.BytesRequestContent;
+import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.http2.client.HTTP2Client;
+import org.eclipse.jetty.http2.client.transport.HttpClientTransportOverHTTP2;
+import org.eclipse.jetty.io.ClientConnector;
+import org.eclipse.jetty.util.component.LifeCycle;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+
+import tocsin.config.TracingSettings;
+import tocsin.http.Network;
+import tocsin.http.Tls;
+import tocsin.http.TlsContexts;
+import tocsin.url.WebUrl;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import javax.net.ssl.SSLEngine;
+
+/// The unary gRPC call of OTLP: a length-prefixed message over HTTP/2, with the status in the
+/// trailers.
+final class GrpcTransport implements OtlpExporter.Transport {
+    private static final String METHOD =
+            "/opentelemetry.proto.collector.trace.v1.TraceService/Export";
+
+    private final TracingSettings settings;
+    private final Map<String, String> headers;
+    private final HttpClient client;
+
+    GrpcTransport(TracingSettings settings, Map<String, String> headers, Network network)
+            throws IOException, GeneralSecurityException {
+        this.settings = settings;
+        this.headers = headers;
+        var connector = new ClientConnector();
+        connector.setSelectors(1);
+        connector.setSslContextFactory(tls(settings.tls()));
+        client = new HttpClient(new HttpClientTransportOverHTTP2(new HTTP2Client(connector)));
+        client.setFollowRedirects(false);
+        client.setSocketAddressResolver((host, port, _, promise) -> {
+            try {
+                promise.succeeded(resolve(host, port, network));
+            } catch (IOException e) {
+                promise.failed(e);
+            }
+        });
+        LifeCycle.start(client);
+    }
+
+    private static List<InetSocketAddress> resolve(String host, int port, Network network)
+            throws IOException {
+        var addresses = new ArrayList<InetSocketAddress>();
+        for (InetAddress address : InetAddress.getAllByName(host)) {
+            network.destinations().check(address);
+            addresses.add(new InetSocketAddress(address, port));
+        }
+        return addresses;
+    }
+
+    private static SslContextFactory.Client tls(Tls tls)
+            throws IOException, GeneralSecurityException {
+        var factory =
+                new SslContextFactory.Client() {
+                    @Override
+                    public SSLEngine newSSLEngine(String host, int port) {
+                        return super.newSSLEngine(tls.serverName().orElse(host), port);
+                    }
+                };
+        factory.setSslContext(TlsContexts.of(tls));
+        factory.setIncludeProtocols(tls.versions().toArray(String[]::new));
+        return factory;
+    }
+
+    @Override
+    public void send(byte[] message) throws IOException, InterruptedException {
+        byte[] frame =
+                ByteBuffer.allocate(5 + message.length)
+                        .put((byte) (settings.gzip() ? 1 : 0))
+                        .putInt(message.length)
+                        .put(message)
+                        .array();
+        URI collector = settings.collector();
+        int port = WebUrl.port(collector);
+        // Set apart from the URL, because java.net.URI has no host names with underscores.
+        var request =
+                client.newRequest(collector.getScheme() + "://localhost" + METHOD)
+                        .host(WebUrl.host(collector).orElseThrow())
+                        .port(port < 0 ? 443 : port);
+        try {
+            var response =
+                    request.method("POST")
+                            .headers(fields -> headers.forEach(fields.put("te", "trailers")::put))
+                            .body(new BytesRequestContent(frame))
+                            .timeout(settings.timeout().toMillis(), TimeUnit.MILLISECONDS)
+                            .send();
+            String status =
+                    Objects.requireNonNullElse(response.getTrailers(), response.getHeaders())
+                            .get("grpc-status");
+            if (!"0".equals(status)) {
+                throw new IOException(
+                        "HTTP status " + response.getStatus() + ", gRPC status " + status);
+            }
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        LifeCycle.stop(client);
+    }
+}
