@@ -231,13 +231,21 @@ final class AlertmanagerFileTest {
     }
 
     @Test
-    void tracingIsCheckedAndOtherwiseIgnored() {
+    void tracingIsReadAndChecked() {
         String rest = "\nroute: {receiver: a}\nreceivers: [{name: a}]\n";
         assertThat(
                         read("tracing: {endpoint: 'here:4317', insecure: true}" + rest)
                                 .orElseThrow()
-                                .warnings())
-                .containsExactly("tracing is checked and otherwise ignored: no traces are sent");
+                                .tracing()
+                                .orElseThrow()
+                                .collector())
+                .hasToString("http://here:4317");
+        assertThat(
+                        read("tracing: {endpoint: 'here:4317', headers: {a: b}}" + rest)
+                                .orElseThrow()
+                                .tracing())
+                .isEmpty();
+        assertThat(problems.tolerated()).hasSize(1);
         assertThat(read("tracing: {client_type: udp, compression: zip}" + rest)).isEmpty();
         assertThat(problems.report())
                 .contains("expected tracing client type to be to be http or grpc, but got udp")

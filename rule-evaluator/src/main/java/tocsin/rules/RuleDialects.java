@@ -1,13 +1,14 @@
 package tocsin.rules;
 
+import tocsin.yaml.Fields;
+import tocsin.yaml.YamlNode;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tocsin.yaml.Fields;
-import tocsin.yaml.YamlNode;
 
 /// The keys that Thanos, Mimir and vmalert add to rule files. A key is accepted if its value asks
 /// for what Tocsin does anyway; otherwise the error names the dialect.
@@ -25,7 +26,8 @@ final class RuleDialects {
                     new Key(
                             "partial_response_strategy",
                             "Thanos",
-                            Set.of("", "warn"), "remove it, and turn partial responses off in the Thanos querier"),
+                            Set.of("", "warn"),
+                            "remove it, and turn partial responses off in the Thanos querier"),
                     new Key("source_tenants", "Mimir", Set.of(), STORAGES),
                     new Key("align_evaluation_time_on_interval", "Mimir", Set.of("false"), REMOVE),
                     new Key(

@@ -2,13 +2,15 @@ package tocsin.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+
 import tocsin.yaml.Problems;
+
+import java.time.Duration;
+import java.util.List;
 
 class RuleDocumentsTest {
     private static final String GROUPS = "groups: [{name: g, rules: [{alert: A, expr: up}, ~]}, ~]";

@@ -1,10 +1,5 @@
 package tocsin.promql.ast;
 
-import java.math.BigDecimal;
-import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
 import tocsin.duration.DurationText;
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
@@ -15,6 +10,12 @@ import tocsin.promql.ast.Expr.Cardinality;
 import tocsin.promql.ast.Expr.Extension;
 import tocsin.promql.ast.Expr.Matching;
 import tocsin.promql.ast.Expr.Modifiers;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
 
 /// Writes expressions as Prometheus does: what rules show, and what links are made of.
 public final class Printer {
@@ -104,7 +105,9 @@ public final class Printer {
                         .map(Printer::matcher)
                         .sorted(Labels.BYTE_ORDER)
                         .collect(Collectors.joining(","));
-        return matchers.isEmpty() && !selector.name().isEmpty() ? selector.name() : selector.name() + "{" + matchers + "}";
+        return matchers.isEmpty() && !selector.name().isEmpty()
+                ? selector.name()
+                : selector.name() + "{" + matchers + "}";
     }
 
     private static boolean isName(Matcher matcher, String name) {
