@@ -13,7 +13,6 @@ import tocsin.template.Templates;
 
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,8 +49,8 @@ public record TemplateWording(Templates templates, String externalUrl) implement
                 resolved ? "resolved" : "firing",
                 alert.labels(),
                 alert.annotations(),
-                alert.startsAt().atZone(ZoneOffset.UTC),
-                resolved ? Optional.of(alert.endsAt().atZone(ZoneOffset.UTC)) : Optional.empty(),
+                alert.zonedStart(),
+                resolved ? Optional.of(alert.zonedEnd()) : Optional.empty(),
                 alert.generatorUrl(),
                 alert.fingerprint().toString());
     }

@@ -11,8 +11,7 @@ import tocsin.template.TemplateData;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
@@ -27,9 +26,8 @@ public final class WebhookBody {
             new DateTimeFormatterBuilder()
                     .appendPattern("uuuu-MM-dd'T'HH:mm:ss")
                     .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
-                    .appendLiteral('Z')
-                    .toFormatter(Locale.ROOT)
-                    .withZone(ZoneOffset.UTC);
+                    .appendOffsetId()
+                    .toFormatter(Locale.ROOT);
 
     private final Notification notification;
     private final List<Alert> alerts;
@@ -97,8 +95,8 @@ public final class WebhookBody {
         json.writeStringField("status", resolved ? "resolved" : "firing");
         write(json, "labels", alert.labels());
         write(json, "annotations", alert.annotations());
-        json.writeStringField("startsAt", rfc3339(alert.startsAt()));
-        json.writeStringField("endsAt", resolved ? rfc3339(alert.endsAt()) : NEVER);
+        json.writeStringField("startsAt", rfc3339(alert.zonedStart()));
+        json.writeStringField("endsAt", resolved ? rfc3339(alert.zonedEnd()) : NEVER);
         json.writeStringField("generatorURL", alert.generatorUrl());
         json.writeStringField("fingerprint", alert.fingerprint().toString());
         json.writeEndObject();
@@ -113,7 +111,7 @@ public final class WebhookBody {
     }
 
     /// Formats with up to nine fractional digits and no trailing zeros.
-    private static String rfc3339(Instant at) {
+    private static String rfc3339(ZonedDateTime at) {
         return RFC3339_NANO.format(at);
     }
 }

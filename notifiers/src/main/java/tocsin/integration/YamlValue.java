@@ -35,7 +35,7 @@ final class YamlValue {
     static Optional<Tree> parse(String text) {
         var problems = new Problems();
         Optional<YamlNode> node = YamlReader.read("", text, problems);
-        if (!problems.isEmpty()) {
+        if (!problems.isEmpty() || !problems.warnings().isEmpty()) {
             return Optional.empty();
         }
         @Nullable Object value = node.map(YamlValue::of).orElse(null);

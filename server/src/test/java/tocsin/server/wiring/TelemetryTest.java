@@ -153,7 +153,7 @@ class TelemetryTest {
             await(events, "NOTIFY_REASON_ALL_ALERTS_RESOLVED");
         }
 
-        assertThat(received.get("/hook")).contains("2024-07-01");
+        assertThat(received.get("/hook")).contains("2024-07-01T12:00:00+08:00");
         assertThat(Files.readString(events))
                 .contains(
                         "alertmanagerStartupEvent",
