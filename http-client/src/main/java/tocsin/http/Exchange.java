@@ -71,7 +71,8 @@ final class Exchange implements Response.Listener {
         private List<String> credentials() {
             var credentials = new ArrayList<String>();
             for (HttpField header : headers) {
-                if (header.getHeader() == HttpHeader.AUTHORIZATION) {
+                if (header.getHeader() == HttpHeader.AUTHORIZATION
+                        || header.is("X-Amz-Security-Token")) {
                     String value = header.getValue();
                     credentials.add(value.substring(value.indexOf(' ') + 1));
                 }

@@ -452,4 +452,22 @@ final class HttpSenderTest {
                 .contains("cannot use secret ref without manager");
         assertThat(problems("{proxy_url: 'ftp://x'}")).contains("expected the URL of a proxy");
     }
+
+    @Test
+    void anEchoedAwsSessionTokenIsRedacted() throws Exception {
+        try (var sink = new Sink(Sink.echo(403))) {
+            var request =
+                    new HttpSender.Request(
+                            "POST",
+                            URI.create(sink.url()),
+                            body(),
+                            Map.of("X-Amz-Security-Token", "session"),
+                            Duration.ZERO);
+            assertThat(
+                            new HttpSender(HttpSettings.DEFAULT, TestNetworks.NETWORK)
+                                    .send(request)
+                                    .body())
+                    .contains("x-amz-security-token=<secret>");
+        }
+    }
 }

@@ -6,9 +6,11 @@ import tocsin.labels.Labels;
 import tocsin.yaml.YamlNode;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// A tree of templates, such as a webhook's `payload`. Keys and values are rendered, and each value
@@ -55,6 +57,28 @@ public final class Structured {
     /// empty value could be rejected or could select a default destination.
     public @Nullable Object renderPayload(Renderer render) throws WordingException {
         return expand(tree, render::textOrSummary);
+    }
+
+    /// Renders a map, and omits each field that has a failing template.
+    ///
+    /// @throws WordingException if such a field is one of `essential`
+    public Map<String, Object> renderFields(Renderer render, Set<String> essential)
+            throws WordingException {
+        Map<String, Object> fields = new TreeMap<>(Labels.BYTE_ORDER);
+        for (Map.Entry<String, Object> field : Json.object(tree).entrySet()) {
+            try {
+                fields.putAll(
+                        Json.object(
+                                expand(
+                                        Collections.singletonMap(field.getKey(), field.getValue()),
+                                        render::exact)));
+            } catch (WordingException e) {
+                if (essential.contains(field.getKey())) {
+                    throw e;
+                }
+            }
+        }
+        return fields;
     }
 
     /// Renders one string.

@@ -10,6 +10,7 @@ import tocsin.integration.WordingException;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,7 +43,9 @@ record IssueFields(JiraSettings settings, Renderer render) {
         if (!priority.isEmpty()) {
             fields.with("priority", Map.of("name", priority));
         }
-        settings.fields().renderMap(render).forEach(fields::with);
+        settings.fields()
+                .renderFields(render, Set.of("project", "issuetype", "security"))
+                .forEach(fields::with);
         return fields;
     }
 

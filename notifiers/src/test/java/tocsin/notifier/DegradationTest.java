@@ -314,4 +314,13 @@ final class DegradationTest {
                                 .getSimpleName())
                 .isEqualTo(expected);
     }
+
+    @Test
+    void aFailingJiraFieldIsOmittedUnlessItRestrictsAccess() throws Exception {
+        Sent optional = send("jira", "fields", "{team: {value: " + BROKEN + "}}", ONE);
+        assertThat(optional.field("team")).isEmpty();
+        assertThat(optional.reported()).startsWith("template_error");
+        assertThat(send("jira", "fields", "{security: " + BROKEN + "}", ONE).result())
+                .isInstanceOf(Refused.class);
+    }
 }

@@ -6,9 +6,11 @@ import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import tocsin.notify.Receiver;
 import tocsin.version.Version;
 
 import java.time.Instant;
+import java.util.List;
 
 /// What every process tells of itself: build, JVM, and how the last load of the configuration went.
 public final class ProcessMetrics {
@@ -16,12 +18,14 @@ public final class ProcessMetrics {
     private final Gauge reloadTime;
     private final Gauge configHash;
     private final Gauge quarantined;
+    private final DegradationMetrics degradations;
 
     /// Registers the metrics.
     ///
     /// @param alertmanager the version that clients of Alertmanager shall see
     public ProcessMetrics(PrometheusRegistry registry, String version, String alertmanager) {
         JvmMetrics.builder().register(registry);
+        degradations = new DegradationMetrics(registry);
         build(registry, "alertmanager_build", alertmanager);
         build(registry, "tocsin_build", version);
         build(registry, "prometheus_build", Version.PROMETHEUS);
@@ -82,5 +86,10 @@ public final class ProcessMetrics {
     /// A configuration was refused.
     public void refused() {
         reloadSuccess.set(0);
+    }
+
+    /// Counts the degraded notifications of newly loaded receivers.
+    public void watch(List<Receiver> receivers) {
+        receivers.forEach(degradations::watch);
     }
 }

@@ -159,6 +159,7 @@ public final class ConfigPart {
     /// All parts can use what was read: it is in force. Gives it back.
     public Loaded accept(Loaded loaded) {
         network.use(loaded.own().outgoing().destinations());
+        metrics.watch(loaded.routing().pipeline().receivers());
         current = Optional.of(loaded);
         metrics.loaded(Instant.now(), loaded.hash());
         refused = Optional.empty();
