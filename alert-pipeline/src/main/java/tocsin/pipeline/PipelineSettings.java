@@ -32,7 +32,7 @@ public record PipelineSettings(
                 Duration.ofHours(120),
                 Duration.ofHours(3),
                 Duration.ZERO,
-                Duration.ofSeconds(2),
+                Duration.ofSeconds(15),
                 new AlertLimits.Bounds(1_000_000, 0, false, () -> false),
                 0,
                 0,

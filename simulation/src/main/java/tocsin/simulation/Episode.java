@@ -13,14 +13,14 @@ final class Episode {
     private final String group;
     private final String instance;
     private final Instant start;
-    private Instant end;
+    private final Labels labels; private Instant end;
     private Optional<Instant> beginHeard = Optional.empty();
     private Optional<Instant> endHeard = Optional.empty();
 
     Episode(String group, String instance, Instant start) {
         this.group = group;
         this.instance = instance;
-        this.start = start;
+        this.start = start; this.labels = Labels.of("alertname", group, "instance", instance);
         this.end = start.plus(Duration.ofDays(1));
     }
 
@@ -32,7 +32,7 @@ final class Episode {
         return end;
     }
 
-    private boolean isOver() {
+    boolean isOver() {
         return end.isBefore(start.plus(Duration.ofDays(1)));
     }
 
@@ -52,7 +52,9 @@ final class Episode {
         return isOver() ? endHeard.isPresent() : beginHeard.isPresent();
     }
 
-    Instant start() {
+    Labels labels() { return labels; }
+
+Instant start() {
         return start;
     }
 
@@ -74,7 +76,7 @@ final class Episode {
 
     Alert alert(Instant until, Instant now) {
         return new Alert(
-                Labels.of("alertname", group, "instance", instance),
+                labels,
                 Labels.EMPTY,
                 start,
                 until,

@@ -86,7 +86,7 @@ public final class PageScenario {
             cluster.names().forEach(cluster::start);
         } else if (what == 6 && cuts) {
             broken();
-            isolate(anyone());
+            cluster.isolate(anyone());
         } else if (what == 7 && cuts) {
             broken();
             cluster.network.loss(chance.nextInt(3) * 0.1);
@@ -105,12 +105,7 @@ public final class PageScenario {
         broken.add(cluster.time.now());
     }
 
-    private void isolate(String name) {
-        for (String other : cluster.names()) {
-            cluster.network.cut(name, other);
-            cluster.network.cut(other, name);
-        }
-    }
+    
 
     /// Clocks are only ahead. By upstream's rule, an end that lies in the future of who hears of it
     /// gives way to a later one that was announced; senders say it again, and this one does not.

@@ -1,5 +1,7 @@
 package tocsin.simulation;
 
+import java.util.function.BiFunction;
+import java.util.Set;
 import tocsin.notify.Integration;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
@@ -34,7 +36,14 @@ final class PipelineCluster {
     private final Map<String, PipelineMember> live = new TreeMap<>();
     private final List<String> names;
 
-    PipelineCluster(long seed, int members) {
+    private final BiFunction<String, SimReceiver, PipelineConfig> config;
+private final Set<String> legacy;
+
+PipelineCluster(long seed, int members) { this(seed, members, PipelineCluster::config, Set.of()); }
+
+/// @param config gives the configuration of a member that starts
+/// @param legacy the members without protocol capabilities
+PipelineCluster(long seed, int members, BiFunction<String, SimReceiver, PipelineConfig> config, Set<String> legacy) { this.config = config; this.legacy = legacy;
         this.chance = new SplittableRandom(seed);
         this.network = new SimNetwork(time, chance.split());
         this.names = List.of("a", "b", "c", "d", "e").subList(0, members);
@@ -64,8 +73,7 @@ final class PipelineCluster {
                                     network,
                                     receiver,
                                     chance.split(),
-                                    PipelineCluster::config,
-                                    names.size());
+                                    config, names.size(), legacy);
                     return new PipelineMember(name, ground, disk(name), Duration.ZERO);
                 });
     }
@@ -77,7 +85,12 @@ final class PipelineCluster {
         }
     }
 
-    void advance(Duration span) {
+    /// Restarts all members with empty disks.
+void wipe() { names.forEach(this::crash); names.forEach(name -> disks.put(name, new SimDisk(time, chance.split()))); names.forEach(this::start); }
+
+void isolate(String name) { for (String other : names) { network.cut(name, other); network.cut(other, name); } }
+
+void advance(Duration span) {
         time.advance(span);
     }
 

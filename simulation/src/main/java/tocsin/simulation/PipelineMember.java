@@ -1,5 +1,7 @@
 package tocsin.simulation;
 
+import tocsin.mesh.Links;
+import java.util.Set;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
@@ -39,7 +41,7 @@ final class PipelineMember {
     private final String name;
     private final SimDisk disk;
     private final Skewed loop;
-    private final SimNetwork.Port links;
+    private final Links links;
     private final Mesh mesh;
     private final MemoryHistory history = new MemoryHistory(EVENTS);
     private final AlertPipeline pipeline;
@@ -57,7 +59,7 @@ final class PipelineMember {
             SimReceiver receiver,
             RandomGenerator chance,
             BiFunction<String, SimReceiver, PipelineConfig> config,
-            int members) {}
+            int members, Set<String> legacy) {}
 
     PipelineMember(String name, Ground ground, SimDisk disk, Duration skew) {
         this.name = name;
@@ -65,7 +67,7 @@ final class PipelineMember {
         this.disk = disk;
         this.begun = ground.time().now();
         this.loop = new Skewed(ground.time(), skew);
-        this.links = ground.network().plug(name, loop);
+        this.links = new ConfiguredLinks(ground.network().plug(name, loop), ground.members() - 1, ground.legacy());
         var registry = new PrometheusRegistry();
         this.mesh = new Mesh(links, disk, MeshTiming.defaults(), registry);
         this.pipeline =
@@ -104,14 +106,14 @@ final class PipelineMember {
     /// on its way already, or not.
     private void send(Runnable request) {
         sends++;
-        Duration way = Duration.ofMillis(1 + ground.chance().nextLong(60));
+        Duration way = Duration.ofMillis(1 + ground.chance().nextLong(ground.receiver().maxLatency().toMillis()));
         boolean hadLeft = ground.chance().nextBoolean();
         ground.time()
                 .after(
                         way,
                         () -> {
                             if (hadLeft || !loop.isDead()) {
-                                request.run();
+                                ground.receiver().serve(way, request);
                             }
                         });
     }

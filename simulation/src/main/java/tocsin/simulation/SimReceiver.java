@@ -16,7 +16,7 @@ import java.util.TreeSet;
 final class SimReceiver {
     private final SimLoop time;
     private final List<Page> pages = new ArrayList<>();
-    private Instant awayUntil = Instant.MIN;
+    private Instant awayUntil = Instant.MIN; private Duration maxLatency = Duration.ofMillis(60); private Duration latency = Duration.ZERO;
 
     /// One notification, as it arrived.
     ///
@@ -61,4 +61,14 @@ final class SimReceiver {
     List<Page> pages() {
         return pages;
     }
+
+Duration maxLatency() { return maxLatency; }
+
+void maxLatency(Duration max) { maxLatency = max; }
+
+/// Runs a request that has been in flight for `took`.
+void serve(Duration took, Runnable request) { latency = took; request.run(); }
+
+/// When the request that is being served left its sender.
+Instant requestStart() { return time.now().minus(latency); }
 }
