@@ -1,5 +1,6 @@
 package tocsin.alerts;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.loop.EventLoop;
 
 import java.time.Duration;
@@ -15,7 +16,7 @@ import java.util.function.Consumer;
 /// so what is written is renewed shortly before its time comes. Confined to the store's loop.
 final class LaterEnds {
     /// Clocks may differ by some of it.
-    private static final Duration BEFORE = Duration.ofSeconds(5);
+    private static final Duration BEFORE = ClusterTiming.DEFAULT.maxMemberClockSkew();
 
     private final EventLoop loop;
     private final Consumer<List<Tracked>> writing;

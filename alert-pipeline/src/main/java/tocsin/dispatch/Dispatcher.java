@@ -34,7 +34,7 @@ import java.util.Set;
 public final class Dispatcher implements AlertStore.Listener {
     private final Parts parts;
     private final DispatchMetrics metrics;
-    private final Map<GroupKey, Group> groups = new HashMap<>();
+    private final GroupIndex groups = new GroupIndex();
     private final Joined joined;
     private Route tree;
     private boolean open;
@@ -71,6 +71,7 @@ public final class Dispatcher implements AlertStore.Listener {
         this.metrics = new DispatchMetrics(registry, groups::size);
         this.joined = new Joined(parts.loop(), parts.recorder());
         parts.states().watch((key, _, after) -> after.ifPresent(state -> adopt(key, state)));
+        parts.notifications().route(tree, groups::routes);
         parts.alerts().listen(this);
         parts.alerts().forEach(alert -> place(alert, false, Before.NOTHING));
     }
@@ -93,8 +94,8 @@ public final class Dispatcher implements AlertStore.Listener {
     public void use(Route newTree) {
         Route oldTree = tree;
         tree = newTree;
-        Map<GroupKey, Group> before = new HashMap<>(groups);
-        groups.clear();
+        parts.notifications().route(newTree, groups::routes);
+        Map<GroupKey, Group> before = groups.clear();
         var held = new HashMap<Fingerprint, Set<GroupKey>>();
         Map<String, List<Group>> byRoute = new HashMap<>();
         before.values()
@@ -114,7 +115,7 @@ public final class Dispatcher implements AlertStore.Listener {
                             new Before(held.getOrDefault(id, Set.of()), Optional.of(oldTree)));
                 });
         before.forEach((id, group) -> {
-            if (!groups.containsKey(id) || group.isEmpty()) {
+            if (groups.get(id) == null || group.isEmpty()) {
                 group.arm(null);
                 groups.remove(id);
                 parts.notifications().forget(group.key(), id.receiver());
@@ -131,7 +132,7 @@ public final class Dispatcher implements AlertStore.Listener {
                         group.put(alert); // an end that is still owed, and only known here
                     }
                 });
-        groups.put(group.id(), group);
+        groups.add(group);
         if (group.hasten(parts.loop().now())) {
             parts.states().put(group.id(), group.state());
             arm(group);
@@ -221,7 +222,7 @@ public final class Dispatcher implements AlertStore.Listener {
         GroupState state = current.orElseGet(() -> GroupState.first(route, alert, known));
         boolean isNew = state.version() == 1 || current.isEmpty();
         var group = new Group(route, labels, state, isNew);
-        groups.put(id, group);
+        groups.add(group);
         if (here && !state.equals(known.orElse(null))) {
             parts.states().put(id, state);
         }
@@ -360,14 +361,15 @@ public final class Dispatcher implements AlertStore.Listener {
             Tracked known = parts.alerts().tracked(alert.fingerprint());
             place(known == null ? new Tracked(alert) : known, false, Before.NOTHING);
         }
-        List.copyOf(groups.values()).stream()
-                .filter(group -> groupKeys.contains(group.key()))
+        groupKeys.stream()
+                .flatMap(key -> groups.withKey(key).stream())
                 .forEach(group -> flush(group, parts.loop().now()));
     }
 
     private void end(Group group) {
         group.arm(null);
         groups.remove(group.id());
+        parts.notifications().groupEnded(group.key(), group.id().receiver());
         GroupState last = group.state();
         if (rank(group) == 0) {
             parts.states()

@@ -63,4 +63,9 @@ public record Basis(Optional<Versioned<SharedEntry>> entry, Set<Fingerprint> per
         return entry.map(before -> SharedEntry.after(before, word))
                 .orElseGet(() -> SharedEntry.first(word));
     }
+
+    /// The entry, with concurrent versions combined.
+    public Optional<LogEntry> last() {
+        return entry.map(known -> known.value().together());
+    }
 }

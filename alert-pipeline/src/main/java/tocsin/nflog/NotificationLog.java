@@ -5,6 +5,7 @@ import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
+import tocsin.replica.WriteResult;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// The memory that keeps one event to one page: before anyone tells anything, the log is asked;
@@ -97,12 +99,43 @@ public final class NotificationLog {
             Set<Fingerprint> resolved,
             Map<String, String> receiverData,
             Duration repeatInterval) {
-        Set<Fingerprint> owed = owed(basis, firing, resolved);
-        return write(
-                key,
-                basis,
-                new LogEntry(loop.now(), firing, resolved, owed, receiverData, Instant.EPOCH),
-                repeatInterval);
+        return map.put(
+                key, next(basis, delivered(basis, firing, resolved, receiverData), repeatInterval));
+    }
+
+    /// Like [#record], but reports how far the write got and does not wait for a stuck disk.
+    public CompletionStage<WriteResult> recordDelivery(
+            LogKey key,
+            Basis basis,
+            Set<Fingerprint> firing,
+            Set<Fingerprint> resolved,
+            Map<String, String> receiverData,
+            Duration repeatInterval) {
+        return map.write(
+                key, next(basis, delivered(basis, firing, resolved, receiverData), repeatInterval));
+    }
+
+    private LogEntry delivered(
+            Basis basis,
+            Set<Fingerprint> firing,
+            Set<Fingerprint> resolved,
+            Map<String, String> receiverData) {
+        return new LogEntry(
+                loop.now(),
+                firing,
+                resolved,
+                owed(basis, firing, resolved),
+                receiverData,
+                Instant.EPOCH);
+    }
+
+    /// Calls back for the key of each entry that still needs a resolved notification.
+    public void forEachUnresolved(Consumer<LogKey> action) {
+        map.forEach((key, entry) -> {
+            if (!entry.together().awaited().isEmpty()) {
+                action.accept(key);
+            }
+        });
     }
 
     /// Notes that a group let go of alerts whose end nobody was told: if they fire anew, it is
@@ -113,7 +146,7 @@ public final class NotificationLog {
                     Set<Fingerprint> owed = new HashSet<>(owed(basis, last.firing(), ended));
                     owed.addAll(last.letGo());
                     last.firing().stream().filter(ended::contains).forEach(owed::add);
-                    write(key, basis, last.saying(last.firing(), owed), repeatInterval);
+                    map.put(key, next(basis, last.saying(last.firing(), owed), repeatInterval));
                 });
     }
 
@@ -127,17 +160,16 @@ public final class NotificationLog {
                     Set<Fingerprint> owed = new HashSet<>(owed(basis, firing, Set.of()));
                     owed.addAll(last.letGo());
                     owed.addAll(anew);
-                    write(key, basis, last.saying(firing, owed), repeatInterval);
+                    map.put(key, next(basis, last.saying(firing, owed), repeatInterval));
                 });
     }
 
-    private CompletionStage<Void> write(
-            LogKey key, Basis basis, LogEntry word, Duration repeatInterval) {
+    private SharedEntry next(Basis basis, LogEntry word, Duration repeatInterval) {
         Duration kept =
                 word.awaited().isEmpty()
                         ? briefly(repeatInterval)
                         : briefly(repeatInterval).plus(longer(retention, REMEMBERED));
-        return map.put(key, basis.followedBy(word.until(loop.now().plus(kept))));
+        return basis.followedBy(word.until(loop.now().plus(kept)));
     }
 
     /// What was told so long ago that upstream's log would have forgotten it. It is remembered for

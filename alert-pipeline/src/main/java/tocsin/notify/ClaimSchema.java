@@ -44,7 +44,16 @@ public final class ClaimSchema implements MapSchema<LogKey, Claim> {
 
     @Override
     public Versioned<Claim> merge(Versioned<Claim> a, Versioned<Claim> b) {
-        return ORDER.compare(a, b) >= 0 ? a : b;
+        int order = ORDER.compare(a, b);
+        if (order == 0) {
+            return MapSchema.super.merge(a, b);
+        }
+        return order > 0 ? a : b;
+    }
+
+    @Override
+    public boolean isContended() {
+        return true;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package tocsin.notify;
 
 import tocsin.alert.Alert;
+import tocsin.cluster.ClusterTiming;
 import tocsin.loop.EventLoop;
 import tocsin.notify.DutySchema.Shift;
 import tocsin.replica.ReplicatedMap;
@@ -16,8 +17,6 @@ import java.util.Optional;
 /// the others know, and one with other routes, as during a rollout, may never form a group that is
 /// known here. Nobody leaves those the first word. Confined to the loop of its map.
 public final class Duty implements Peers {
-    /// How long others may need to hear that a member has begun.
-    private static final Duration HEARD_WITHIN = Duration.ofSeconds(3);
 
     private final Peers peers;
     private final ReplicatedMap<String, Shift> shifts;
@@ -74,7 +73,7 @@ public final class Duty implements Peers {
 
     @Override
     public boolean isAnyBeginning() {
-        Instant before = loop.now().minus(HEARD_WITHIN);
+        Instant before = loop.now().minus(ClusterTiming.DEFAULT.syncTimeout());
         return live().stream()
                 .flatMap(member -> shifts.get(member).stream())
                 .anyMatch(shift -> !shift.begun() || shift.since().isAfter(before));

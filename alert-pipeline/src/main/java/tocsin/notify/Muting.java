@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The stages that mute, in upstream's order: an alert goes by the first that mutes it.
 public final class Muting {
@@ -67,27 +68,7 @@ public final class Muting {
     ///
     /// @param passed the alerts that nothing mutes
     /// @param muted the others, by cause, and then by what muted them, such as ids of silences
-    public record Result(List<Alert> passed, Map<Cause, Map<List<String>, List<Alert>>> muted) {
-        /// Those that were muted and have ended.
-        List<MutedEnd> mutedEnds(Instant wall) {
-            var ends = new ArrayList<MutedEnd>();
-            muted.forEach((cause, by) ->
-                    by.forEach((what, alerts) ->
-                            alerts.stream()
-                                    .filter(alert -> alert.isResolved(wall))
-                                    .map(end -> new MutedEnd(end, cause, what))
-                                    .forEach(ends::add)));
-            return ends;
-        }
-    }
-
-    /// The end of an alert that something mutes.
-    record MutedEnd(Alert alert, Cause cause, List<String> by) {
-        /// What mutes it, for people.
-        String words() {
-            return cause.words(by);
-        }
-    }
+    public record Result(List<Alert> passed, Map<Cause, Map<List<String>, List<Alert>>> muted) {}
 
     /// Stages in order.
     public Muting(List<MuteStage> stages) {
@@ -113,5 +94,16 @@ public final class Muting {
             left = passed;
         }
         return new Result(left, muted);
+    }
+
+    /// Describes the first thing that mutes an alert on a route, if anything does.
+    Optional<String> mutedBy(Alert alert, Route route, Instant nominal, Instant wall) {
+        for (MuteStage stage : stages) {
+            List<String> by = stage.mutedBy(alert, route, nominal, wall);
+            if (!by.isEmpty()) {
+                return Optional.of(stage.cause().words(by));
+            }
+        }
+        return Optional.empty();
     }
 }

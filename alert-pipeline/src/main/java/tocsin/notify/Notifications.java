@@ -5,7 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
-import tocsin.history.Event;
+import tocsin.cluster.ClusterTiming;
 import tocsin.history.Recorder;
 import tocsin.incident.Escalations;
 import tocsin.labels.Fingerprint;
@@ -13,7 +13,14 @@ import tocsin.loop.EventLoop;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.NotificationLog;
-import tocsin.notify.Ears.Ear;
+import tocsin.notify.delivery.DeliveryEvent;
+import tocsin.notify.delivery.DeliveryListener;
+import tocsin.notify.delivery.DeliveryMachine;
+import tocsin.notify.delivery.DeliveryState;
+import tocsin.notify.delivery.RetryState;
+import tocsin.notify.delivery.SendFailure;
+import tocsin.notify.plan.Plan;
+import tocsin.outbox.Desk;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.outbox.OutboxTerms;
@@ -21,39 +28,46 @@ import tocsin.outbox.Pauses;
 import tocsin.outbox.Place;
 import tocsin.outbox.Terms;
 import tocsin.replica.ReplicatedMap;
+import tocsin.routing.Route;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/// Takes flushed groups through everything that mutes, and sends a courier to each integration of
-/// the receiver. Confined to one loop.
+/// The entry point of delivery. Keeps one [DeliveryRunner] for each group and integration with
+/// something to send, and turns flushes, reloads and replicated changes into their events. Confined
+/// to one loop.
 public final class Notifications {
-    private final Surroundings with;
-    private final Duration remembered;
-    private final Desks desks;
-    private final Map<LogKey, Courier> under = new HashMap<>();
-
-    /// Since when an integration is owed what nobody told it yet. A member waits for the ones
-    /// before it from then on, and not anew with each flush: else, with a short group interval, it
-    /// would wait for ever for one that is alive and cannot send.
-    private final Map<LogKey, Instant> owed = new HashMap<>();
-
+    private final EventLoop loop;
+    private final Peers peers;
+    private final RandomGenerator random;
+    private final Mailbox mailbox;
+    private final NotifyMetrics metrics;
+    private final DeliveryStore store;
+    private final TargetResolver targets;
+    private final Sender sender;
+    private final DestinationQueues queues;
+    private final OrphanSweeper orphans;
+    private final DeliveryEventRecorder recorder;
+    private final DeliveryRunner.Owner owner = new RunnerOwner();
+    private final Map<LogKey, DeliveryRunner> runners = new LinkedHashMap<>();
+    private final List<DeliveryListener> listeners = new ArrayList<>();
+    private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private Function<String, List<Route>> liveRoutes = _ -> List.of();
     private Consumer<Letters.Entry> reviver = _ -> {};
-    private Rules rules =
-            new Rules(new Muting(List.of()), Map.of(), RouteLabels.VERBATIM, OutboxTerms.DEFAULT);
-    private Ears ears;
+    private boolean shuttingDown;
 
-    /// What the configuration says; replaced whole by a reload.
+    /// The configuration, which a reload replaces.
     ///
     /// @param receivers by name
     public record Rules(
@@ -62,13 +76,13 @@ public final class Notifications {
             RouteLabels routeLabels,
             OutboxTerms outbox) {}
 
-    /// What it stands on.
+    /// Dependencies.
     ///
-    /// @param senders runs sends, which block
-    /// @param alerts what this member has heard of an alert
-    /// @param remembered for how long alerts are known that are over
-    /// @param chance spreads pauses
-    /// @param peerStep how long each member waits for the one before it
+    /// @param senders runs the blocking sends
+    /// @param alerts the newest known version of an alert
+    /// @param remembered how long resolved alerts are kept
+    /// @param chance the source of backoff jitter
+    /// @param peerStep the peer timeout
     public record Parts(
             EventLoop loop,
             Executor senders,
@@ -84,302 +98,347 @@ public final class Notifications {
             RandomGenerator chance,
             Duration peerStep) {}
 
-    /// Notifications without rules yet.
+    /// Creates an instance without receivers; see [#use].
     public Notifications(Parts parts, PrometheusRegistry registry) {
-        var metrics = new NotifyMetrics(registry);
-        var claims = new Claims(parts.claims(), parts.loop(), parts.peers(), metrics::unheard);
-        this.with =
-                new Surroundings(
-                        parts.loop(),
-                        parts.senders(),
-                        parts.peers(),
+        this.loop = parts.loop();
+        this.peers = parts.peers();
+        this.random = parts.chance();
+        this.mailbox = new Mailbox(loop);
+        this.metrics = new NotifyMetrics(registry);
+        var leases =
+                new SendLeases(
+                        parts.claims(),
                         parts.log(),
-                        claims,
+                        peers,
+                        loop,
+                        ClusterTiming.DEFAULT.withPeerTimeout(parts.peerStep()));
+        this.store =
+                new DeliveryStore(
+                        loop,
+                        parts.log(),
                         parts.letters(),
-                        parts.pauses(),
+                        leases,
                         parts.escalations(),
-                        parts.recorder(),
                         parts.alerts(),
-                        metrics,
-                        parts.chance(),
-                        parts.peerStep(),
-                        owed,
-                        new Farewell());
-        this.remembered = parts.remembered();
-        this.desks = new Desks(with);
-        this.ears = new Ears(with, rules);
-        parts.letters().open().forEach(entry -> owed.put(entry.key(), entry.letter().since()));
-        claims.listen(this::reconsider);
-        parts.log().listen(this::heard);
-        parts.letters().listen(this::decided);
-        parts.peers().watch(() -> parts.loop().surely(this::peersChanged));
+                        parts.remembered());
+        this.targets = new TargetResolver(store, this::pendingSince);
+        this.sender =
+                new Sender(loop, parts.senders(), mailbox, metrics, parts.letters().metrics());
+        this.queues = new DestinationQueues(sender, parts.pauses(), peers);
+        this.orphans =
+                new OrphanSweeper(
+                        store,
+                        targets,
+                        peers,
+                        this::hasGroup,
+                        (target, flush) -> offer(target, flush, _ -> {}));
+        this.recorder = new DeliveryEventRecorder(loop, parts.recorder(), metrics);
+        leases.watchPeers(key -> {
+            orphans.watch(key);
+            post(key, new DeliveryEvent.Changed());
+        });
+        parts.log().listen(this::logChanged);
+        parts.letters().listen(this::entryChanged);
+        peers.watch(() -> loop.surely(() -> postAll(new DeliveryEvent.Changed())));
     }
 
-    private boolean isKnown(Fingerprint alert) {
-        return with.alerts().apply(alert) != null;
+    /// Sets the routing tree.
+    ///
+    /// @param groups gives the routes that have a group with a given key
+    public void route(Route tree, Function<String, List<Route>> groups) {
+        targets.use(tree);
+        liveRoutes = groups;
     }
 
-    /// Begins to tell nothing any more. Completes on the loop, once what was being told is written
-    /// down and known to another member, if there is one: only then may this one leave.
+    /// Starts to deliver what is outstanding for groups that no longer exist.
+    public void open() {
+        orphans.open();
+    }
+
+    /// Starts no further send. Completes on the loop once the sends in flight are recorded, so that
+    /// no peer repeats them.
     public CompletionStage<Void> leave() {
-        return with.farewell().say();
+        shuttingDown = true;
+        postAll(new DeliveryEvent.Shutdown());
+        checkDrained();
+        return drained;
     }
 
-    /// Makes the series of integrations exist.
+    private void checkDrained() {
+        if (shuttingDown && runners.isEmpty()) {
+            drained.complete(null);
+        }
+    }
+
+    /// Initializes the metric series of these integrations.
     public void expect(List<String> integrations) {
-        integrations.forEach(with.metrics()::expect);
+        integrations.forEach(metrics::expect);
     }
 
-    /// Who makes a group speak again about which there is a letter and no courier.
+    /// Sets the callback that flushes a group when its outbox entry is retried manually.
     public void revive(Consumer<Letters.Entry> by) {
         reviver = by;
     }
 
-    /// Replaces the rules. What is under way goes on by the new ones; what has nowhere to go any
-    /// more ends.
+    /// Adds an observer of all deliveries.
+    public void listen(DeliveryListener listener) {
+        listeners.add(listener);
+    }
+
+    /// Replaces the configuration. Pending deliveries continue under it, unless their integration
+    /// was removed.
     public void use(Rules newRules) {
-        rules = newRules;
-        ears = new Ears(with, newRules);
-        with.escalations().use(newRules.outbox());
-        Map<Place, Integration> places = new HashMap<>();
-        for (Receiver receiver : newRules.receivers().values()) {
-            for (Integration each : receiver.integrations()) {
-                places.put(new Place(receiver.name(), each.name(), each.index()), each);
+        use(newRules, () -> {});
+    }
+
+    /// Replaces the configuration and runs `regroup`. No delivery sees the state between the two.
+    public void use(Rules newRules, Runnable regroup) {
+        mailbox.execute(() -> {
+            targets.use(newRules);
+            store.escalations().use(newRules.outbox());
+            runners.forEach((key, runner) -> runner.reload(targets.find(key)));
+            queues.use(newRules);
+            regroup.run();
+            orphans.watchAll();
+        });
+    }
+
+    /// Delivers a flush to its targets, and calls `done` once when all have finished.
+    public void tell(Flush flush, Consumer<Outcome> done) {
+        mailbox.execute(() -> {
+            recorder.muted(flush, targets.rules().muting().apply(flush, loop.now()));
+            List<DeliveryTarget> all = targets.of(flush);
+            if (all.isEmpty()) {
+                done.accept(Outcome.DONE);
+                return;
             }
+            var outcomes = new AllOf(all.size(), done);
+            all.forEach(target -> offer(target, flush, outcomes::accept));
+        });
+    }
+
+    private void offer(DeliveryTarget target, Flush flush, Consumer<Outcome> done) {
+        mailbox.execute(() -> accept(target, new PendingFlush(flush, target.role(), done), List.of()));
+    }
+
+    /// @param late resolved alerts that the target must also be sent as firing
+private void accept(DeliveryTarget target, PendingFlush flush, List<Alert> late) {
+        LogKey key = target.key();
+        store.recordRefired(key, flush.flush());
+        DeliveryEvent event = new DeliveryEvent.Flushed();
+        DeliveryRunner runner = runners.get(key);
+        if (runner == null) {
+            Optional<Letter> entry =
+                    store.outbox().open(key).filter(found -> continues(found, flush.flush()));
+            RetryState retry =
+                    entry.map(found -> new RetryState(found.since(), found.attempts()))
+                            .orElseGet(() -> new RetryState(loop.now(), 0));
+            runner =
+                    new DeliveryRunner(
+                            target,
+                            new PendingNotification(key, flush, store, targets),
+                            retry,
+                            queues.of(key).orElseThrow(),
+                            store,
+                            sender,
+                            owner);
+            runners.put(key, runner);
+            event = entry.flatMap(Notifications::recovery).orElse(event);
+        } else if (runner.pending().add(flush)) {
+            store.outbox().metrics().merged(Place.of(key));
+            recorder.superseded(key);
         }
-        for (Courier courier : List.copyOf(under.values())) {
-            Integration there = places.get(Place.of(courier.key()));
-            if (there == null) {
-                with.letters().settle(courier.key());
-                courier.stop(true);
-            } else {
-                courier.use(there, newRules);
-            }
-        }
-        // Only now: whoever waits for the old destination shall speak to the new one.
-        desks.use(newRules.outbox(), places);
+        runner.pending().addLate(late);
+        runner.handle(event);
     }
 
-    /// Groups that this member, before a crash, had set out to tell of and did not write down as
-    /// told.
-    public List<String> unfinished() {
-        return with.claims().unfinished(with.log()::stamp).stream().map(LogKey::group).toList();
+    /// A new outage does not inherit the deadline of an earlier one's dead letter.
+    private boolean continues(Letter entry, Flush flush) {
+        return entry.state() != Letter.State.DEAD
+                || !entry.isAllResolved()
+                || flush.alerts().stream().allMatch(alert -> alert.isResolved(loop.now()));
     }
 
-    /// What keeps a group from being told to an integration now, if something is to be told.
-    public Optional<String> waitsFor(LogKey key) {
-        return Optional.ofNullable(under.get(key)).map(Courier::waitsFor);
+    private static Optional<DeliveryEvent> recovery(Letter entry) {
+        return entry.state() == Letter.State.PENDING && entry.attempts() > 0
+                ? Optional.of(
+                        new DeliveryEvent.Recovered(
+                                new SendFailure(
+                                        SendFailure.Kind.RETRYABLE,
+                                        entry.reason(),
+                                        entry.cause(),
+                                        Duration.ZERO)))
+                : Optional.empty();
     }
 
-    /// Who is told while a receiver cannot be.
-    public Optional<Terms.Fallback> fallback(String receiver) {
-        return ears.fallback(receiver);
+    /// Also hands over the primary's late alerts that fired since the fallback was last notified.
+private void offerToFallback(DeliveryTarget fallback, Flush flush, List<Alert> late) {
+Instant notified = store.log().last(fallback.key()).map(LogEntry::at).orElse(Instant.MIN);
+List<Alert> unseen = late.stream().filter(alert -> alert.startsAt().isAfter(notified)).toList();
+mailbox.execute(() -> accept(fallback, new PendingFlush(flush, fallback.role(), _ -> {}), unseen)); }
+
+    /// Plans the deliveries of a group again, because a peer has made the newer flush `version`.
+    public void overtake(String groupKey, String receiver, long version) {
+        targets.all(groupKey, receiver)
+                .forEach(target -> post(target.key(), new DeliveryEvent.Changed()));
     }
 
-    /// How it stands with all destinations.
-    public List<Destination> destinations() {
-        return desks.all();
-    }
-
-    /// Whether somebody of a receiver was told that an alert fires, or may have been, and not that
-    /// it ended.
-    public boolean isOwed(String group, String receiver, Fingerprint alert) {
-        Receiver found = rules.receivers().get(receiver);
-        return found != null
-                && found.integrations().stream()
-                        .map(each -> each.key(group, receiver))
-                        .anyMatch(key -> with.basis(key).open().contains(alert));
-    }
-
-    /// What was told.
-    public NotificationLog log() {
-        return with.log();
-    }
-
-    /// The letters of all members.
-    public Letters letters() {
-        return with.letters();
-    }
-
-    private void reconsider(LogKey key) {
-        Courier courier = under.get(key);
-        if (courier != null) {
-            courier.proceed();
+    /// Reports that a reload removed a group. Its undelivered firing alerts are left to their new
+    /// routes. Alerts that it has notified are still resolved under its key.
+    public void forget(String groupKey, String receiver) {
+        List<Route> remaining = liveRoutes.apply(groupKey);
+        for (DeliveryTarget target : targets.all(groupKey, receiver)) {
+            runner(target.key())
+                    .ifPresent(runner -> {
+                        runner.pending().retire(flush -> remaining.stream().noneMatch(flush::isOf));
+                        runner.post(new DeliveryEvent.Flushed());
+                    });
         }
     }
 
-    private void peersChanged() {
-        List.copyOf(under.values()).forEach(Courier::proceed);
+    /// Reports that a group has become empty.
+    public void groupEnded(String groupKey, String receiver) {
+        targets.all(groupKey, receiver).forEach(target -> orphans.watch(target.key()));
     }
 
-    /// Somebody decided something about a letter.
-    private void decided(LogKey key, Letter letter) {
-        switch (letter.state()) {
-            case ASKED -> {
-                desks.of(key).hurry();
-                owed.put(key, letter.since());
-                Courier courier = under.get(key);
-                if (courier == null) {
-                    reviver.accept(new Letters.Entry(key, letter));
-                } else {
-                    courier.asked();
-                }
-            }
-            case DROPPED -> reconsider(key);
+    private boolean hasGroup(LogKey key) {
+        return liveRoutes.apply(key.group()).stream()
+                .anyMatch(route -> targets.reaches(route, key));
+    }
+
+    private void logChanged(LogKey key, LogEntry entry) {
+        orphans.watch(key);
+        String writer = store.log().teller(key);
+        if (!writer.equals(peers.self())) {
+            recorder.deliveredByPeer(key, entry, writer);
+            post(key, new DeliveryEvent.PeerDelivered());
+        } else if (state(key)
+                .filter(state -> state.phase() instanceof DeliveryState.Recording)
+                .isEmpty()) {
+            // An older entry of a peer was merged into this member's.
+            post(key, new DeliveryEvent.Changed());
+        }
+    }
+
+    private void entryChanged(LogKey key, Letter entry) {
+        orphans.watch(key);
+        switch (entry.state()) {
+            case ASKED -> mailbox.execute(() -> retry(key, entry));
+            case DROPPED -> post(key, new DeliveryEvent.Changed());
             case PENDING, DEAD, SETTLED -> {}
         }
     }
 
-    /// Tells a flush to all integrations of its receiver, and of the one that stands in for it;
-    /// `done` hears once, when all are done.
-    public void tell(Flush flush, Consumer<Outcome> done) {
-        Instant now = with.loop().now();
-        Muting.Result result = rules.muting().apply(flush, now);
-        note(flush, result, now);
-        List<Ear> told = ears.of(flush, now);
-        if (told.isEmpty()) {
-            done.accept(Outcome.DONE);
-            return;
-        }
-        var all = new AllOf(told.size(), done);
-        for (Ear ear : told) {
-            send(task(flush, ear, all::accept));
+    private void retry(LogKey key, Letter entry) {
+        queues.of(key).ifPresent(Desk::hurry);
+        if (runners.containsKey(key)) {
+            post(key, new DeliveryEvent.ManualRetry());
+        } else {
+            reviver.accept(new Letters.Entry(key, entry));
+            orphans.check(key);
         }
     }
 
-    private Task task(Flush flush, Ear ear, Consumer<Outcome> done) {
-        new Episodes(with, flush, ear.key()).begun();
-        return new Task(
-                flush,
-                ear.key(),
-                ear.integration(),
-                with.basis(ear.key()).of(this::isKnown, with.loop().now().minus(remembered)),
-                ear.step(),
-                rules,
-                false,
-                done);
+    private void post(LogKey key, DeliveryEvent event) {
+        runner(key).ifPresent(runner -> runner.post(event));
     }
 
-    private void send(Task task) {
-        LogKey key = task.key();
-        Courier there = under.get(key);
-        if (there != null) {
-            there.take(task);
-            return;
+    private void postAll(DeliveryEvent event) {
+        List.copyOf(runners.values()).forEach(runner -> runner.post(event));
+    }
+
+    private Optional<DeliveryRunner> runner(LogKey key) {
+        return Optional.ofNullable(runners.get(key));
+    }
+
+    private Optional<Instant> pendingSince(LogKey key) {
+        return state(key)
+                .map(state -> state.retry().since())
+                .or(() -> store.outbox().open(key).map(Letter::since));
+    }
+
+    /// The groups for which this member took a lease and recorded no delivery, as after a crash.
+    public List<String> unfinished() {
+        return store.leases().unrecorded().stream()
+                .filter(store.leases()::isLastHolder)
+                .map(LogKey::group)
+                .toList();
+    }
+
+    /// The state of a delivery on this member; empty if it is idle.
+    public Optional<DeliveryState> state(LogKey key) {
+        return runner(key).map(DeliveryRunner::state);
+    }
+
+    /// Why a pending notification has not been delivered yet. Empty for a dead letter.
+    public Optional<String> waitsFor(LogKey key) {
+        return state(key)
+                .filter(state -> !(state.phase() instanceof DeliveryState.DeadLettered))
+                .map(DeliveryState::text);
+    }
+
+    /// The fallback of a receiver.
+    public Optional<Terms.Fallback> fallback(String receiver) {
+        return targets.fallback(receiver);
+    }
+
+    /// The health and queue of every integration.
+    public List<Destination> destinations() {
+        return queues.all();
+    }
+
+    /// Whether a receiver has, or may have, seen an alert firing and not resolved.
+    public boolean isOwed(String group, String receiver, Fingerprint alert) {
+        return targets.primaries(group, receiver).stream()
+                .anyMatch(target -> store.snapshot(target.key()).open().contains(alert));
+    }
+
+    /// The notification log.
+    public NotificationLog log() {
+        return store.log();
+    }
+
+    /// The outbox of the cluster.
+    public Letters letters() {
+        return store.outbox();
+    }
+
+    private final class RunnerOwner implements DeliveryRunner.Owner {
+        @Override
+        public boolean isShuttingDown() {
+            return shuttingDown;
         }
-        Instant since = owed.computeIfAbsent(key, _ -> with.loop().now());
-        Effort.Owed before = Effort.Owed.since(since, with.letters().open(key));
-        var courier = new Courier(with, desks.of(key), task, before, home());
-        under.put(key, courier);
-        courier.begin();
-    }
 
-    private Home home() {
-        return new Home() {
-            @Override
-            public void ended(Courier courier, Outcome outcome) {
-                if (outcome == Outcome.DONE) {
-                    owed.remove(courier.key());
-                }
-                under.remove(courier.key(), courier);
+        @Override
+        public double jitter() {
+            return random.nextDouble();
+        }
+
+        @Override
+        public void startFallback(LogKey key, Flush flush, List<Alert> late) {
+            List<DeliveryTarget> fallbacks = targets.fallbacks(key.group(), key.receiver());
+            if (!fallbacks.isEmpty()) {
+                store.outbox().metrics().fellBack(Place.of(key));
             }
-
-            @Override
-            public void overdue(Courier courier) {
-                fallBack(courier);
-            }
-        };
-    }
-
-    private void fallBack(Courier courier) {
-        Flush flush = courier.task().flush();
-        if (!courier.key().receiver().equals(flush.route().receiver())) {
-            return; // one that stands in for another has nobody to stand in for it
+            fallbacks.forEach(target -> offerToFallback(target, flush, late));
         }
-        ears.fallback(courier.key().receiver())
-                .ifPresent(fallback -> {
-                    with.letters().metrics().fellBack(Place.of(courier.key()));
-                    for (Ear ear : ears.of(flush.key(), fallback.receiver())) {
-                        if (!under.containsKey(ear.key())) {
-                            send(task(flush, ear, _ -> {}));
-                        }
-                    }
-                });
-    }
 
-    private void note(Flush flush, Muting.Result result, Instant now) {
-        var events = new ArrayList<Event>();
-        result.muted()
-                .forEach((cause, by) -> {
-                    int count = by.values().stream().mapToInt(List::size).sum();
-                    with.metrics().muted(cause, count);
-                    by.forEach(
-                            (what, alerts) -> events.add(muted(flush, cause, what, alerts, now)));
-                });
-        with.recorder().stands(flush.key(), flush.route().receiver(), events);
-    }
-
-    private static Event muted(
-            Flush flush, Muting.Cause cause, List<String> by, List<Alert> alerts, Instant now) {
-        Event.Kind kind =
-                switch (cause) {
-                    case INHIBITION -> Event.Kind.INHIBITED;
-                    case SILENCE -> Event.Kind.SILENCED;
-                    case ACTIVE_TIME, MUTE_TIME -> Event.Kind.TIME_MUTED;
-                };
-        String how = cause == Muting.Cause.ACTIVE_TIME ? "outside of " : "by ";
-        return Event.of(
-                now,
-                kind,
-                alerts.stream().map(Alert::fingerprint).toList(),
-                flush.key(),
-                flush.route().receiver(),
-                how + String.join(", ", by));
-    }
-
-    /// Another member told something: without this, the history of the member that is asked why
-    /// nobody was paged would not know that somebody was.
-    private void heard(LogKey key, LogEntry entry) {
-        String teller = with.log().teller(key);
-        if (!teller.equals(with.peers().self())) {
-            var alerts = new ArrayList<>(entry.firing());
-            alerts.addAll(entry.resolved());
-            with.recorder()
-                    .add(
-                            Event.of(
-                                    entry.at(),
-                                    Event.Kind.TOLD_ELSEWHERE,
-                                    alerts,
-                                    key.group(),
-                                    key.place(),
-                                    "by member %s: %d firing, %d resolved"
-                                            .formatted(
-                                                    teller,
-                                                    entry.firing().size(),
-                                                    entry.resolved().size())));
+        @Override
+        public void stepped(
+                LogKey key,
+                DeliveryState before,
+                DeliveryEvent event,
+                DeliveryMachine.Step step,
+                Plan plan) {
+            recorder.stepped(key, event, step, plan, runner(key).orElseThrow().pending().lead());
+            listeners.forEach(listener -> listener.stepped(key, before, event, step, plan));
         }
-        reconsider(key);
-    }
 
-    /// Stops older flushes of a group than `version`: another member has made a newer one.
-    public void overtake(String groupKey, String receiver, long version) {
-        for (Ear ear : ears.of(groupKey, receiver)) {
-            Courier courier = under.get(ear.key());
-            if (courier != null && courier.version() < version) {
-                courier.stop(false);
-            }
-        }
-    }
-
-    /// Stops what is under way about a group that no route makes any more.
-    public void forget(String groupKey, String receiver) {
-        for (Ear ear : ears.of(groupKey, receiver)) {
-            with.letters().settle(ear.key());
-            owed.remove(ear.key());
-            Courier courier = under.get(ear.key());
-            if (courier != null) {
-                courier.stop(true);
-            }
+        @Override
+        public void closed(LogKey key) {
+            runners.remove(key);
+            recorder.closed(key);
+            checkDrained();
         }
     }
 }

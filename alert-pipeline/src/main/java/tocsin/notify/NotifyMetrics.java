@@ -4,7 +4,10 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import tocsin.notify.lease.LeaseResult;
+
 import java.time.Duration;
+import java.util.List;
 
 /// The instruments of notification, under upstream's names.
 public final class NotifyMetrics {
@@ -17,6 +20,8 @@ public final class NotifyMetrics {
     private final Counter requestsFailed;
     private final Histogram latency;
     private final Counter unheard;
+    private final Counter leases;
+    private final Counter overflow;
     private final Counter inMinority;
 
     /// Instruments in a registry.
@@ -45,6 +50,19 @@ public final class NotifyMetrics {
                         "Attempts to tell that failed.",
                         INTEGRATION);
         latency = latency(registry);
+        leases =
+                own(
+                        registry,
+                        "notification_leases_total",
+                        "Requests for a send lease, by result.",
+                        "result");
+        List.of("granted", "held_by_peer", "unconfirmed", "disk_error")
+                .forEach(leases::initLabelValues);
+        overflow =
+                own(
+                        registry,
+                        "outbox_late_alerts_dropped_total",
+                        "Resolved alerts not sent as firing because their group's backlog was full.");
         unheard =
                 own(
                         registry,
@@ -112,8 +130,8 @@ public final class NotifyMetrics {
         }
     }
 
-    void gaveUp(String integration, Delivery.Reason reason) {
-        failed.labelValues(integration, reason.label()).inc();
+    void gaveUp(String integration, String reason) {
+        failed.labelValues(integration, reason).inc();
     }
 
     void muted(Muting.Cause cause, int alerts) {
@@ -124,7 +142,23 @@ public final class NotifyMetrics {
         inMinority.labelValues(integration).inc();
     }
 
-    void unheard() {
-        unheard.inc();
+    void leaseAnswered(LeaseResult result) {
+        String label =
+                switch (result) {
+                    case LeaseResult.Granted _ -> "granted";
+                    case LeaseResult.HeldByPeer _ -> "held_by_peer";
+                    case LeaseResult.Unconfirmed _ -> "unconfirmed";
+                    case LeaseResult.DiskError _ -> "disk_error";
+                };
+        leases.labelValues(label).inc();
+        if (result instanceof LeaseResult.Unconfirmed) {
+            unheard.inc();
+        }
+    }
+
+    void overflowed(int alerts) {
+        if (alerts > 0) {
+            overflow.inc(alerts);
+        }
     }
 }

@@ -1,5 +1,5 @@
-/// From a flushed group to a delivered notification: the stages, the decision, the port to
-/// integrations.
+/// What integrations implement, and the runner that connects the planner, the leases and the
+/// delivery state machine to them. See `docs/delivery.md`.
 @NullMarked
 package tocsin.notify;
 

@@ -4,14 +4,14 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.loop.EventLoop;
 import tocsin.loop.EventLoop.Timer;
+import tocsin.replica.Replication;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.IntSupplier;
 
@@ -35,21 +35,19 @@ public final class Desk<V extends Desk.Visitor> {
     /// From so many failures in a row on a destination counts as down.
     private static final int DOWN = 3;
 
-    /// Who has reached a destination within so long does not believe that it is down.
-    private static final Duration HEARSAY = Duration.ofMinutes(1);
-
-    /// A pause that grows by less is not written down again.
-    private static final Duration GRAIN = Duration.ofSeconds(1);
+    /// A digest takes no further group beyond this many alerts.
+    private static final int MAX_DIGEST_ALERTS = 2_000;
 
     private final Place place;
     private Place address;
     private final With<V> with;
-    private final Map<V, Instant> queue = new LinkedHashMap<>();
+    private final WaitingList<V> queue = new WaitingList<>();
     private final Set<V> aside = new LinkedHashSet<>();
     private Terms terms;
     private @Nullable Pace pace;
     private Health health = Health.UNKNOWN;
     private Instant pausedUntil = Instant.EPOCH;
+    private Instant manualRetryAt = Instant.MIN;
     private int width;
     private int inside;
     private int failures;
@@ -66,6 +64,11 @@ public final class Desk<V extends Desk.Visitor> {
 
         /// Whether what it has to tell may be part of a digest.
         boolean mayBeDigested();
+
+        /// The number of alerts that it would add to a digest.
+        default int alertCount() {
+            return 1;
+        }
     }
 
     /// What a desk stands on.
@@ -119,6 +122,7 @@ public final class Desk<V extends Desk.Visitor> {
 
     /// Somebody wants it to be tried now, whatever the destination asked for.
     public void hurry() {
+        manualRetryAt = with.loop().now();
         pausedUntil = Instant.EPOCH;
         serve();
     }
@@ -128,7 +132,9 @@ public final class Desk<V extends Desk.Visitor> {
     public void heard(Pause pause) {
         Instant now = with.loop().now();
         boolean reached =
-                health.lastSuccess().filter(at -> at.plus(HEARSAY).isAfter(now)).isPresent();
+                health.lastSuccess()
+                        .filter(at -> at.plus(OutboxLimits.TRUST_OWN_SUCCESS).isAfter(now))
+                        .isPresent();
         if (pause.down() && failures < DOWN && !reached) {
             failures = DOWN;
             width = 1;
@@ -183,7 +189,7 @@ public final class Desk<V extends Desk.Visitor> {
     /// Joins the end of the queue.
     public void queue(V visitor) {
         aside.remove(visitor);
-        queue.putIfAbsent(visitor, with.loop().now());
+        queue.add(visitor, with.loop().now());
         serve();
     }
 
@@ -195,9 +201,19 @@ public final class Desk<V extends Desk.Visitor> {
 
     /// Goes away.
     public void leave(V visitor) {
-        queue.remove(visitor);
+        queue.forget(visitor);
         aside.remove(visitor);
         with.metrics().queued(place, queue.size());
+    }
+
+    /// Sets whether a delivery has a firing alert. Those without one are served last.
+    public void prioritize(V visitor, boolean firing) {
+        queue.prioritize(visitor, firing);
+    }
+
+    /// Whether too many deliveries without a firing alert are pending.
+    public boolean isBacklogFull() {
+        return queue.resolvedCount() > OutboxLimits.MAX_RESOLVED_BACKLOG;
     }
 
     private void serve() {
@@ -227,8 +243,8 @@ public final class Desk<V extends Desk.Visitor> {
     }
 
     private void next(Instant now) {
-        V first = queue.keySet().iterator().next();
-        List<V> many = isDigestDue(first, now) ? digestible() : List.of();
+        V first = queue.first();
+        List<V> many = isDigestDue(now) ? digestible() : List.of();
         if (many.size() > 1) {
             many.forEach(queue::remove);
             with.digester().digest(this, many);
@@ -238,21 +254,25 @@ public final class Desk<V extends Desk.Visitor> {
         }
     }
 
-    private boolean isDigestDue(V first, Instant now) {
+    private boolean isDigestDue(Instant now) {
         Terms.Digest digest = terms.digest();
         return digest.above() > 0
                 && queue.size() > digest.above()
-                && !now.isBefore(queue.getOrDefault(first, now).plus(digest.after()));
+                && queue.hasWaitedSince(now.minus(digest.after()));
     }
 
     private List<V> digestible() {
         var many = new ArrayList<V>();
-        for (V visitor : queue.keySet()) {
+        int alerts = 0;
+        for (Iterator<V> waiting = queue.inOrder();
+                waiting.hasNext() && many.size() < MOST_IN_DIGEST; ) {
+            V visitor = waiting.next();
+            alerts += visitor.alertCount();
+            if (alerts > MAX_DIGEST_ALERTS) {
+                break;
+            }
             if (visitor.mayBeDigested()) {
                 many.add(visitor);
-            }
-            if (many.size() == MOST_IN_DIGEST) {
-                break;
             }
         }
         return many;
@@ -341,10 +361,35 @@ public final class Desk<V extends Desk.Visitor> {
         width = Math.max(1, width / 2);
         pause(with.loop().now().plus(pause));
         Instant written = with.pauses().of(address).map(Pause::until).orElse(Instant.EPOCH);
-        if (failures == DOWN || pausedUntil.isAfter(written.plus(GRAIN))) {
+        if (failures == DOWN || pausedUntil.isAfter(written.plus(OutboxLimits.PAUSE_RESOLUTION))) {
             write();
         }
         out();
+    }
+
+    /// Returns a permit after one target of a templated destination asked for a pause. Other
+    /// targets are not affected.
+    public void throttled(String target, Health.Failure failure, Duration took, Duration pause) {
+        health = health.failed(failure, took);
+        if (pause.compareTo(targetPause(target)) > 0) {
+            Instant now = with.loop().now();
+            with.pauses().write(address.withTarget(target), new Pause(now, now.plus(pause), false));
+        }
+        out();
+    }
+
+    /// The remaining pause of one target, or zero. A pause written by a clock that is far ahead is
+    /// ignored.
+    public Duration targetPause(String target) {
+        Instant now = with.loop().now();
+        return with.pauses()
+                .of(address.withTarget(target))
+                .filter(pause ->
+                        pause.at().isAfter(manualRetryAt)
+                                && pause.at().isBefore(now.plus(Replication.CLOCKS_APART)))
+                .map(pause -> Duration.between(now, pause.end(pause.at())))
+                .filter(Duration::isPositive)
+                .orElse(Duration.ZERO);
     }
 
     private void pause(Instant until) {

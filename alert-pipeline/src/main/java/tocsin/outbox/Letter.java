@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What is still to be told to one integration about one group. There is at most one for both: a
 /// newer state of the group takes the place of the older, so that a backlog merges by itself.
@@ -87,6 +88,20 @@ public record Letter(
                 && now.isBefore(lastAt.plus(repeat))
                 && firing.containsAll(fires)
                 && resolved.containsAll(ended);
+    }
+
+    /// Whether every alert of the entry had resolved when it was written.
+    public boolean isAllResolved() {
+        return ends.stream()
+                .map(Alert::fingerprint)
+                .collect(Collectors.toSet())
+                .containsAll(firing);
+    }
+
+    boolean has(Set<Fingerprint> otherFiring, Set<Fingerprint> otherResolved, List<Alert> copies) {
+        return firing.equals(otherFiring)
+                && resolved.equals(otherResolved)
+                && ends.size() == fitting(copies).size();
     }
 
     Letter as(State now, Instant at) {

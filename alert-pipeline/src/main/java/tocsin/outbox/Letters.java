@@ -78,8 +78,20 @@ public final class Letters {
 
     /// Writes down that something waits for its turn at the destination.
     public void waits(LogKey key, Instant since, Contents contents) {
-        if (open(key).isEmpty()) {
-            write(key, new Failure(State.PENDING, since, 0, "", "waits for its turn"), contents);
+        Letter before = open(key).orElse(null);
+        if (before == null) {
+            write(key, new Failure(State.PENDING, since, 0, "", "queued"), contents);
+        } else if (!before.has(contents.firing(), contents.resolved(), contents.ends())) {
+            State state = before.state() == State.DEAD ? State.DEAD : State.PENDING;
+            write(
+                    key,
+                    new Failure(
+                            state,
+                            before.since(),
+                            before.attempts(),
+                            before.reason(),
+                            before.cause()),
+                    contents);
         }
     }
 
@@ -90,8 +102,10 @@ public final class Letters {
                 before.filter(letter ->
                                 letter.state() == failure.state()
                                         && letter.cause().equals(failure.cause())
-                                        && letter.firing().equals(contents.firing())
-                                        && letter.resolved().equals(contents.resolved())
+                                        && letter.has(
+                                                contents.firing(),
+                                                contents.resolved(),
+                                                contents.ends())
                                         && letter.attempts() > 0
                                         && failure.attempts() < 2 * letter.attempts())
                         .isPresent();

@@ -2,6 +2,9 @@ package tocsin.outbox;
 
 import tocsin.nflog.LogKey;
 
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+
 /// A destination: one integration of one receiver.
 public record Place(String receiver, String integration, int index) {
     /// Where an entry of the notification log was told.
@@ -22,5 +25,14 @@ public record Place(String receiver, String integration, int index) {
     @Override
     public String toString() {
         return receiver + "/" + integration + "[" + index + "]";
+    }
+
+    /// The key of one templated target's pause. The target is hashed, because a URL can be a
+    /// secret.
+    Place withTarget(String target) {
+        return new Place(
+                receiver,
+                integration + "#" + UUID.nameUUIDFromBytes(target.getBytes(StandardCharsets.UTF_8)),
+                index);
     }
 }

@@ -211,6 +211,7 @@ public final class AlertPipeline {
             }
         }
         dispatcher.revive(unfinished, owed);
+        notifications.open();
         escalations.open(group -> dispatcher.revive(Set.of(group), List.of()));
     }
 
@@ -225,8 +226,7 @@ public final class AlertPipeline {
         views.reloaded();
         inhibitor = inhibitor(newConfig);
         calendar = new Calendar(newConfig.timeIntervals());
-        notifications.use(rules());
-        dispatcher.use(newConfig.route());
+        notifications.use(rules(), () -> dispatcher.use(newConfig.route()));
         metrics.configured(newConfig);
     }
 
@@ -240,12 +240,13 @@ public final class AlertPipeline {
     private Notifications.Rules rules() {
         Set<String> used = new HashSet<>(config.outbox().others());
         config.route().walk(route -> used.add(route.receiver()));
+        // A receiver that no route uses any more may still have incidents to resolve.
         var receivers =
                 config.receivers().stream()
-                        .filter(receiver -> used.contains(receiver.name()))
                         .collect(Collectors.toMap(Receiver::name, Function.identity()));
         notifications.expect(
                 receivers.values().stream()
+                        .filter(receiver -> used.contains(receiver.name()))
                         .flatMap(receiver -> receiver.integrations().stream())
                         .map(Integration::name)
                         .distinct()

@@ -2,6 +2,7 @@ package tocsin.pipeline;
 
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
+import tocsin.cluster.ClusterTiming;
 import tocsin.loop.EventLoop;
 import tocsin.loop.Heartbeat;
 import tocsin.notify.Duty;
@@ -14,7 +15,7 @@ import java.util.function.Supplier;
 /// in as long as one that comes without an end: who still fires speaks again by then, and nobody is
 /// told of an end and a new beginning that never were. Confined to the pipeline's loop.
 final class Belief {
-    private static final Duration BEAT = Duration.ofMillis(500);
+    private static final Duration BEAT = ClusterTiming.DEFAULT.pauseThreshold().dividedBy(10);
 
     private final EventLoop loop;
     private final AlertStore alerts;

@@ -1,6 +1,7 @@
 package tocsin.pipeline;
 
 import tocsin.alerts.AlertLimits;
+import tocsin.cluster.ClusterTiming;
 
 import java.time.Duration;
 
@@ -32,7 +33,7 @@ public record PipelineSettings(
                 Duration.ofHours(120),
                 Duration.ofHours(3),
                 Duration.ZERO,
-                Duration.ofSeconds(15),
+                ClusterTiming.DEFAULT.peerTimeout(),
                 new AlertLimits.Bounds(1_000_000, 0, false, () -> false),
                 0,
                 0,

@@ -141,6 +141,20 @@ public final class Route {
         return text.append('}').toString();
     }
 
+    /// The inverse of [#groupKey]: the labels of a group, given one of its alerts.
+    public static Labels groupLabels(String groupKey, Labels alert) {
+        var names = new ArrayList<String>();
+        String rest = groupKey.substring(0, groupKey.length() - 1);
+        for (int i = alert.size() - 1; i >= 0; i--) {
+            String pair = alert.name(i) + '=' + Quoting.quote(alert.value(i));
+            if (rest.endsWith(", " + pair) || rest.endsWith(":{" + pair)) {
+                names.add(alert.name(i));
+                rest = rest.substring(0, rest.length() - pair.length() - 2);
+            }
+        }
+        return alert.retain(names.reversed());
+    }
+
     /// Unique in its tree: `{}/{team="a"}/0`.
     public String id() {
         return id;

@@ -11,7 +11,6 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
-import tocsin.routing.RouteSpec;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -233,10 +232,7 @@ final class AlertPipelineTest {
         assertThat(World.why(a, down)).startsWith("the end was told at 2026-01-01T00:00:40");
         assertThat(delivered(a))
                 .containsExactly(
-                        "ok",
-                        "ok; the end is told, so that no incident stays open, in spite of being"
-                                + " silenced by "
-                                + id);
+                        "ok", "ok; sent to close the incident, although silenced by " + id);
     }
 
     private static List<String> delivered(World.Member member) {
@@ -279,7 +275,7 @@ final class AlertPipelineTest {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(15);
-        a.pipeline.use(world.config(World.groupedByName(RouteSpec.to("chat"))));
+        a.pipeline.use(world.config(World.to("chat", World.groupedByName())));
         a.post(world.resolved("Down", "1"));
         world.advance(60);
         a.pipeline.use(world.config(World.groupedByName()));
@@ -292,7 +288,7 @@ final class AlertPipelineTest {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(15);
-        a.pipeline.use(world.config(World.groupedByName(RouteSpec.to("chat"))));
+        a.pipeline.use(world.config(World.to("chat", World.groupedByName())));
         a.post(world.resolved("Down", "1"));
         world.advance(4 * 3600);
         a.pipeline.use(world.config(World.groupedByName()));

@@ -251,7 +251,7 @@ final class MembersTest {
         Member again = world.start("a");
         world.start("b");
         world.advance(40);
-        assertThat(world.told).hasSize(3).anyMatch(line -> line.startsWith("23s"));
+        assertThat(world.told).hasSize(3).anyMatch(line -> line.startsWith("22s"));
         again.post(world.resolved("Down", "1"));
         world.advance(60);
         assertThat(world.told).hasSize(4);

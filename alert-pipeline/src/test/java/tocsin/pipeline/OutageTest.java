@@ -123,7 +123,9 @@ final class OutageTest {
         world.advance(30);
         a.post(world.resolved("Down", "1"), world.resolved("Down", "2"));
         world.advance(200);
-        assertThat(world.told).containsExactly("10s pager, first notification: +1");
+        assertThat(world.told)
+                .containsExactly(
+                        "10s pager, first notification: +1", "110s pager, new alerts added: +2");
         a.post(world.firing("Down", "1"));
         world.advance(11);
         assertThat(world.told).last().isEqualTo("255s pager, first notification: +1");

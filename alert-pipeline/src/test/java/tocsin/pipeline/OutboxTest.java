@@ -83,7 +83,9 @@ final class OutboxTest {
         assertThat(letters(a).getFirst().letter().cause()).isEqualTo("503");
         world.answer = _ -> OK;
         world.advance(70);
-        assertThat(successes()).singleElement().asString().endsWith("first notification: -1 +2");
+        assertThat(world.delivered())
+                .containsExactly(
+                        "pager, first notification: +1 +2", "pager, some alerts resolved: -1 +2");
         assertThat(letters(a)).isEmpty();
     }
 
@@ -104,7 +106,7 @@ final class OutboxTest {
     }
 
     @Test
-    void whatFiredAndEndedWhileTheReceiverWasAwayIsNotWorthTelling() {
+    void anAlertThatFiresAndResolvesDuringAnOutageIsDeliveredLate() {
         var a = world.start("a");
         world.answer = _ -> DOWN;
         a.post(world.firing("Down", "1"));
@@ -113,7 +115,8 @@ final class OutboxTest {
         world.advance(60);
         world.answer = _ -> OK;
         world.advance(120);
-        assertThat(successes()).isEmpty();
+        assertThat(world.delivered())
+                .containsExactly("pager, first notification: +1", "pager, all alerts resolved: -1");
         assertThat(letters(a)).isEmpty();
     }
 

@@ -77,6 +77,23 @@ final class PausesTest {
         assertThat(startsWith("310s")).hasSize(1);
     }
 
+    @Test
+    void aRateLimitedTargetIsPausedOnAllMembersAndOtherTargetsAreNot() {
+        world.templatedTarget = true;
+        Member a = world.start("a");
+        world.start("b");
+        world.answer =
+                _ -> new Delivery.TryLater(Duration.ofMinutes(1), Reason.RATE_LIMITED, "429");
+        a.post(world.firing("Down", "busy"));
+        world.advance(11);
+        world.answer = _ -> OK;
+        a.post(world.firing("Slow", "busy"), world.firing("Full", "idle"));
+        world.advance(58);
+        assertThat(world.delivered()).containsExactly("pager, first notification: +idle");
+        world.advance(2);
+        assertThat(world.delivered()).hasSize(3);
+    }
+
     private static Health health(Member member) {
         return member.pipeline.notifications().destinations().stream()
                 .filter(each -> each.place().receiver().equals("pager"))

@@ -12,6 +12,7 @@ import tocsin.loop.EventLoop;
 import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
+import tocsin.notify.Notifier;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
@@ -64,6 +65,11 @@ final class World {
     boolean closesIncidents;
     boolean sendResolved = true;
     int settings;
+    final List<Notification> requests = new ArrayList<>();
+
+    /// Whether each `instance` has its own URL.
+    boolean templatedTarget;
+
     int maxAlerts;
     int alertsPerName;
     boolean namesInMetrics;
@@ -303,8 +309,26 @@ final class World {
                                         sendResolved,
                                         closesIncidents,
                                         settings,
-                                        this::receive))
+                                        new Endpoint()))
                         .toList());
+    }
+
+    private final class Endpoint implements Notifier {
+        @Override
+        public Delivery send(Notification notification) {
+            requests.add(notification);
+            return receive(notification);
+        }
+
+        @Override
+        public boolean hasTemplatedTarget() {
+            return templatedTarget;
+        }
+
+        @Override
+        public String target(Notification notification) {
+            return notification.alerts().getFirst().labels().get("instance");
+        }
     }
 
     private void sendAs(String name, Runnable send) {
@@ -337,6 +361,14 @@ final class World {
                                 (alert.isResolved(notification.now()) ? "-" : "+")
                                         + alert.labels().get("instance"))
                         .toList());
+    }
+
+    /// The accepted notifications, without their times.
+    List<String> delivered() {
+        return told.stream()
+                .filter(line -> !line.endsWith("(failed)"))
+                .map(line -> line.split("s ", 2)[1])
+                .toList();
     }
 
     private long seconds() {

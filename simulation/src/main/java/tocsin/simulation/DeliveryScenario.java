@@ -1,219 +1,377 @@
 package tocsin.simulation;
 
-import tocsin.labels.Labels;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.function.Consumer;
-import java.util.List;
 import tocsin.alert.Alert;
-import java.util.Optional;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.outbox.Letter;
+import tocsin.outbox.Letters;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.silence.SilenceRequest;
-import java.time.Instant;
-import tocsin.notify.Delivery;
-import java.time.Duration;
-import java.util.EnumSet;
-import tocsin.labels.Matcher;
-import tocsin.outbox.Letters;
-import java.util.SplittableRandom;
-import tocsin.outbox.Letter;
-import java.util.Set;
-import tocsin.simulation.RandomRouting.Endpoint;
 import tocsin.simulation.DeliveryInvariants.Invariant;
 import tocsin.simulation.DeliveryInvariants.Request;
+import tocsin.simulation.RandomRouting.Endpoint;
 
-/// Runs alerts through a cluster with production timeouts and a [RandomRouting], injects faults, and checks the [DeliveryInvariants]. Each seed enables only some kinds of fault, because cluster faults excuse duplicates.
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/// Runs alerts through a cluster with production timeouts and a [RandomRouting], injects faults,
+/// and checks the [DeliveryInvariants]. Each seed enables only some kinds of fault, because cluster
+/// faults excuse duplicates.
 final class DeliveryScenario {
-private static final int ROUNDS = 35;
-private static final Duration ROUND = Duration.ofSeconds(2);
-private static final int MAX_DRAIN_ROUNDS = 600;
-private static final int QUIET_ROUNDS = 10;
+    private static final int ROUNDS = 35;
+    private static final Duration ROUND = Duration.ofSeconds(2);
+    private static final int MAX_DRAIN_ROUNDS = 600;
+    private static final int QUIET_ROUNDS = 10;
 
-/// Rounds within which a member flushes an alert, also across the change from the day route to the night route, and persists it.
-private static final long DUE_ROUNDS = 2 * RandomRouting.MAX_GROUP_INTERVAL.dividedBy(ROUND) + 3;
+    /// Rounds within which a member flushes an alert, also across the change from the day route to
+    /// the night route, and persists it.
+    private static final long DUE_ROUNDS =
+            2 * RandomRouting.MAX_GROUP_INTERVAL.dividedBy(ROUND) + 3;
 
-private final SplittableRandom random;
-private final Set<Fault> enabled = EnumSet.noneOf(Fault.class);
-private final RandomRouting routing;
-private final DeliveryInvariants invariants;
-private final PipelineCluster cluster;
-private final Map<Labels, Episode> alerts = new LinkedHashMap<>();
-private final Map<Endpoint, Outage> outages = new HashMap<>();
-private final Map<PipelineMember, Map<Episode, Integer>> roundsFiring = new HashMap<>();
-private final Consumer<Object> trace;
-private boolean networkFault;
+    private final SplittableRandom random;
+    private final Set<Fault> enabled = EnumSet.noneOf(Fault.class);
+    private final RandomRouting routing;
+    private final DeliveryInvariants invariants;
+    private final PipelineCluster cluster;
+    private final Map<Labels, Episode> alerts = new LinkedHashMap<>();
+    private final Map<Endpoint, Outage> outages = new HashMap<>();
+    private final Map<PipelineMember, Map<Episode, Integer>> roundsFiring = new HashMap<>();
+    private final Consumer<Object> trace;
+    private boolean networkFault;
 
-private enum Fault { CRASH, PARTITION, PAUSE, FULL_DISK, OUTAGE, THROTTLING, REJECTION, LOST_RESPONSE, SILENCE, RELOAD, SLOW_NETWORK, SLOW_RECEIVER, LEGACY_MEMBER }
+    private enum Fault {
+        CRASH,
+        PARTITION,
+        PAUSE,
+        FULL_DISK,
+        OUTAGE,
+        THROTTLING,
+        REJECTION,
+        LOST_RESPONSE,
+        SILENCE,
+        RELOAD,
+        SLOW_NETWORK,
+        SLOW_RECEIVER,
+        LEGACY_MEMBER
+    }
 
-private record Outage(Instant until, Delivery response) {}
+    private record Outage(Instant until, Delivery response) {}
 
-/// The result of one seed.
-record Verdict(long seed, int requests, int duplicates, Map<Invariant, String> violations) {}
+    /// The result of one seed.
+    record Verdict(long seed, int requests, int duplicates, Map<Invariant, String> violations) {}
 
-private DeliveryScenario(long seed, Consumer<Object> trace) {
-this.random = new SplittableRandom(seed);
-this.trace = trace;
-for (Fault fault : Fault.values()) { if (random.nextInt(4) < (fault == Fault.OUTAGE ? 3 : 1)) { enabled.add(fault); } }
-this.routing = new RandomRouting(random.split());
-this.invariants = new DeliveryInvariants(routing);
-this.cluster = new PipelineCluster(random.nextLong(), pick(List.of(1, 1, 2, 2, 3, 3, 3, 4)), (member, _) -> config(member), enabled.contains(Fault.LEGACY_MEMBER) ? Set.of("a") : Set.of());
-if (enabled.contains(Fault.SLOW_NETWORK)) { cluster.network.slowest(Duration.ofMillis(200)); }
-if (enabled.contains(Fault.SLOW_RECEIVER)) { cluster.receiver.maxLatency(Duration.ofSeconds(3)); }
-trace.accept(List.of(cluster.names(), enabled, routing));
-}
+    private DeliveryScenario(long seed, Consumer<Object> trace) {
+        this.random = new SplittableRandom(seed);
+        this.trace = trace;
+        for (Fault fault : Fault.values()) {
+            if (random.nextInt(4) < (fault == Fault.OUTAGE ? 3 : 1)) {
+                enabled.add(fault);
+            }
+        }
+        this.routing = new RandomRouting(random.split());
+        this.invariants = new DeliveryInvariants(routing);
+        this.cluster =
+                new PipelineCluster(
+                        random.nextLong(),
+                        pick(List.of(1, 1, 2, 2, 3, 3, 3, 4)),
+                        (member, _) -> config(member),
+                        enabled.contains(Fault.LEGACY_MEMBER) ? Set.of("a") : Set.of());
+        if (enabled.contains(Fault.SLOW_NETWORK)) {
+            cluster.network.slowest(Duration.ofMillis(200));
+        }
+        if (enabled.contains(Fault.SLOW_RECEIVER)) {
+            cluster.receiver.maxLatency(Duration.ofSeconds(3));
+        }
+        trace.accept(List.of(cluster.names(), enabled, routing));
+    }
 
-/// Runs a seed, and passes its configuration, faults and requests to `trace`.
-static Verdict run(long seed, Consumer<Object> trace) {
-var scenario = new DeliveryScenario(seed, trace);
-scenario.run();
-DeliveryInvariants result = scenario.invariants;
-return new Verdict(seed, result.requests(), result.duplicates(), result.violations());
-}
+    /// Runs a seed, and passes its configuration, faults and requests to `trace`.
+    static Verdict run(long seed, Consumer<Object> trace) {
+        var scenario = new DeliveryScenario(seed, trace);
+        scenario.run();
+        DeliveryInvariants result = scenario.invariants;
+        return new Verdict(seed, result.requests(), result.duplicates(), result.violations());
+    }
 
-private void run() {
-cluster.advance(Duration.ofSeconds(6));
-fire("Group0", "first");
-for (int round = 0; round < ROUNDS; round++) {
-Fault fault = pick(List.of(Fault.values()));
-if (enabled.contains(fault)) { inject(fault); } else if (random.nextInt(5) == 0) { heal(); }
-changeAlerts(round);
-advance();
-}
-heal();
-firing().forEach(this::resolve);
-drain();
-invariants.checkDelivered();
-if (routing.hasDefaultPolicies() && Set.of(Fault.OUTAGE, Fault.LOST_RESPONSE, Fault.LEGACY_MEMBER).containsAll(enabled)) { invariants.checkRetries(); }
-// Empty disks stand for an expired notification log.
-cluster.wipe();
-invariants.clusterFault(now());
-fire("Group0", "first");
-cluster.advance(Duration.ofSeconds(6));
-}
+    private void run() {
+        cluster.advance(Duration.ofSeconds(6));
+        fire("Group0", "first");
+        for (int round = 0; round < ROUNDS; round++) {
+            Fault fault = pick(List.of(Fault.values()));
+            if (enabled.contains(fault)) {
+                inject(fault);
+            } else if (random.nextInt(5) == 0) {
+                heal();
+            }
+            changeAlerts(round);
+            advance();
+        }
+        heal();
+        firing().forEach(this::resolve);
+        drain();
+        invariants.checkDelivered();
+        if (routing.hasDefaultPolicies()
+                && Set.of(Fault.OUTAGE, Fault.LOST_RESPONSE, Fault.LEGACY_MEMBER)
+                        .containsAll(enabled)) {
+            invariants.checkRetries();
+        }
+        // Empty disks stand for an expired notification log.
+        cluster.wipe();
+        invariants.clusterFault(now());
+        fire("Group0", "first");
+        cluster.advance(Duration.ofSeconds(6));
+    }
 
-private PipelineConfig config(String member) { return routing.config(endpoint -> notification -> receive(member, endpoint, notification)); }
+    private PipelineConfig config(String member) {
+        return routing.config(endpoint -> notification -> receive(member, endpoint, notification));
+    }
 
-private Delivery receive(String member, Endpoint endpoint, Notification notification) {
-Outage outage = outages.get(endpoint);
-Delivery response = outage != null && now().isBefore(outage.until()) ? outage.response() : new Delivery.Delivered(Map.of(), "ok");
-boolean accepted = response instanceof Delivery.Delivered || (response instanceof Delivery.TryLater later && later.perhapsTaken() && random.nextBoolean());
-var firing = new LinkedHashSet<Episode>();
-var resolved = new LinkedHashSet<Episode>();
-for (Alert alert : notification.alerts()) { (alert.isResolved(notification.now()) ? resolved : firing).add(alerts.get(alert.labels())); }
-var request = new Request(cluster.receiver.requestStart(), now(), member, endpoint, notification, firing, resolved, accepted, response);
-trace.accept(request);
-invariants.check(request);
-return response;
-}
+    private Delivery receive(String member, Endpoint endpoint, Notification notification) {
+        Outage outage = outages.get(endpoint);
+        Delivery response =
+                outage != null && now().isBefore(outage.until())
+                        ? outage.response()
+                        : new Delivery.Delivered(Map.of(), "ok");
+        boolean accepted =
+                response instanceof Delivery.Delivered
+                        || (response instanceof Delivery.TryLater later
+                                && later.perhapsTaken()
+                                && random.nextBoolean());
+        var firing = new LinkedHashSet<Episode>();
+        var resolved = new LinkedHashSet<Episode>();
+        for (Alert alert : notification.alerts()) {
+            (alert.isResolved(notification.now()) ? resolved : firing)
+                    .add(alerts.get(alert.labels()));
+        }
+        var request =
+                new Request(
+                        cluster.receiver.requestStart(),
+                        now(),
+                        member,
+                        endpoint,
+                        notification,
+                        firing,
+                        resolved,
+                        accepted,
+                        response);
+        trace.accept(request);
+        invariants.check(request);
+        return response;
+    }
 
-private void inject(Fault fault) {
-String member = pick(cluster.names());
-trace.accept(List.of(now(), fault, member));
-switch (fault) {
-case CRASH -> (random.nextInt(3) == 0 ? cluster.names() : List.of(member)).forEach(this::crash);
-case PARTITION -> { networkFault = true; if (random.nextInt(3) == 0) { cluster.network.loss(0.15); } else { cluster.isolate(member); } }
-case PAUSE -> Optional.ofNullable(cluster.live().get(member)).ifPresent(this::pause);
-// A member that crashes with a full disk loses state by design.
-case FULL_DISK -> cluster.disk(member).full(!enabled.contains(Fault.CRASH));
-case OUTAGE -> outage(new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503"));
-case THROTTLING -> outage(new Delivery.TryLater(Duration.ofSeconds(8), Delivery.Reason.RATE_LIMITED, "429"));
-case REJECTION -> outage(new Delivery.Refused(Delivery.Reason.CLIENT_ERROR, "400"));
-case LOST_RESPONSE -> outage(new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "504", true));
-case SILENCE -> Optional.ofNullable(cluster.live().get(member)).ifPresent(this::silence);
-case RELOAD -> reload();
-case SLOW_NETWORK, SLOW_RECEIVER, LEGACY_MEMBER -> {}
-} }
+    private void inject(Fault fault) {
+        String member = pick(cluster.names());
+        trace.accept(List.of(now(), fault, member));
+        switch (fault) {
+            case CRASH ->
+                    (random.nextInt(3) == 0 ? cluster.names() : List.of(member))
+                            .forEach(this::crash);
+            case PARTITION -> {
+                networkFault = true;
+                if (random.nextInt(3) == 0) {
+                    cluster.network.loss(0.15);
+                } else {
+                    cluster.isolate(member);
+                }
+            }
+            case PAUSE -> Optional.ofNullable(cluster.live().get(member)).ifPresent(this::pause);
+            // A member that crashes with a full disk loses state by design.
+            case FULL_DISK -> cluster.disk(member).full(!enabled.contains(Fault.CRASH));
+            case OUTAGE ->
+                    outage(
+                            new Delivery.TryLater(
+                                    Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503"));
+            case THROTTLING ->
+                    outage(
+                            new Delivery.TryLater(
+                                    Duration.ofSeconds(8), Delivery.Reason.RATE_LIMITED, "429"));
+            case REJECTION -> outage(new Delivery.Refused(Delivery.Reason.CLIENT_ERROR, "400"));
+            case LOST_RESPONSE ->
+                    outage(
+                            new Delivery.TryLater(
+                                    Duration.ZERO, Delivery.Reason.SERVER_ERROR, "504", true));
+            case SILENCE ->
+                    Optional.ofNullable(cluster.live().get(member)).ifPresent(this::silence);
+            case RELOAD -> reload();
+            case SLOW_NETWORK, SLOW_RECEIVER, LEGACY_MEMBER -> {}
+        }
+    }
 
-private void crash(String member) { trace.accept(List.of(now(), "killed", member)); cluster.crash(member); }
+    private void crash(String member) {
+        trace.accept(List.of(now(), "killed", member));
+        cluster.crash(member);
+    }
 
-private void pause(PipelineMember member) {
-var span = Duration.ofMillis(random.nextLong(100, 8_000));
-member.loop().pause(span);
-roundsFiring.remove(member);
-invariants.clusterFault(now().plus(span));
-}
+    private void pause(PipelineMember member) {
+        var span = Duration.ofMillis(random.nextLong(100, 8_000));
+        member.loop().pause(span);
+        roundsFiring.remove(member);
+        invariants.clusterFault(now().plus(span));
+    }
 
-private void outage(Delivery response) {
-var outage = new Outage(now().plusSeconds(random.nextInt(1, 45)), response);
-routing.endpoints().stream().filter(_ -> random.nextBoolean()).forEach(each -> outages.put(each, outage));
-}
+    private void outage(Delivery response) {
+        var outage = new Outage(now().plusSeconds(random.nextInt(1, 45)), response);
+        routing.endpoints().stream()
+                .filter(_ -> random.nextBoolean())
+                .forEach(each -> outages.put(each, outage));
+    }
 
-private void silence(PipelineMember member) {
-Episode alert = pick(List.copyOf(alerts.values()));
-trace.accept(List.of(now(), "silenced", alert));
-invariants.silenced(alert);
-var request = new SilenceRequest(Optional.empty(), List.of(Matcher.equal("instance", alert.labels().get("instance"))), Optional.empty(), now().plusSeconds(random.nextInt(10, 60)), "simulation", "maintenance", Map.of());
-member.loop().execute(() -> member.pipeline().silences().put(request));
-}
+    private void silence(PipelineMember member) {
+        Episode alert = pick(List.copyOf(alerts.values()));
+        trace.accept(List.of(now(), "silenced", alert));
+        invariants.silenced(alert);
+        var request =
+                new SilenceRequest(
+                        Optional.empty(),
+                        List.of(Matcher.equal("instance", alert.labels().get("instance"))),
+                        Optional.empty(),
+                        now().plusSeconds(random.nextInt(10, 60)),
+                        "simulation",
+                        "maintenance",
+                        Map.of());
+        member.loop().execute(() -> member.pipeline().silences().put(request));
+    }
 
-/// Members reload one after the other, within a round.
-private void reload() {
-routing.edit();
-trace.accept(routing);
-roundsFiring.clear();
-for (Episode alert : alerts.values()) {
-if (isFaulty() || !alert.isOver() || cluster.live().values().stream().anyMatch(member -> fires(member, alert))) { invariants.rerouted(alert); } }
-cluster.live().forEach((name, member) -> member.loop().after(Duration.ofMillis(random.nextLong(ROUND.toMillis())), () -> member.pipeline().use(config(name))));
-}
+    /// Members reload one after the other, within a round.
+    private void reload() {
+        routing.edit();
+        trace.accept(routing);
+        roundsFiring.clear();
+        for (Episode alert : alerts.values()) {
+            if (isFaulty()
+                    || !alert.isOver()
+                    || cluster.live().values().stream().anyMatch(member -> fires(member, alert))) {
+                invariants.rerouted(alert);
+            }
+        }
+        cluster.live()
+                .forEach((name, member) ->
+                        member.loop()
+                                .after(
+                                        Duration.ofMillis(random.nextLong(ROUND.toMillis())),
+                                        () -> member.pipeline().use(config(name))));
+    }
 
-private void heal() {
-trace.accept(List.of(now(), "healed"));
-networkFault = false;
-cluster.network.healAll();
-cluster.network.loss(0);
-cluster.names().forEach(name -> cluster.disk(name).full(false));
-cluster.names().forEach(cluster::start);
-}
+    private void heal() {
+        trace.accept(List.of(now(), "healed"));
+        networkFault = false;
+        cluster.network.healAll();
+        cluster.network.loss(0);
+        cluster.names().forEach(name -> cluster.disk(name).full(false));
+        cluster.names().forEach(cluster::start);
+    }
 
-private void changeAlerts(int round) {
-if (random.nextInt(4) == 0 && !firing().isEmpty()) { resolve(pick(firing())); }
-if (random.nextInt(3) == 0) { fire("Group" + random.nextInt(RandomRouting.ALERT_NAMES), "i" + round); }
-}
+    private void changeAlerts(int round) {
+        if (random.nextInt(4) == 0 && !firing().isEmpty()) {
+            resolve(pick(firing()));
+        }
+        if (random.nextInt(3) == 0) {
+            fire("Group" + random.nextInt(RandomRouting.ALERT_NAMES), "i" + round);
+        }
+    }
 
-private void fire(String name, String instance) { Episode alert = cluster.begin(name, instance); alerts.put(alert.labels(), alert); }
+    private void fire(String name, String instance) {
+        Episode alert = cluster.begin(name, instance);
+        alerts.put(alert.labels(), alert);
+    }
 
-private void resolve(Episode alert) { trace.accept(List.of(now(), "resolved", alert)); cluster.end(alert); }
+    private void resolve(Episode alert) {
+        trace.accept(List.of(now(), "resolved", alert));
+        cluster.end(alert);
+    }
 
-private List<Episode> firing() { return alerts.values().stream().filter(alert -> !alert.isOver()).toList(); }
+    private List<Episode> firing() {
+        return alerts.values().stream().filter(alert -> !alert.isOver()).toList();
+    }
 
-private boolean isFaulty() { return networkFault || cluster.live().size() < cluster.names().size(); }
+    private boolean isFaulty() {
+        return networkFault || cluster.live().size() < cluster.names().size();
+    }
 
-private void advance() {
-if (isFaulty()) { invariants.clusterFault(now().plus(ROUND)); }
-cluster.advance(ROUND);
-for (PipelineMember member : cluster.live().values()) {
-Map<Episode, Integer> rounds = roundsFiring.computeIfAbsent(member, _ -> new HashMap<>());
-for (Episode alert : firing()) {
-if (member.isOpen() && fires(member, alert) && rounds.merge(alert, 1, Integer::sum) > DUE_ROUNDS) { invariants.due(alert); }
-} } }
+    private void advance() {
+        if (isFaulty()) {
+            invariants.clusterFault(now().plus(ROUND));
+        }
+        cluster.advance(ROUND);
+        for (PipelineMember member : cluster.live().values()) {
+            Map<Episode, Integer> rounds =
+                    roundsFiring.computeIfAbsent(member, _ -> new HashMap<>());
+            for (Episode alert : firing()) {
+                if (member.isOpen()
+                        && fires(member, alert)
+                        && rounds.merge(alert, 1, Integer::sum) > DUE_ROUNDS) {
+                    invariants.due(alert);
+                }
+            }
+        }
+    }
 
-private boolean fires(PipelineMember member, Episode alert) {
-return member.pipeline().views().alert(alert.labels().fingerprint()).filter(view -> !view.alert().isResolved(now())).isPresent(); }
+    private boolean fires(PipelineMember member, Episode alert) {
+        return member.pipeline()
+                .views()
+                .alert(alert.labels().fingerprint())
+                .filter(view -> !view.alert().isResolved(now()))
+                .isPresent();
+    }
 
-/// Runs until all groups and outboxes are empty. Dead letters are retried, as an operator would. A permit that is never returned blocks a queue here.
-private void drain() {
-int quiet = 0;
-for (int round = 0; round < MAX_DRAIN_ROUNDS && quiet < QUIET_ROUNDS; round++) {
-if (round % QUIET_ROUNDS == QUIET_ROUNDS - 1) {
-// Prometheus also resends resolved alerts.
-alerts.values().stream().filter(alert -> cluster.live().values().stream().anyMatch(member -> fires(member, alert))).forEach(cluster::say);
-Letters outbox = pick(List.copyOf(cluster.live().values())).pipeline().notifications().letters();
-outbox.open().stream().filter(entry -> entry.letter().state() == Letter.State.DEAD).forEach(entry -> outbox.retry(entry.key()));
-}
-int before = invariants.requests();
-advance();
-quiet = before == invariants.requests() && cluster.live().values().stream().allMatch(DeliveryScenario::isIdle) ? quiet + 1 : 0;
-}
-if (quiet < QUIET_ROUNDS) { invariants.violated(Invariant.PERMITS_RETURNED, "the outbox did not drain"); }
-}
+    /// Runs until all groups and outboxes are empty. Dead letters are retried, as an operator
+    /// would. A permit that is never returned blocks a queue here.
+    private void drain() {
+        int quiet = 0;
+        for (int round = 0; round < MAX_DRAIN_ROUNDS && quiet < QUIET_ROUNDS; round++) {
+            if (round % QUIET_ROUNDS == QUIET_ROUNDS - 1) {
+                // Prometheus also resends resolved alerts.
+                alerts.values().stream()
+                        .filter(alert ->
+                                cluster.live().values().stream()
+                                        .anyMatch(member -> fires(member, alert)))
+                        .forEach(cluster::say);
+                Letters outbox =
+                        pick(List.copyOf(cluster.live().values()))
+                                .pipeline()
+                                .notifications()
+                                .letters();
+                outbox.open().stream()
+                        .filter(entry -> entry.letter().state() == Letter.State.DEAD)
+                        .forEach(entry -> outbox.retry(entry.key()));
+            }
+            int before = invariants.requests();
+            advance();
+            quiet =
+                    before == invariants.requests()
+                                    && cluster.live().values().stream()
+                                            .allMatch(DeliveryScenario::isIdle)
+                            ? quiet + 1
+                            : 0;
+        }
+        if (quiet < QUIET_ROUNDS) {
+            invariants.violated(Invariant.PERMITS_RETURNED, "the outbox did not drain");
+        }
+    }
 
-private static boolean isIdle(PipelineMember member) {
-return member.isOpen() && member.pipeline().notifications().letters().open().isEmpty() && member.pipeline().views().groups(_ -> true).isEmpty(); }
+    private static boolean isIdle(PipelineMember member) {
+        return member.isOpen()
+                && member.pipeline().notifications().letters().open().isEmpty()
+                && member.pipeline().views().groups(_ -> true).isEmpty();
+    }
 
-private Instant now() { return cluster.time.now(); }
+    private Instant now() {
+        return cluster.time.now();
+    }
 
-private <T> T pick(List<T> values) { return values.get(random.nextInt(values.size())); }
+    private <T> T pick(List<T> values) {
+        return values.get(random.nextInt(values.size()));
+    }
 }

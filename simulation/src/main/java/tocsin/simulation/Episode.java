@@ -13,14 +13,16 @@ final class Episode {
     private final String group;
     private final String instance;
     private final Instant start;
-    private final Labels labels; private Instant end;
+    private final Labels labels;
+    private Instant end;
     private Optional<Instant> beginHeard = Optional.empty();
     private Optional<Instant> endHeard = Optional.empty();
 
     Episode(String group, String instance, Instant start) {
         this.group = group;
         this.instance = instance;
-        this.start = start; this.labels = Labels.of("alertname", group, "instance", instance);
+        this.start = start;
+        this.labels = Labels.of("alertname", group, "instance", instance);
         this.end = start.plus(Duration.ofDays(1));
     }
 
@@ -52,9 +54,11 @@ final class Episode {
         return isOver() ? endHeard.isPresent() : beginHeard.isPresent();
     }
 
-    Labels labels() { return labels; }
+    Labels labels() {
+        return labels;
+    }
 
-Instant start() {
+    Instant start() {
         return start;
     }
 
@@ -75,14 +79,7 @@ Instant start() {
     }
 
     Alert alert(Instant until, Instant now) {
-        return new Alert(
-                labels,
-                Labels.EMPTY,
-                start,
-                until,
-                now,
-                "",
-                false);
+        return new Alert(labels, Labels.EMPTY, start, until, now, "", false);
     }
 
     @Override

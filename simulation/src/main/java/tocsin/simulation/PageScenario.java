@@ -105,8 +105,6 @@ public final class PageScenario {
         broken.add(cluster.time.now());
     }
 
-    
-
     /// Clocks are only ahead. By upstream's rule, an end that lies in the future of who hears of it
     /// gives way to a later one that was announced; senders say it again, and this one does not.
     private void pauseOrSkew() {

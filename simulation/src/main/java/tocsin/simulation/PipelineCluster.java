@@ -1,7 +1,5 @@
 package tocsin.simulation;
 
-import java.util.function.BiFunction;
-import java.util.Set;
 import tocsin.notify.Integration;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
@@ -16,8 +14,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /// Members with pipelines and disks in virtual time, somebody who is paged, and a sender that says
 /// each thing until it is acknowledged, and then never again: what was acknowledged must not be
@@ -37,13 +37,21 @@ final class PipelineCluster {
     private final List<String> names;
 
     private final BiFunction<String, SimReceiver, PipelineConfig> config;
-private final Set<String> legacy;
+    private final Set<String> legacy;
 
-PipelineCluster(long seed, int members) { this(seed, members, PipelineCluster::config, Set.of()); }
+    PipelineCluster(long seed, int members) {
+        this(seed, members, PipelineCluster::config, Set.of());
+    }
 
-/// @param config gives the configuration of a member that starts
-/// @param legacy the members without protocol capabilities
-PipelineCluster(long seed, int members, BiFunction<String, SimReceiver, PipelineConfig> config, Set<String> legacy) { this.config = config; this.legacy = legacy;
+    /// @param config gives the configuration of a member that starts
+    /// @param legacy the members without protocol capabilities
+    PipelineCluster(
+            long seed,
+            int members,
+            BiFunction<String, SimReceiver, PipelineConfig> config,
+            Set<String> legacy) {
+        this.config = config;
+        this.legacy = legacy;
         this.chance = new SplittableRandom(seed);
         this.network = new SimNetwork(time, chance.split());
         this.names = List.of("a", "b", "c", "d", "e").subList(0, members);
@@ -73,7 +81,9 @@ PipelineCluster(long seed, int members, BiFunction<String, SimReceiver, Pipeline
                                     network,
                                     receiver,
                                     chance.split(),
-                                    config, names.size(), legacy);
+                                    config,
+                                    names.size(),
+                                    legacy);
                     return new PipelineMember(name, ground, disk(name), Duration.ZERO);
                 });
     }
@@ -86,11 +96,20 @@ PipelineCluster(long seed, int members, BiFunction<String, SimReceiver, Pipeline
     }
 
     /// Restarts all members with empty disks.
-void wipe() { names.forEach(this::crash); names.forEach(name -> disks.put(name, new SimDisk(time, chance.split()))); names.forEach(this::start); }
+    void wipe() {
+        names.forEach(this::crash);
+        names.forEach(name -> disks.put(name, new SimDisk(time, chance.split())));
+        names.forEach(this::start);
+    }
 
-void isolate(String name) { for (String other : names) { network.cut(name, other); network.cut(other, name); } }
+    void isolate(String name) {
+        for (String other : names) {
+            network.cut(name, other);
+            network.cut(other, name);
+        }
+    }
 
-void advance(Duration span) {
+    void advance(Duration span) {
         time.advance(span);
     }
 

@@ -1,12 +1,11 @@
 package tocsin.simulation;
 
-import tocsin.mesh.Links;
-import java.util.Set;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.MemoryHistory;
+import tocsin.mesh.Links;
 import tocsin.mesh.Mesh;
 import tocsin.mesh.MeshClusterView;
 import tocsin.mesh.MeshTiming;
@@ -23,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -59,7 +59,8 @@ final class PipelineMember {
             SimReceiver receiver,
             RandomGenerator chance,
             BiFunction<String, SimReceiver, PipelineConfig> config,
-            int members, Set<String> legacy) {}
+            int members,
+            Set<String> legacy) {}
 
     PipelineMember(String name, Ground ground, SimDisk disk, Duration skew) {
         this.name = name;
@@ -67,7 +68,9 @@ final class PipelineMember {
         this.disk = disk;
         this.begun = ground.time().now();
         this.loop = new Skewed(ground.time(), skew);
-        this.links = new ConfiguredLinks(ground.network().plug(name, loop), ground.members() - 1, ground.legacy());
+        this.links =
+                new ConfiguredLinks(
+                        ground.network().plug(name, loop), ground.members() - 1, ground.legacy());
         var registry = new PrometheusRegistry();
         this.mesh = new Mesh(links, disk, MeshTiming.defaults(), registry);
         this.pipeline =
@@ -106,7 +109,9 @@ final class PipelineMember {
     /// on its way already, or not.
     private void send(Runnable request) {
         sends++;
-        Duration way = Duration.ofMillis(1 + ground.chance().nextLong(ground.receiver().maxLatency().toMillis()));
+        Duration way =
+                Duration.ofMillis(
+                        1 + ground.chance().nextLong(ground.receiver().maxLatency().toMillis()));
         boolean hadLeft = ground.chance().nextBoolean();
         ground.time()
                 .after(

@@ -16,7 +16,9 @@ import java.util.TreeSet;
 final class SimReceiver {
     private final SimLoop time;
     private final List<Page> pages = new ArrayList<>();
-    private Instant awayUntil = Instant.MIN; private Duration maxLatency = Duration.ofMillis(60); private Duration latency = Duration.ZERO;
+    private Instant awayUntil = Instant.MIN;
+    private Duration maxLatency = Duration.ofMillis(60);
+    private Duration latency = Duration.ZERO;
 
     /// One notification, as it arrived.
     ///
@@ -62,13 +64,22 @@ final class SimReceiver {
         return pages;
     }
 
-Duration maxLatency() { return maxLatency; }
+    Duration maxLatency() {
+        return maxLatency;
+    }
 
-void maxLatency(Duration max) { maxLatency = max; }
+    void maxLatency(Duration max) {
+        maxLatency = max;
+    }
 
-/// Runs a request that has been in flight for `took`.
-void serve(Duration took, Runnable request) { latency = took; request.run(); }
+    /// Runs a request that has been in flight for `took`.
+    void serve(Duration took, Runnable request) {
+        latency = took;
+        request.run();
+    }
 
-/// When the request that is being served left its sender.
-Instant requestStart() { return time.now().minus(latency); }
+    /// When the request that is being served left its sender.
+    Instant requestStart() {
+        return time.now().minus(latency);
+    }
 }

@@ -1,0 +1,277 @@
+package tocsin.notify;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+import tocsin.alert.Alert;
+import tocsin.duration.DurationText;
+import tocsin.history.Event;
+import tocsin.history.Recorder;
+import tocsin.labels.Fingerprint;
+import tocsin.loop.EventLoop;
+import tocsin.nflog.LogEntry;
+import tocsin.nflog.LogKey;
+import tocsin.notify.delivery.DeliveryEvent;
+import tocsin.notify.delivery.DeliveryMachine;
+import tocsin.notify.delivery.DeliveryState;
+import tocsin.notify.delivery.Effect;
+import tocsin.notify.delivery.SendFailure;
+import tocsin.notify.lease.LeaseResult;
+import tocsin.notify.lease.PeerWait;
+import tocsin.notify.plan.Plan;
+import tocsin.notify.plan.Selection;
+import tocsin.notify.plan.SkipReason;
+import tocsin.replica.WriteResult;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Renders the steps of deliveries as history events, log lines and metrics.
+final class DeliveryEventRecorder {
+    private static final Logger LOG = LoggerFactory.getLogger(Notifications.class);
+
+    private final EventLoop loop;
+    private final Recorder history;
+    private final NotifyMetrics metrics;
+    private final Map<LogKey, Reported> reported = new HashMap<>();
+
+    /// What has been reported about a pending notification.
+    private static final class Reported {
+        boolean started;
+        boolean heldInMinority;
+        String lastCause = "";
+
+        /// The last retryable failure since the newest flush.
+        @Nullable SendFailure failure;
+    }
+
+    DeliveryEventRecorder(EventLoop loop, Recorder history, NotifyMetrics metrics) {
+        this.loop = loop;
+        this.history = history;
+        this.metrics = metrics;
+    }
+
+    void stepped(
+            LogKey key,
+            DeliveryEvent event,
+            DeliveryMachine.Step step,
+            Plan plan,
+            PendingFlush lead) {
+        int attempts = step.state().retry().attempts();
+        metrics.overflowed(plan.selection().overflow());
+        if (event instanceof DeliveryEvent.Recorded(WriteResult.Failed(String error))) {
+            warn(key, plan.selection(), attempts)
+                    .addKeyValue("err", error)
+                    .log(
+                            "Notification delivered, but writing the notification log failed; it may be sent again");
+        }
+        if (step.state().phase() instanceof DeliveryState.WaitingForPeers(var wait)) {
+            waiting(key, plan.selection(), wait);
+        }
+        if (event instanceof DeliveryEvent.LeaseAnswered(var result)) {
+            metrics.leaseAnswered(result);
+        }
+        for (Effect effect : step.effects()) {
+            switch (effect) {
+                case Effect.Enqueue _ -> started(key);
+                case Effect.Send send -> sending(key, send, attempts);
+                case Effect.WriteLog write -> delivered(key, write, lead);
+                case Effect.PersistFailure failure -> failed(key, failure, attempts);
+                case Effect.Skip(var skip) -> skipped(key, skip, attempts);
+                default -> {}
+            }
+        }
+    }
+
+    /// Alertmanager stops retrying at the next flush and counts a failure. Counting likewise keeps
+    /// alerts on its metrics working.
+    void superseded(LogKey key) {
+        Reported state = state(key);
+        if (state.failure != null) {
+            metrics.gaveUp(key.integration(), state.failure.reason());
+            state.failure = null;
+            state.started = false;
+        }
+    }
+
+    void closed(LogKey key) {
+        reported.remove(key);
+    }
+
+    private void started(LogKey key) {
+        Reported state = state(key);
+        if (!state.started) {
+            state.started = true;
+            metrics.begun(key.integration());
+        }
+    }
+
+    private void waiting(LogKey key, Selection selection, PeerWait wait) {
+        held(key, selection, wait.text());
+        if (wait instanceof PeerWait.MinorityHold && !state(key).heldInMinority) {
+            state(key).heldInMinority = true;
+            metrics.heldInMinority(key.integration());
+        }
+    }
+
+    private void sending(LogKey key, Effect.Send send, int attempts) {
+        started(key);
+        String retry = attempts == 0 ? "" : ", attempt " + (attempts + 1);
+        String lease =
+                send.lease() instanceof LeaseResult.Granted ? "" : "; " + send.lease().text();
+        history.add(
+                event(
+                        Event.Kind.CLAIMED,
+                        key,
+                        send.plan().selection(),
+                        send.plan().reason().text() + retry + lease));
+    }
+
+    private void delivered(LogKey key, Effect.WriteLog write, PendingFlush lead) {
+        started(key);
+        reported.remove(key);
+        Selection sent = write.plan().selection();
+        var detail = new StringBuilder(write.result().reply());
+        if (lead.role() instanceof DeliveryTarget.Escalation(var step)) {
+            detail.append(
+                    "; escalated: not acknowledged within %s of notifying %s"
+                            .formatted(
+                                    DurationText.format(step.after()),
+                                    lead.flush().route().receiver()));
+        }
+        if (!sent.despite().isEmpty()) {
+            detail.append("; sent to close the incident, although ")
+                    .append(String.join(" and ", sent.despite()));
+        }
+        if (!sent.late().isEmpty()) {
+            detail.append("; alerts that resolved before delivery: ").append(sent.late().size());
+        }
+        history.add(event(Event.Kind.DELIVERED, key, sent, detail.toString()));
+    }
+
+    private void failed(LogKey key, Effect.PersistFailure failed, int attempts) {
+        SendFailure failure = failed.failure();
+        String cause = failure.text(attempts);
+        if (failed.dead()) {
+            reported.remove(key);
+            metrics.gaveUp(key.integration(), failure.reason());
+            warn(key, failed.selection(), attempts)
+                    .addKeyValue("err", cause)
+                    .log("Notify for alerts failed");
+        } else {
+            Reported state = state(key);
+            if (!cause.equals(state.lastCause)) {
+                warn(key, failed.selection(), attempts)
+                        .log("Notify attempt failed, will retry later: " + cause);
+            }
+            state.lastCause = cause;
+            state.failure = failure;
+        }
+        String doubt =
+                failure.kind() == SendFailure.Kind.UNKNOWN_OUTCOME
+                        ? "; the receiver may have accepted it"
+                        : "";
+        history.add(
+                event(
+                        failed.dead() ? Event.Kind.FAILED : Event.Kind.RETRIED,
+                        key,
+                        failed.selection(),
+                        cause + doubt));
+    }
+
+    private void skipped(LogKey key, Plan.Skip skip, int attempts) {
+        if (skip.reason() instanceof SkipReason.IntegrationRemoved) {
+            warn(key, skip.selection(), attempts)
+                    .log("Discarded a pending notification: " + skip.reason().text());
+        }
+        if (!skip.selection().alerts().isEmpty()) {
+            held(key, skip.selection(), skip.reason().text());
+        }
+    }
+
+    private void held(LogKey key, Selection selection, String reason) {
+        history.stands(
+                key.group(), key.place(), List.of(event(Event.Kind.HELD, key, selection, reason)));
+    }
+
+    void deliveredByPeer(LogKey key, LogEntry entry, String peer) {
+        var alerts = new ArrayList<>(entry.firing());
+        alerts.addAll(entry.resolved());
+        String detail =
+                "by member "
+                        + peer
+                        + ": "
+                        + entry.firing().size()
+                        + " firing, "
+                        + entry.resolved().size()
+                        + " resolved";
+        history.add(
+                Event.of(
+                        entry.at(),
+                        Event.Kind.TOLD_ELSEWHERE,
+                        alerts,
+                        key.group(),
+                        key.place(),
+                        detail));
+    }
+
+    void muted(Flush flush, Muting.Result result) {
+        var events = new ArrayList<Event>();
+        result.muted()
+                .forEach((cause, groups) ->
+                        groups.forEach((by, alerts) -> {
+                            metrics.muted(cause, alerts.size());
+                            events.add(mutedEvent(flush, cause, by, alerts));
+                        }));
+        history.stands(flush.key(), flush.route().receiver(), events);
+    }
+
+    private Event mutedEvent(Flush flush, Muting.Cause cause, List<String> by, List<Alert> alerts) {
+        Event.Kind kind =
+                switch (cause) {
+                    case INHIBITION -> Event.Kind.INHIBITED;
+                    case SILENCE -> Event.Kind.SILENCED;
+                    case ACTIVE_TIME, MUTE_TIME -> Event.Kind.TIME_MUTED;
+                };
+        String detail =
+                (cause == Muting.Cause.ACTIVE_TIME ? "outside of " : "by ") + String.join(", ", by);
+        return Event.of(
+                loop.now(),
+                kind,
+                fingerprints(alerts),
+                flush.key(),
+                flush.route().receiver(),
+                detail);
+    }
+
+    private Event event(Event.Kind kind, LogKey key, Selection selection, String detail) {
+        return Event.of(
+                loop.now(),
+                kind,
+                fingerprints(selection.alerts()),
+                key.group(),
+                key.place(),
+                detail);
+    }
+
+    private Reported state(LogKey key) {
+        return reported.computeIfAbsent(key, _ -> new Reported());
+    }
+
+    private static List<Fingerprint> fingerprints(List<Alert> alerts) {
+        return alerts.stream().map(Alert::fingerprint).toList();
+    }
+
+    private static LoggingEventBuilder warn(LogKey key, Selection selection, int attempts) {
+        return LOG.atWarn()
+                .addKeyValue("receiver", key.receiver())
+                .addKeyValue("integration", key.integration() + "[" + key.index() + "]")
+                .addKeyValue("aggrGroup", key.group())
+                .addKeyValue("attempts", attempts)
+                .addKeyValue("num_alerts", selection.alerts().size());
+    }
+}

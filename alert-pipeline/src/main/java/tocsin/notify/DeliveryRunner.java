@@ -1,0 +1,341 @@
+package tocsin.notify;
+
+import tocsin.alert.Alert;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+import tocsin.cluster.ClusterTiming;
+import tocsin.labels.Fingerprint;
+import tocsin.loop.EventLoop;
+import tocsin.nflog.Basis;
+import tocsin.nflog.LogKey;
+import tocsin.notify.delivery.DeliveryContext;
+import tocsin.notify.delivery.DeliveryEvent;
+import tocsin.notify.delivery.DeliveryListener;
+import tocsin.notify.delivery.DeliveryMachine;
+import tocsin.notify.delivery.DeliveryState;
+import tocsin.notify.delivery.Effect;
+import tocsin.notify.delivery.RetryState;
+import tocsin.notify.delivery.SendFailure;
+import tocsin.notify.lease.LeaseResult;
+import tocsin.notify.lease.PeerWaitPolicy;
+import tocsin.notify.plan.Plan;
+import tocsin.notify.plan.Selection;
+import tocsin.notify.plan.SkipReason;
+import tocsin.outbox.Desk;
+import tocsin.outbox.OutboxLimits;
+import tocsin.outbox.Terms;
+
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/// Runs the [DeliveryMachine] of one key: feeds it events and executes its effects. It exists from
+/// a flush until the machine is idle again. Confined to the pipeline's loop.
+final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
+    private final LogKey key;
+    private final PendingNotification pending;
+    private final Desk<DeliveryRunner> queue;
+    private final DeliveryStore store;
+    private final Sender sender;
+    private final Owner owner;
+    private final Map<Effect.Timer, EventLoop.Timer> timers = new EnumMap<>(Effect.Timer.class);
+    private Integration integration;
+    private DeliveryState state;
+    private Plan plan = new Plan.Skip(Selection.EMPTY, new SkipReason.NoAlerts());
+    private Sender.@Nullable Permit permit;
+    private Set<Fingerprint> leased = Set.of();
+
+    /// The notification log when the request in flight started. Entries that peers write meanwhile
+    /// are kept beside this member's.
+    private @Nullable Basis logAtSend;
+
+    private boolean removed;
+    private boolean closed;
+
+    /// The registry of runners.
+    interface Owner extends DeliveryListener {
+        boolean isShuttingDown();
+
+        double jitter();
+
+        void startFallback(LogKey key, Flush flush, List<Alert> late);
+
+        void closed(LogKey key);
+    }
+
+    DeliveryRunner(
+            DeliveryTarget target,
+            PendingNotification pending,
+            RetryState retry,
+            Desk<DeliveryRunner> queue,
+            DeliveryStore store,
+            Sender sender,
+            Owner owner) {
+        this.key = target.key();
+        this.integration = target.integration();
+        this.pending = pending;
+        this.state = new DeliveryState(new DeliveryState.Idle(), retry);
+        this.queue = queue;
+        this.store = store;
+        this.sender = sender;
+        this.owner = owner;
+    }
+
+    DeliveryState state() {
+        return state;
+    }
+
+    PendingNotification pending() {
+        return pending;
+    }
+
+    /// Applies a reload; `target` is empty if it removed the integration.
+    void reload(Optional<DeliveryTarget> target) {
+        removed = target.isEmpty();
+        target.ifPresent(found -> integration = found.integration());
+        post(new DeliveryEvent.Reloaded());
+    }
+
+    void post(DeliveryEvent event) {
+        sender.mailbox().execute(() -> handle(event));
+    }
+
+    /// Takes one step. Only a task of the mailbox may call this.
+    void handle(DeliveryEvent event) {
+        if (closed) {
+            return;
+        }
+        if (!(event instanceof DeliveryEvent.Delivered)) {
+            plan =
+                    removed
+                            ? new Plan.Skip(plan.selection(), new SkipReason.IntegrationRemoved())
+                            : pending.replan(integration);
+        }
+        DeliveryState before = state;
+        DeliveryMachine.Step step = DeliveryMachine.step(before, event, store.loop().now(), this);
+        state = step.state();
+        closed =
+                state.phase() instanceof DeliveryState.Idle
+                        || state.phase() instanceof DeliveryState.Stopped;
+        owner.stepped(key, before, event, step, plan);
+        queue.prioritize(this, !plan.selection().isAllResolved());
+        step.effects().forEach(this::execute);
+        if (closed) {
+            timers.values().forEach(EventLoop.Timer::cancel);
+            queue.leave(this);
+            owner.closed(key);
+        }
+    }
+
+    private void execute(Effect effect) {
+        switch (effect) {
+            case Effect.StartTimer(var timer, var delay) -> start(timer, delay);
+            case Effect.SchedulePersist _ -> {
+                if (!timers.containsKey(Effect.Timer.PERSIST)) {
+                    start(Effect.Timer.PERSIST, OutboxLimits.PERSIST_AFTER);
+                }
+            }
+            case Effect.Enqueue _ -> {
+                cancel(Effect.Timer.WAIT);
+                queue.queue(this);
+            }
+            case Effect.Dequeue _ -> queue.stepAside(this);
+            case Effect.ReturnPermit _ -> takePermit().withdraw();
+            case Effect.AcquireLease(var unsent) ->
+                    lease(unsent)
+                            .thenAccept(result -> post(new DeliveryEvent.LeaseAnswered(result)));
+            case Effect.RenewLease(var unsent) -> lease(unsent);
+            case Effect.ReleaseLease(var inDoubt) -> release(inDoubt);
+            case Effect.Send send -> send(send.plan());
+            case Effect.WriteLog(var sent, var result) -> writeLog(sent.selection(), result);
+            case Effect.PersistPending(var selection) ->
+                    store.persistPending(key, selection, state.retry());
+            case Effect.PersistFailure failure -> store.persistFailure(key, failure, state.retry());
+            case Effect.ClearEntry _ -> store.clearEntry(key, id -> pending.latest(id) != null);
+            case Effect.Skip(var skip) -> store.recordSkip(key, skip, pending.repeatInterval());
+            case Effect.StartFallback _ -> startFallback();
+            case Effect.Complete(boolean done) ->
+                    pending.flushes()
+                            .forEach(each -> each.complete(done ? Outcome.DONE : Outcome.FAILED));
+        }
+    }
+
+    private void startFallback() { for (PendingFlush each : pending.flushes()) { if (each.role() instanceof DeliveryTarget.Primary) { owner.startFallback(key, each.flush(), plan.selection().late()); } } }
+
+private void start(Effect.Timer timer, Duration delay) {
+        cancel(timer);
+        timers.put(
+                timer,
+                store.loop()
+                        .after(
+                                delay.isNegative() ? Duration.ZERO : delay,
+                                () -> {
+                                    timers.remove(timer);
+                                    post(new DeliveryEvent.TimerFired(timer));
+                                }));
+    }
+
+    private void cancel(Effect.Timer timer) {
+        EventLoop.Timer running = timers.remove(timer);
+        if (running != null) {
+            running.cancel();
+        }
+    }
+
+    private CompletionStage<LeaseResult> lease(Set<Fingerprint> unsent) {
+        leased = unsent;
+        return store.leases().acquire(key, pending.lead().flush().version(), unsent);
+    }
+
+    private void release(Optional<Selection> inDoubt) {
+        logAtSend = null;
+        inDoubt.filter(_ -> integration.sendResolved())
+                .ifPresent(sent ->
+                        store.recordResolvedInDoubt(
+                                key, sent.resolved(), pending.repeatInterval()));
+        store.leases().release(key, inDoubt.isPresent());
+    }
+
+    private void send(Plan.Send send) {
+        if (!leased.containsAll(send.selection().unsent())) {
+            lease(send.selection().unsent());
+        }
+        logAtSend = store.snapshot(key, send.selection());
+        takePermit()
+                .join(
+                        new Sender.Part(
+                                pending.notification(send, integration),
+                                () -> integration,
+                                result -> post(event(result))));
+    }
+
+    private static DeliveryEvent event(Delivery result) {
+        return switch (result) {
+            case Delivery.Delivered(var data, var reply) ->
+                    new DeliveryEvent.Delivered(data, reply);
+            case Delivery.TryLater(var pause, var reason, var cause, boolean inDoubt) ->
+                    new DeliveryEvent.SendFailed(
+                            new SendFailure(
+                                    inDoubt
+                                            ? SendFailure.Kind.UNKNOWN_OUTCOME
+                                            : SendFailure.Kind.RETRYABLE,
+                                    reason.label(),
+                                    cause,
+                                    pause));
+            case Delivery.Refused(var reason, var cause) ->
+                    new DeliveryEvent.SendFailed(
+                            new SendFailure(
+                                    SendFailure.Kind.PERMANENT,
+                                    reason.label(),
+                                    cause,
+                                    Duration.ZERO));
+        };
+    }
+
+    private void writeLog(Selection sent, DeliveryEvent.Delivered result) {
+        Basis replaced = logAtSend == null ? store.snapshot(key, sent) : logAtSend;
+        logAtSend = null;
+        store.recordDelivery(key, replaced, sent, result.receiverData(), pending.repeatInterval())
+                .thenAccept(written -> post(new DeliveryEvent.Recorded(written)));
+    }
+
+    private Sender.Permit takePermit() {
+        Sender.Permit held = Objects.requireNonNull(permit, "the permit was already returned");
+        permit = null;
+        return held;
+    }
+
+    /// Offers a permit. An event that is ahead in the mailbox may have made it unnecessary.
+    void offer(Sender.Permit offered) {
+        sender.mailbox()
+                .execute(() -> {
+                    if (state.phase() instanceof DeliveryState.Queued) {
+                        permit = offered;
+                        handle(new DeliveryEvent.PermitGranted());
+                    } else {
+                        offered.withdraw();
+                    }
+                });
+    }
+
+    @Override
+    public void served() {
+        offer(sender.permit(queue, 1));
+    }
+
+    @Override
+    public void called() {
+        post(new DeliveryEvent.DestinationRecovered());
+    }
+
+    @Override
+    public boolean mayBeDigested() {
+        return !integration.closesIncidents() && !integration.notifier().hasTemplatedTarget();
+    }
+
+    @Override
+    public int alertCount() {
+        return plan.selection().alerts().size();
+    }
+
+    @Override
+    public Plan plan() {
+        return plan;
+    }
+
+    @Override
+    public PeerWaitPolicy peers() {
+        return store.leases().policy(key, policy().minorityHold());
+    }
+
+    @Override
+    public ClusterTiming timing() {
+        return store.leases().timing();
+    }
+
+    @Override
+    public Terms policy() {
+        return queue.terms();
+    }
+
+    @Override
+    public boolean sendResolved() {
+        return integration.sendResolved();
+    }
+
+    @Override
+    public Duration targetPause(Plan.Send send) {
+        Notifier notifier = integration.notifier();
+        return notifier.hasTemplatedTarget()
+                ? queue.targetPause(notifier.target(pending.notification(send, integration)))
+                : Duration.ZERO;
+    }
+
+    @Override
+    public boolean isBacklogFull() {
+        return queue.isBacklogFull();
+    }
+
+    @Override
+    public boolean hasMoreThan(Selection sent) {
+        return store.outbox()
+                .open(key)
+                .filter(entry -> !sent.firing().containsAll(entry.firing()))
+                .isPresent();
+    }
+
+    @Override
+    public boolean isShuttingDown() {
+        return owner.isShuttingDown();
+    }
+
+    @Override
+    public double jitter() {
+        return owner.jitter();
+    }
+}

@@ -1,0 +1,177 @@
+package tocsin.notify;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.alert.Alert;
+import tocsin.incident.Escalations;
+import tocsin.labels.Fingerprint;
+import tocsin.loop.EventLoop;
+import tocsin.nflog.Basis;
+import tocsin.nflog.LogEntry;
+import tocsin.nflog.LogKey;
+import tocsin.nflog.NotificationLog;
+import tocsin.notify.delivery.Effect;
+import tocsin.notify.delivery.RetryState;
+import tocsin.notify.delivery.SendFailure;
+import tocsin.notify.plan.Plan;
+import tocsin.notify.plan.Selection;
+import tocsin.notify.plan.SkipReason;
+import tocsin.outbox.Letter;
+import tocsin.outbox.Letters;
+import tocsin.replica.Stamp;
+import tocsin.replica.WriteResult;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Reads and writes the replicated record of deliveries: the notification log, the outbox and the
+/// start times of escalations. Confined to the pipeline's loop.
+///
+/// @param alerts the newest known version of an alert
+/// @param alertRetention how long the alert store keeps a resolved alert
+record DeliveryStore(
+        EventLoop loop,
+        NotificationLog log,
+        Letters outbox,
+        SendLeases leases,
+        Escalations escalations,
+        Function<Fingerprint, @Nullable Alert> alerts,
+        Duration alertRetention) {
+    /// The notification log entry with the alerts in doubt.
+    Basis snapshot(LogKey key) {
+        return log.basis(key, leases.inDoubt(key));
+    }
+
+    /// The snapshot that a notification of `selection` replaces. Alerts that keep an incident open,
+    /// or that have not reached this member, will still need a resolution.
+    Basis snapshot(LogKey key, Selection selection) {
+        var kept = new HashSet<>(leases.inDoubt(key));
+        kept.addAll(selection.omitted().keepOpen());
+        return log.basis(key, kept).of(this::isKnown, loop.now().minus(alertRetention));
+    }
+
+    /// Whether a notification or a resolution is outstanding.
+    boolean isOutstanding(LogKey key) {
+        return outbox.open(key).isPresent() || !snapshot(key).open().isEmpty();
+    }
+
+    CompletionStage<WriteResult> recordDelivery(
+            LogKey key,
+            Basis replaced,
+            Selection sent,
+            Map<String, String> receiverData,
+            Duration repeatInterval) {
+        var firing = new HashSet<>(sent.firing());
+        firing.addAll(sent.omitted().stillNotified());
+        CompletionStage<WriteResult> written =
+                log.recordDelivery(
+                        key, replaced, firing, sent.resolved(), receiverData, repeatInterval);
+        escalations.told(key.group(), key.receiver(), firing);
+        return written;
+    }
+
+    /// The receiver may have seen these alerts resolve, so they must be sent again if they fire
+    /// again.
+    void recordResolvedInDoubt(LogKey key, Set<Fingerprint> resolved, Duration repeatInterval) {
+        var notified = new HashSet<>(log.last(key).map(LogEntry::standing).orElse(Set.of()));
+        notified.retainAll(resolved);
+        if (!notified.isEmpty()) {
+            // Firing alerts in doubt stay with the lease, where they still count as unsent.
+log.doubt(key, log.basis(key, Set.of()), notified, repeatInterval);
+        }
+    }
+
+    /// Records notified alerts that resolved without a notification, so that their next occurrence
+    /// counts as new. Members write in rank order, unless the entry has changed by then.
+    void recordSkip(LogKey key, Plan.Skip plan, Duration repeatInterval) {
+        Selection selection = plan.selection();
+        var ended = new HashSet<>(selection.omitted().mutedResolved());
+        if (plan.reason() instanceof SkipReason.IncidentStillFiring) {
+            ended.addAll(selection.resolved());
+            ended.retainAll(snapshot(key).open());
+        }
+        if (ended.isEmpty()) {
+            return;
+        }
+        Optional<Stamp> before = log.stamp(key);
+        loop.after(
+                leases.timing().peerTimeout().multipliedBy(leases.rank(key)),
+                () -> {
+                    if (log.stamp(key).equals(before)) {
+                        log.letGo(key, snapshot(key, selection), ended, repeatInterval);
+                        escalations.letGo(key.group(), key.receiver(), ended);
+                    }
+                });
+    }
+
+    /// Marks alerts that started long after the log entry as new occurrences, in case the
+    /// resolution of the previous ones was never recorded.
+    void recordRefired(LogKey key, Flush flush) {
+        Duration repeatInterval = flush.route().repeatInterval();
+        Optional<LogEntry> old = log.old(key, repeatInterval);
+        if (old.isEmpty() || leases.rank(key) > 0) {
+            return;
+        }
+        Instant latestStart = old.get().at().plus(leases.timing().maxSourceClockSkew());
+        Set<Fingerprint> refired =
+                flush.alerts().stream()
+                        .filter(alert -> alert.startsAt().isAfter(latestStart))
+                        .map(Alert::fingerprint)
+                        .filter(old.get().standing()::contains)
+                        .collect(Collectors.toSet());
+        if (!refired.isEmpty()) {
+            log.doubt(key, snapshot(key), refired, repeatInterval);
+            escalations.letGo(key.group(), key.receiver(), refired);
+        }
+    }
+
+    void persistPending(LogKey key, Selection selection, RetryState retry) {
+        outbox.waits(key, retry.since(), contents(key, selection));
+    }
+
+    void persistFailure(LogKey key, Effect.PersistFailure failed, RetryState retry) {
+        SendFailure failure = failed.failure();
+        outbox.failed(
+                key,
+                new Letters.Failure(
+                        failed.dead() ? Letter.State.DEAD : Letter.State.PENDING,
+                        retry.since(),
+                        retry.attempts(),
+                        failure.reason(),
+                        failure.text(retry.attempts())),
+                contents(key, failed.selection()));
+    }
+
+    /// The entry holds copies of resolved alerts, because it can outlive them in the alert store.
+    private Letters.Contents contents(LogKey key, Selection selection) {
+        Set<Fingerprint> open = snapshot(key).open();
+        var copies = new ArrayList<>(selection.late());
+        selection.alerts().stream()
+                .filter(alert ->
+                        alert.isResolved(selection.at()) && open.contains(alert.fingerprint()))
+                .forEach(copies::add);
+        return new Letters.Contents(selection.firing(), selection.resolved(), copies);
+    }
+
+    /// Closes the outbox entry, unless it names alerts that are still on their way to this member.
+    void clearEntry(LogKey key, Predicate<Fingerprint> isKnown) {
+        outbox.open(key)
+                .filter(entry ->
+                        entry.firing().stream().allMatch(isKnown)
+                                || entry.lastAt().plus(alertRetention).isBefore(loop.now()))
+                .ifPresent(_ -> outbox.settle(key));
+    }
+
+    private boolean isKnown(Fingerprint alert) {
+        return alerts.apply(alert) != null;
+    }
+}

@@ -1,0 +1,191 @@
+package tocsin.notify;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.alert.Alert;
+import tocsin.alert.AlertOrder;
+import tocsin.labels.Fingerprint;
+import tocsin.nflog.Basis;
+import tocsin.nflog.LogKey;
+import tocsin.notify.plan.Plan;
+import tocsin.notify.plan.PlanInput;
+import tocsin.notify.plan.Planner;
+import tocsin.outbox.Letter;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// What one key has to deliver: the newest flush of each route, and the alerts that earlier flushes
+/// left undelivered. Gathers the planner's input.
+final class PendingNotification {
+    private final LogKey key;
+    private final DeliveryStore store;
+    private final TargetResolver targets;
+
+    /// Newest first.
+    private final List<PendingFlush> flushes = new ArrayList<>(1);
+
+    /// Resolved alerts that the alert store may forget before they are delivered.
+    private final Map<Fingerprint, Alert> copies = new HashMap<>();
+
+    private final Set<Fingerprint> due = new HashSet<>();
+    private PendingFlush lead;
+
+    PendingNotification(
+            LogKey key, PendingFlush first, DeliveryStore store, TargetResolver targets) {
+        this.key = key;
+        this.store = store;
+        this.targets = targets;
+        this.lead = first;
+        flushes.add(first);
+    }
+
+    /// The flush whose route provides labels and intervals: the newest that is not muted.
+    PendingFlush lead() {
+        return lead;
+    }
+
+    List<PendingFlush> flushes() {
+        return flushes;
+    }
+
+    /// Adds a flush, and returns whether it superseded one of the same route.
+    boolean add(PendingFlush newer) {
+        boolean superseded =
+                remove(older ->
+                        older.isOf(newer.flush().route()) && older.role().equals(newer.role()));
+        flushes.addFirst(newer);
+        return superseded;
+    }
+
+    /// Drops the flushes of groups that a reload removed. What they left outstanding stays.
+    void retire(Predicate<PendingFlush> removed) {
+        remove(removed);
+        if (flushes.isEmpty()) {
+            flushes.add(
+                    new PendingFlush(
+                            Flush.orphaned(
+                                    key,
+                                    Optional.empty(),
+                                    lead.flush().groupLabels(),
+                                    store.loop().now()),
+                            new DeliveryTarget.Primary(),
+                            _ -> {}));
+        }
+    }
+
+    private boolean remove(Predicate<PendingFlush> which) {
+        List<PendingFlush> removed = flushes.stream().filter(which).toList();
+        removed.forEach(each -> each.complete(Outcome.OVERTAKEN));
+        return flushes.removeAll(removed);
+    }
+
+    /// Adds resolved alerts that must still be sent as firing.
+    void addLate(List<Alert> late) {
+        for (Alert alert : late) {
+            due.add(alert.fingerprint());
+            copies.put(alert.fingerprint(), alert);
+        }
+    }
+
+    /// Plans again, and remembers the undelivered alerts for the next plan.
+    Plan replan(Integration integration) {
+        Instant now = store.loop().now();
+        Basis log = store.snapshot(key);
+        Set<Fingerprint> open = log.open();
+        Optional<Letter> entry = store.outbox().of(key);
+        due.addAll(log.perhapsTold());
+        entry.filter(Letter::isOpen).ifPresent(found -> due.addAll(found.firing()));
+        copies.keySet().removeIf(id -> !due.contains(id) && !open.contains(id));
+        entry.ifPresent(
+                found -> found.ends().forEach(alert -> copies.put(alert.fingerprint(), alert)));
+
+        var filter = new AlertFilter(key, flushes, targets, open, now);
+        List<PendingFlush> active = filter.active();
+        lead = (active.isEmpty() ? flushes : active).getFirst();
+        var input =
+                new PlanInput(
+                        flushedAlerts(),
+                        due,
+                        this::latest,
+                        filter::eligibility,
+                        log.last(),
+                        open,
+                        integration.sendResolved(),
+                        integration.closesIncidents(),
+                        repeatBefore(active),
+                        now);
+        Plan plan =
+                Planner.plan(
+                        input,
+                        selection ->
+                                entry.filter(found ->
+                                                found.silences(
+                                                        selection.firing(),
+                                                        selection.resolved(),
+                                                        repeatInterval(),
+                                                        now))
+                                        .map(Letter::lastAt),
+                        store.escalations().acks()::ofAll);
+
+        due.clear();
+        due.addAll(plan.selection().unsent());
+        addLate(plan.selection().late());
+        return plan;
+    }
+
+    Duration repeatInterval() {
+        return lead.flush().route().repeatInterval();
+    }
+
+    @Nullable Alert latest(Fingerprint id) {
+        Alert stored = store.alerts().apply(id);
+        return stored == null ? copies.get(id) : stored;
+    }
+
+    private List<Alert> flushedAlerts() {
+        if (flushes.size() == 1) {
+            return flushes.getFirst().flush().alerts();
+        }
+        var newest = new HashMap<Fingerprint, Alert>();
+        flushes.forEach(each ->
+                each.flush()
+                        .alerts()
+                        .forEach(alert -> newest.putIfAbsent(alert.fingerprint(), alert)));
+        return AlertOrder.sorted(newest.values());
+    }
+
+    /// A fallback receiver gets no repeats once the primary one has recovered.
+    private Instant repeatBefore(List<PendingFlush> active) {
+        Instant latest = Instant.MIN;
+        for (PendingFlush each : active) {
+            Flush flush = each.flush();
+            Instant before = flush.now().minus(flush.route().repeatInterval());
+            boolean repeats =
+                    !(each.role() instanceof DeliveryTarget.Fallback) || targets.isOverdue(flush);
+            if (repeats && before.isAfter(latest)) {
+                latest = before;
+            }
+        }
+        return latest;
+    }
+
+    /// What the notifier receives for a plan.
+    Notification notification(Plan.Send plan, Integration integration) {
+        return Payloads.of(
+                key,
+                lead.flush(),
+                plan,
+                integration.sendResolved(),
+                store.log().last(key),
+                targets.rules().routeLabels());
+    }
+}

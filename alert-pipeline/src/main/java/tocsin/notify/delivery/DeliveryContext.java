@@ -1,0 +1,42 @@
+package tocsin.notify.delivery;
+
+import tocsin.cluster.ClusterTiming;
+import tocsin.notify.lease.PeerWaitPolicy;
+import tocsin.notify.plan.Plan;
+import tocsin.notify.plan.Selection;
+import tocsin.outbox.Terms;
+
+import java.time.Duration;
+
+/// What [DeliveryMachine] may read besides its state. No method changes the delivery.
+public interface DeliveryContext {
+    /// What should be sent now.
+    Plan plan();
+
+    /// A snapshot of the cluster.
+    PeerWaitPolicy peers();
+
+    /// The cluster's timeouts.
+    ClusterTiming timing();
+
+    /// The receiver's delivery policy.
+    Terms policy();
+
+    /// Whether the integration receives resolved alerts.
+    boolean sendResolved();
+
+    /// The remaining `Retry-After` of the notification's templated target, or zero.
+    Duration targetPause(Plan.Send plan);
+
+    /// Whether the destination's backlog of resolved groups is over its limit.
+    boolean isBacklogFull();
+
+    /// Whether the outbox entry names firing alerts that `sent` lacks.
+    boolean hasMoreThan(Selection sent);
+
+    /// Whether the member is shutting down.
+    boolean isShuttingDown();
+
+    /// A random number from 0 to 1.
+    double jitter();
+}

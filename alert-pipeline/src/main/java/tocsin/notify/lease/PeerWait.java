@@ -1,0 +1,35 @@
+package tocsin.notify.lease;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/// Why a member leaves a notification to its peers for now.
+public sealed interface PeerWait {
+    /// When to check again if nothing changes.
+    Instant until();
+
+    /// The state of a peer that has just joined is still arriving.
+    record Syncing(Instant until) implements PeerWait {}
+
+    /// Ready members precede this one in the group's order.
+    record RankDelay(int rank, Instant until) implements PeerWait {}
+
+    /// A live peer holds the lease.
+    record LeaseHeld(String holder, Instant until) implements PeerWait {}
+
+    /// This member may be on the smaller side of a partition, and `minority_hold` applies.
+    record MinorityHold(Instant until) implements PeerWait {}
+
+    /// The reason as history and `explain` show it.
+    default String text() {
+        return switch (this) {
+            case Syncing _ -> "synchronizing with a peer that may already have sent it";
+            case RankDelay _ -> "waiting for a preceding member to send it";
+            case LeaseHeld held -> "member " + held.holder() + " is sending it";
+            case MinorityHold hold ->
+                    "no majority of members is reachable; will send by "
+                            + hold.until().truncatedTo(ChronoUnit.SECONDS)
+                            + " (minority_hold)";
+        };
+    }
+}

@@ -1,0 +1,200 @@
+package tocsin.notify.plan;
+
+import tocsin.alert.Alert;
+import tocsin.alert.AlertOrder;
+import tocsin.labels.Fingerprint;
+import tocsin.nflog.LogEntry;
+import tocsin.replica.Replication;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// The planner's first stage: refreshes the flushed alerts, adds those left over from earlier
+/// flushes, and applies muting.
+final class AlertSelector {
+    /// Late alerts per group and integration. An outbox entry can name no more.
+    static final int MAX_LATE = 10_000;
+
+    private final PlanInput input;
+    private final Instant now;
+    private final Set<Fingerprint> notified;
+    private final Set<Fingerprint> awaited;
+    private final List<Alert> alerts = new ArrayList<>();
+    private final Set<Fingerprint> firing = new HashSet<>();
+    private final Set<Fingerprint> resolved = new HashSet<>();
+    private final List<Alert> late = new ArrayList<>();
+    private final List<Alert> routedFiring = new ArrayList<>();
+    private final List<Alert> unroutedFiring = new ArrayList<>();
+    private final Set<Fingerprint> mutedFiring = new HashSet<>();
+    private final Set<Fingerprint> mutedResolved = new HashSet<>();
+    private final Set<String> despite = new TreeSet<>();
+    private int mutedIncluded;
+    private int overflow;
+    private boolean hasFlushedFiring;
+
+    private AlertSelector(PlanInput input) {
+        this.input = input;
+        this.now = input.now();
+        this.notified = input.last().map(LogEntry::standing).orElse(Set.of());
+        this.awaited = input.last().map(LogEntry::awaited).orElse(Set.of());
+    }
+
+    static Selection select(PlanInput input) {
+        return new AlertSelector(input).run();
+    }
+
+    private Selection run() {
+        var leftOver = new HashSet<>(input.due());
+        leftOver.addAll(input.open());
+        for (Alert alert : input.flushed()) {
+            leftOver.remove(alert.fingerprint());
+            add(refresh(alert), alert.isResolved(now));
+        }
+        int sorted = alerts.size();
+        for (Fingerprint id : leftOver) {
+            Alert alert = input.latest().apply(id);
+            if (alert != null) {
+                add(alert.isResolved(now) ? alert : asFiring(alert), false);
+            }
+        }
+        completeGroup();
+        var unsent = new HashSet<>(firing);
+        unsent.removeAll(notified);
+        return new Selection(
+                sorted == alerts.size() ? alerts : AlertOrder.sorted(alerts),
+                firing,
+                resolved,
+                unsent,
+                late,
+                overflow,
+                omitted(),
+                despite,
+                now);
+    }
+
+    /// Applies what has happened to an alert since its flush. An expiry waits for the next flush,
+    /// because the source may still refresh the alert.
+    private Alert refresh(Alert flushed) {
+        Fingerprint id = flushed.fingerprint();
+        Alert latest = input.latest().apply(id);
+        if (latest == null || latest.isResolved(now) == flushed.isResolved(now)) {
+            return flushed;
+        }
+        if (latest.isResolved(now)) {
+            return !latest.isExpired(now) || isResolutionLogged(latest) ? latest : flushed;
+        }
+        boolean continues = notified.contains(id) || latest.startsAt().equals(flushed.startsAt());
+        return continues ? asFiring(latest) : flushed;
+    }
+
+    private void add(Alert alert, boolean resolvedAtFlush) {
+        Eligibility eligibility = input.eligibility().apply(alert);
+        if (alert.isResolved(now)) {
+            addResolved(alert, eligibility, resolvedAtFlush);
+        } else {
+            addFiring(alert, eligibility);
+        }
+    }
+
+    private void addFiring(Alert alert, Eligibility eligibility) {
+        Fingerprint id = alert.fingerprint();
+        switch (eligibility) {
+            case Eligibility.Flushed _ -> {
+                hasFlushedFiring = true;
+                include(alert);
+            }
+            case Eligibility.Routed _ when input.due().contains(id) -> include(alert);
+            case Eligibility.Routed _ -> routedFiring.add(alert);
+            case Eligibility.Unrouted _ when input.open().contains(id) -> unroutedFiring.add(alert);
+            case Eligibility.Muted _ -> mutedFiring.add(id);
+            case Eligibility.Unrouted _, Eligibility.Excluded _ -> {}
+        }
+    }
+
+    private void addResolved(Alert alert, Eligibility eligibility, boolean resolvedAtFlush) {
+        switch (eligibility) {
+            case Eligibility.Flushed _ ->
+                    addUnmutedResolved(alert, (resolvedAtFlush && input.sendResolved()) || isResolutionLogged(alert));
+            case Eligibility.Routed _, Eligibility.Unrouted _ -> addUnmutedResolved(alert, false);
+            case Eligibility.Muted(String by) when input.open().contains(alert.fingerprint()) -> {
+                if (input.closesIncidents()) {
+                    despite.add(by);
+                    mutedIncluded++;
+                    include(alert);
+                } else {
+                    mutedResolved.add(alert.fingerprint());
+                }
+            }
+            case Eligibility.Muted _, Eligibility.Excluded _ -> {}
+        }
+    }
+
+    private void addUnmutedResolved(Alert alert, boolean listedAnyway) {
+        Fingerprint id = alert.fingerprint();
+        if (input.due().contains(id) && !awaited.contains(id) && !isResolutionLogged(alert)) {
+            if (late.size() < MAX_LATE) {
+                late.add(alert);
+                include(asFiring(alert));
+                return;
+            }
+            overflow++;
+        }
+        if (listedAnyway || input.open().contains(id)) {
+            include(alert);
+        }
+    }
+
+    /// Whether the log has the resolution of this occurrence, rather than of an earlier one.
+    private boolean isResolutionLogged(Alert alert) {
+        return input.last()
+                .filter(last -> last.resolved().contains(alert.fingerprint()))
+                .map(LogEntry::at)
+                .filter(at ->
+                        at.isAfter(alert.startsAt())
+                                && at.plus(Replication.CLOCKS_APART).isAfter(alert.endsAt()))
+                .isPresent();
+    }
+
+    /// A notification that consists of left-over alerts must not suggest that nothing else fires.
+    private void completeGroup() {
+        if (alerts.isEmpty() || hasFlushedFiring) {
+            return;
+        }
+        routedFiring.forEach(this::include);
+        routedFiring.clear();
+        if (firing.isEmpty() && !input.closesIncidents()) {
+            unroutedFiring.forEach(this::include);
+            unroutedFiring.clear();
+        }
+    }
+
+    private Selection.Omitted omitted() {
+        var outside = new HashSet<Fingerprint>();
+        routedFiring.forEach(alert -> outside.add(alert.fingerprint()));
+        unroutedFiring.forEach(alert -> outside.add(alert.fingerprint()));
+        var keepOpen = new HashSet<Fingerprint>();
+        if (input.closesIncidents()) {
+            keepOpen.addAll(outside);
+            keepOpen.addAll(mutedFiring);
+            // A muted alert that was never notified holds back only a resolution that is muted too.
+            if (mutedIncluded < alerts.size()) {
+                keepOpen.retainAll(input.open());
+            }
+        }
+        outside.retainAll(notified);
+        return new Selection.Omitted(outside, keepOpen, mutedResolved);
+    }
+
+    private void include(Alert alert) {
+        alerts.add(alert);
+        (alert.isResolved(now) ? resolved : firing).add(alert.fingerprint());
+    }
+
+    private static Alert asFiring(Alert alert) {
+        return alert.endingAt(Instant.MAX);
+    }
+}

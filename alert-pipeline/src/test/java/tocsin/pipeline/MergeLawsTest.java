@@ -1,0 +1,67 @@
+package tocsin.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import tocsin.dispatch.GroupSchema;
+import tocsin.dispatch.GroupState;
+import tocsin.labels.Fingerprint;
+import tocsin.notify.Claim;
+import tocsin.notify.ClaimSchema;
+import tocsin.replica.MapSchema;
+import tocsin.replica.Stamp;
+import tocsin.replica.Versioned;
+
+import java.time.Instant;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+
+/// The merges of leases and group timers are commutative, associative and idempotent. Values come
+/// from small ranges, so that ties in every field are common.
+final class MergeLawsTest {
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    @Test
+    void leases() {
+        check(
+                new ClaimSchema(),
+                () ->
+                        new Claim(
+                                random.nextInt(2),
+                                random.nextInt(2),
+                                member(),
+                                time(),
+                                Set.of(new Fingerprint(random.nextInt(2)))));
+    }
+
+    @Test
+    void groupTimers() {
+        check(
+                new GroupSchema(),
+                () -> new GroupState(random.nextInt(3), time(), random.nextBoolean()));
+    }
+
+    private <V> void check(MapSchema<?, V> schema, Supplier<V> values) {
+        Supplier<Versioned<V>> entries =
+                () -> new Versioned<>(values.get(), new Stamp(random.nextInt(2), member()));
+        for (int i = 0; i < 3_000; i++) {
+            Versioned<V> a = entries.get();
+            Versioned<V> b = entries.get();
+            Versioned<V> c = entries.get();
+            assertThat(schema.merge(a, b)).isEqualTo(schema.merge(b, a));
+            assertThat(schema.merge(schema.merge(a, b), c))
+                    .isEqualTo(schema.merge(a, schema.merge(b, c)));
+            assertThat(schema.merge(a, a)).isEqualTo(a);
+        }
+    }
+
+    private String member() {
+        return random.nextBoolean() ? "a" : "b";
+    }
+
+    private Instant time() {
+        return Instant.ofEpochSecond(random.nextInt(2));
+    }
+}
