@@ -1,9 +1,8 @@
 package tocsin.notify;
 
-import tocsin.alert.Alert;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
@@ -28,6 +27,7 @@ import tocsin.outbox.Terms;
 
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -165,9 +165,15 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
         }
     }
 
-    private void startFallback() { for (PendingFlush each : pending.flushes()) { if (each.role() instanceof DeliveryTarget.Primary) { owner.startFallback(key, each.flush(), plan.selection().late()); } } }
+    private void startFallback() {
+        for (PendingFlush each : pending.flushes()) {
+            if (each.role() instanceof DeliveryTarget.Primary) {
+                owner.startFallback(key, each.flush(), plan.selection().late());
+            }
+        }
+    }
 
-private void start(Effect.Timer timer, Duration delay) {
+    private void start(Effect.Timer timer, Duration delay) {
         cancel(timer);
         timers.put(
                 timer,

@@ -86,7 +86,7 @@ record DeliveryStore(
         notified.retainAll(resolved);
         if (!notified.isEmpty()) {
             // Firing alerts in doubt stay with the lease, where they still count as unsent.
-log.doubt(key, log.basis(key, Set.of()), notified, repeatInterval);
+            log.doubt(key, log.basis(key, Set.of()), notified, repeatInterval);
         }
     }
 

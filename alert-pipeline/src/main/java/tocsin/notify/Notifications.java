@@ -218,11 +218,12 @@ public final class Notifications {
     }
 
     private void offer(DeliveryTarget target, Flush flush, Consumer<Outcome> done) {
-        mailbox.execute(() -> accept(target, new PendingFlush(flush, target.role(), done), List.of()));
+        mailbox.execute(
+                () -> accept(target, new PendingFlush(flush, target.role(), done), List.of()));
     }
 
     /// @param late resolved alerts that the target must also be sent as firing
-private void accept(DeliveryTarget target, PendingFlush flush, List<Alert> late) {
+    private void accept(DeliveryTarget target, PendingFlush flush, List<Alert> late) {
         LogKey key = target.key();
         store.recordRefired(key, flush.flush());
         DeliveryEvent event = new DeliveryEvent.Flushed();
@@ -272,10 +273,13 @@ private void accept(DeliveryTarget target, PendingFlush flush, List<Alert> late)
     }
 
     /// Also hands over the primary's late alerts that fired since the fallback was last notified.
-private void offerToFallback(DeliveryTarget fallback, Flush flush, List<Alert> late) {
-Instant notified = store.log().last(fallback.key()).map(LogEntry::at).orElse(Instant.MIN);
-List<Alert> unseen = late.stream().filter(alert -> alert.startsAt().isAfter(notified)).toList();
-mailbox.execute(() -> accept(fallback, new PendingFlush(flush, fallback.role(), _ -> {}), unseen)); }
+    private void offerToFallback(DeliveryTarget fallback, Flush flush, List<Alert> late) {
+        Instant notified = store.log().last(fallback.key()).map(LogEntry::at).orElse(Instant.MIN);
+        List<Alert> unseen =
+                late.stream().filter(alert -> alert.startsAt().isAfter(notified)).toList();
+        mailbox.execute(
+                () -> accept(fallback, new PendingFlush(flush, fallback.role(), _ -> {}), unseen));
+    }
 
     /// Plans the deliveries of a group again, because a peer has made the newer flush `version`.
     public void overtake(String groupKey, String receiver, long version) {

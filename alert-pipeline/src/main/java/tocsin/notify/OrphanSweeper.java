@@ -121,10 +121,13 @@ final class OrphanSweeper {
     }
 
     private boolean isLeftToOperator(LogKey key, Letter entry) {
-boolean sentSince = store.log().last(key).filter(last -> last.at().isAfter(entry.lastAt())).isPresent();
-return entry.state() == Letter.State.DEAD || (entry.state() == Letter.State.DROPPED && entry.isAllResolved() && !sentSince); }
+        boolean sentSince =
+                store.log().last(key).filter(last -> last.at().isAfter(entry.lastAt())).isPresent();
+        return entry.state() == Letter.State.DEAD
+                || (entry.state() == Letter.State.DROPPED && entry.isAllResolved() && !sentSince);
+    }
 
-private List<Alert> outstanding(LogKey key, Optional<Letter> entry) {
+    private List<Alert> outstanding(LogKey key, Optional<Letter> entry) {
         var ids = new TreeSet<>(store.snapshot(key).open());
         var alerts = new ArrayList<Alert>();
         entry.ifPresent(found -> {

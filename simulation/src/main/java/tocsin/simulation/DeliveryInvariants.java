@@ -223,10 +223,14 @@ final class DeliveryInvariants {
         }
     }
 
-    /// After a cluster fault, a member that never saw an alert firing may be the first to report it, as resolved.
-private boolean announces(Request request, Episode alert) { return request.firing().contains(alert) || (request.resolved().contains(alert) && lastFault.isAfter(alert.start())); }
+    /// After a cluster fault, a member that never saw an alert firing may be the first to report
+    /// it, as resolved.
+    private boolean announces(Request request, Episode alert) {
+        return request.firing().contains(alert)
+                || (request.resolved().contains(alert) && lastFault.isAfter(alert.start()));
+    }
 
-private boolean needsResolution(Endpoint endpoint, Episode alert) {
+    private boolean needsResolution(Endpoint endpoint, Episode alert) {
         return endpoint.sendResolved() && (endpoint.incidents() || !isMuted(alert));
     }
 

@@ -1,11 +1,11 @@
 package tocsin.simulation;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.stream.LongStream;
 
@@ -25,9 +25,13 @@ final class DeliveryScenarioTest {
                 .isGreaterThan(10 * SEEDS);
     }
 
-    @ParameterizedTest @ValueSource(longs = {633, 802}) void seedsThatFoundFaultsPass(long seed) { assertThat(DeliveryScenario.run(seed, _ -> {}).violations()).isEmpty(); }
+    @ParameterizedTest
+    @ValueSource(longs = {633, 802})
+    void seedsThatFoundFaultsPass(long seed) {
+        assertThat(DeliveryScenario.run(seed, _ -> {}).violations()).isEmpty();
+    }
 
-@Test
+    @Test
     @Tag("soak")
     void aFreshSeedPasses() {
         long seed = Long.getLong("tocsin.seed", System.nanoTime() & Long.MAX_VALUE);

@@ -118,7 +118,9 @@ final class AlertSelector {
     private void addResolved(Alert alert, Eligibility eligibility, boolean resolvedAtFlush) {
         switch (eligibility) {
             case Eligibility.Flushed _ ->
-                    addUnmutedResolved(alert, (resolvedAtFlush && input.sendResolved()) || isResolutionLogged(alert));
+                    addUnmutedResolved(
+                            alert,
+                            (resolvedAtFlush && input.sendResolved()) || isResolutionLogged(alert));
             case Eligibility.Routed _, Eligibility.Unrouted _ -> addUnmutedResolved(alert, false);
             case Eligibility.Muted(String by) when input.open().contains(alert.fingerprint()) -> {
                 if (input.closesIncidents()) {
