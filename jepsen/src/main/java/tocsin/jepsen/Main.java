@@ -112,6 +112,7 @@ public final class Main implements Callable<Integer> {
 
     /// Prints verdicts, and writes the page of a run. Whether all are valid.
     private boolean tell(Path folder, History history, List<Verdict> verdicts) {
+        print("  " + product().name() + " with " + Report.settings(history));
         verdicts.forEach(verdict -> print("  " + line(verdict)));
         Report.write(folder.resolve("report.html"), product().name(), history, verdicts);
         return verdicts.stream().allMatch(verdict -> verdict.result() == Verdict.Result.VALID);

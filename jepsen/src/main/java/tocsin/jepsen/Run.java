@@ -21,6 +21,7 @@ import tocsin.jepsen.process.RemoteStorage;
 import tocsin.jepsen.process.Site;
 import tocsin.jepsen.process.Waiting;
 import tocsin.jepsen.process.WebhookSink;
+import tocsin.jepsen.report.Report;
 import tocsin.jepsen.workload.AlertWorkload;
 import tocsin.jepsen.workload.Convergence;
 import tocsin.jepsen.workload.PageWorkload;
@@ -76,6 +77,15 @@ final class Run {
 
     /// Runs at a site.
     Result on(Site site) {
+        history.add(
+                new Event(
+                        Instant.now(),
+                        Report.SETTINGS,
+                        "timing",
+                        Outcome.OK,
+                        "",
+                        "",
+                        Setup.TIMING));
         try (var sink = new WebhookSink(site.outside());
                 var storage = new RemoteStorage(site.outside());
                 var cluster = cluster(site, sink, storage);
@@ -120,7 +130,10 @@ final class Run {
     }
 
     private Cluster cluster(Site site, WebhookSink sink, RemoteStorage storage) {
-        Product product = settings.product().with(Setup.rules(folder, storage));
+        Product product =
+                settings.product()
+                        .with(Setup.rules(folder, storage))
+                        .with(List.of(Product.PEER_TIMEOUT));
         List<Fault> faults = settings.faults();
         boolean clocks = faults.stream().anyMatch(fault -> fault.need() == Fault.Need.CLOCK);
         return Cluster.of(

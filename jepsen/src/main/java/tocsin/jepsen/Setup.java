@@ -1,5 +1,6 @@
 package tocsin.jepsen;
 
+import tocsin.jepsen.process.Product;
 import tocsin.jepsen.process.RemoteStorage;
 import tocsin.jepsen.process.WebhookSink;
 
@@ -14,6 +15,15 @@ final class Setup {
     /// What each group of rules records.
     static final String TICK = "jepsen_tick";
 
+    private static final String GROUP_WAIT = "1s";
+    private static final String GROUP_INTERVAL = "5s";
+    private static final String REPEAT_INTERVAL = "1h";
+
+    /// The settings that differ from the defaults, for every product.
+    static final String TIMING =
+            "%s, group_wait %s, group_interval %s, repeat_interval %s"
+                    .formatted(Product.PEER_TIMEOUT, GROUP_WAIT, GROUP_INTERVAL, REPEAT_INTERVAL);
+
     private Setup() {}
 
     /// Everything is told to one webhook, but for alerts that only wait to be counted.
@@ -25,9 +35,9 @@ final class Setup {
                 route:
                   receiver: sink
                   group_by: [alertname]
-                  group_wait: 1s
-                  group_interval: 5s
-                  repeat_interval: 1h
+                  group_wait: %s
+                  group_interval: %s
+                  repeat_interval: %s
                   routes:
                     - receiver: nobody
                       matchers: [alertname=~"alerts-.+"]
@@ -37,7 +47,7 @@ final class Setup {
                     webhook_configs:
                       - url: %s
                 """
-                        .formatted(sink.url()));
+                        .formatted(GROUP_WAIT, GROUP_INTERVAL, REPEAT_INTERVAL, sink.url()));
     }
 
     /// Rules that are always true and write what they find to a storage elsewhere; answers the

@@ -97,6 +97,7 @@ public final class GroupsAtOnce {
     }
 
     private void round(int round, int groups) throws Exception {
+        Duration cpuBefore = serverCpu();
         sink.clear();
         long begun = System.nanoTime();
         for (int i = 0; i < groups; i += BATCH) {
@@ -108,14 +109,22 @@ public final class GroupsAtOnce {
             Thread.sleep(20);
         }
         System.out.printf(
-                "round %d: %d of %d told, %.2f s from the first request to the last answer,"
-                        + " %d at once; posted in %.2f s%n",
+                "round %d: %d of %d delivered, %.2f s from the first request to the last answer,"
+                        + " %d at once; posted in %.2f s, server CPU %.2f s%n",
                 round,
                 sink.answered.get(),
                 groups,
                 seconds(sink.first.get(), sink.last.get()),
                 sink.mostInside.get(),
-                posted);
+                posted,
+                serverCpu().minus(cpuBefore).toMillis() / 1e3);
+    }
+
+    /// The CPU time of the process named by `-Dserver.pid`.
+    private static Duration serverCpu() {
+        return ProcessHandle.of(Long.getLong("server.pid", -1))
+                .flatMap(server -> server.info().totalCpuDuration())
+                .orElse(Duration.ZERO);
     }
 
     private static double seconds(long from, long to) {

@@ -11,6 +11,10 @@ public sealed interface Product {
     /// The name that stands for all members, where they find one another by name.
     String NAME = "members.test";
 
+    /// The only timing flag of a fault run, and the same for both products. Alertmanager needs
+    /// every member's turn to come within `group_interval`, or it repeats each notification.
+    String PEER_TIMEOUT = "--cluster.peer-timeout=1s";
+
     /// The name in reports.
     String name();
 
@@ -174,7 +178,10 @@ public sealed interface Product {
     record Alertmanager(Path program) implements Product {
         @Override
         public String name() {
-            return "Alertmanager";
+            Commands.Outcome version = Commands.run(List.of(program.toString(), "--version"));
+            return "Alertmanager "
+                    + (version.output() + version.complaints())
+                            .replaceFirst("(?s).*?version (\\S+).*", "$1");
         }
 
         @Override
@@ -191,10 +198,7 @@ public sealed interface Product {
         public List<String> command(Place self, List<Place> all, Path data, Path config) {
             var line = new ArrayList<>(List.of(program.toString()));
             addCommon(line, self, all, data, config);
-            // At its default of 15 s a member's turn comes later than our short group interval, and
-            // every
-            // group is told again and again: a member of three is given its turn in time instead.
-            line.add("--cluster.peer-timeout=1s");
+            line.add(PEER_TIMEOUT);
             return line;
         }
     }

@@ -19,6 +19,9 @@ import java.util.Map;
 /// Writes one page: a row of time for each episode and each member, faults as bands over all of
 /// them.
 public final class Report {
+    /// The history entry that holds the settings of a run.
+    public static final String SETTINGS = "settings";
+
     private static final int WIDTH = 1400;
     private static final int ROW = 14;
 
@@ -44,12 +47,14 @@ public final class Report {
                 .append("</title>");
         page.append(
                 "<style>body{font:14px"
-                    + " sans-serif;margin:2em}table{border-collapse:collapse}td,th{border:1px solid"
-                    + " #ccc;padding:4px 8px;text-align:left}"
-                    + ".INVALID{color:#b00020}.VALID{color:#1b7837}.UNKNOWN{color:#8a6d00}</style>");
+                        + " sans-serif;margin:2em}table{border-collapse:collapse}td,th{border:1px solid"
+                        + " #ccc;padding:4px 8px;text-align:left}"
+                        + ".INVALID{color:#b00020}.VALID{color:#1b7837}.UNKNOWN{color:#8a6d00}</style>");
         page.append("<h1>")
                 .append(escape(product))
-                .append("</h1><table><tr><th>checker<th>verdict<th>counted<th>found");
+                .append("</h1><p>")
+                .append(escape(settings(history)))
+                .append("</p><table><tr><th>checker<th>verdict<th>counted<th>found");
         for (Verdict verdict : verdicts) {
             page.append("<tr><td>").append(escape(verdict.checker()));
             page.append("<td class=").append(verdict.result()).append('>').append(verdict.result());
@@ -62,6 +67,14 @@ public final class Report {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// The settings that a run recorded.
+    public static String settings(History history) {
+        return history.of(SETTINGS).stream()
+                .map(Event::detail)
+                .findFirst()
+                .orElse("unrecorded settings");
     }
 
     private String timeline() {
