@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.cluster.PeerChannel;
 import tocsin.mesh.Links;
 import tocsin.mesh.wire.Lane;
 import tocsin.mesh.wire.Wire;
@@ -121,6 +122,12 @@ public final class AtomixLinks implements Links, AutoCloseable {
         config.setDiscoveryConfig(seeds.config());
         config.setProtocolConfig(membership.config());
         return new SecuredCluster(config, wire, new SimpleMeterRegistry());
+    }
+
+    /// Opens a channel to the peers that announce `capability`, which [#join] must have announced
+    /// too.
+    public PeerChannel channel(String capability, Lane lane) {
+        return new WireChannel(this, wire, capability, lane);
     }
 
     private void listen() {

@@ -76,6 +76,19 @@ final class WireMessaging implements ManagedMessagingService {
         return open != null && open.supports(peer, capability);
     }
 
+    boolean isConnected(String peer) {
+        Wire open = wire;
+        return open != null && open.isConnected(peer);
+    }
+
+    CompletableFuture<byte[]> request(
+            String to, Lane lane, String subject, byte[] content, Duration timeout) {
+        Wire open = wire;
+        return open == null
+                ? CompletableFuture.failedFuture(new ConnectException("not started"))
+                : open.ask(to, lane, subject, content, timeout);
+    }
+
     void hangUp(String to) {
         Wire open = wire;
         if (open != null) {

@@ -102,4 +102,8 @@ final class Capabilities {
         Negotiated negotiated = peers.get(peer);
         return negotiated != null && negotiated.shared().contains(capability);
     }
+
+    boolean isNegotiated(String peer) {
+        return peers.containsKey(peer);
+    }
 }

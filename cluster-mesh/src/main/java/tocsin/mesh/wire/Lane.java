@@ -4,6 +4,10 @@ package tocsin.mesh.wire;
 public enum Lane {
     /// Questions whether members are there, and rumours.
     MEMBERS,
-    /// Everything else.
-    STATE
+    /// Replicated maps.
+    STATE,
+    /// The stream of new samples.
+    SAMPLES,
+    /// Large transfers, such as copies of stored samples.
+    BULK
 }

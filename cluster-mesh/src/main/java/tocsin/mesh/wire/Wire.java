@@ -158,6 +158,11 @@ public final class Wire {
         return capabilities.supports(peer, capability);
     }
 
+    /// Whether a connection to the named peer is open and has negotiated capabilities.
+    public boolean isConnected(String peer) {
+        return capabilities.isNegotiated(peer);
+    }
+
     /// Sends a letter that wants no answer; it may be lost.
     public void send(String to, Lane lane, String subject, byte[] content) {
         var _ =
@@ -174,11 +179,17 @@ public final class Wire {
     /// Sends a letter and waits for its answer.
     public CompletableFuture<byte[]> ask(
             String to, String subject, byte[] content, Duration within) {
+        return ask(to, Lane.STATE, subject, content, within);
+    }
+
+    /// Sends a request on the connection of `lane`.
+    public CompletableFuture<byte[]> ask(
+            String to, Lane lane, String subject, byte[] content, Duration within) {
         long id = lastId.incrementAndGet();
         var answer = new CompletableFuture<byte[]>();
         awaited.put(id, answer);
         var _ =
-                lines.to(to, Lane.STATE)
+                lines.to(to, lane)
                         .whenComplete((stream, failure) -> {
                             if (failure != null) {
                                 answer.completeExceptionally(failure);
@@ -186,7 +197,7 @@ public final class Wire {
                                 stream.send(new Message.Letter(id, subject, content));
                             }
                         });
-        var _ =
+        var timeout =
                 loops.schedule(
                         () ->
                                 answer.completeExceptionally(
@@ -198,7 +209,11 @@ public final class Wire {
                                                         + within)),
                         within.toMillis(),
                         TimeUnit.MILLISECONDS);
-        return answer.whenComplete((_, _) -> awaited.remove(id));
+        return answer.whenComplete((_, _) -> {
+            awaited.remove(id);
+            // The timer would keep the response in memory.
+            timeout.cancel(false);
+        });
     }
 
     /// What the lane to an address still holds may be stuck: the next letter goes over a new
@@ -360,8 +375,8 @@ public final class Wire {
                         .addKeyValue("supported_version", Message.VERSION)
                         .log(
                                 "Rejected a peer with an incompatible mesh protocol version;"
-                                    + " notifications may be duplicated until the older member is"
-                                    + " upgraded");
+                                        + " notifications may be duplicated until the older member is"
+                                        + " upgraded");
             }
         }
 
