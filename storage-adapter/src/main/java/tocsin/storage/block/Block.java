@@ -72,6 +72,11 @@ public final class Block {
         return bytes;
     }
 
+    /// The number of files in the `chunks` directory.
+    public int chunkFileCount() {
+        return chunkFiles.size();
+    }
+
     List<Tombstones.Stretch> deleted(long series) {
         return tombstones.of(series);
     }

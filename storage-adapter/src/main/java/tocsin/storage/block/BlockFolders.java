@@ -53,7 +53,7 @@ public final class BlockFolders {
 
     /// Writes a small file whole, in place of the one that is there: whoever linked to the old one
     /// keeps it.
-    static void replace(Path file, byte[] bytes) throws IOException {
+    public static void replace(Path file, byte[] bytes) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".tmp");
         Files.write(draft, bytes);
         try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
@@ -86,6 +86,18 @@ public final class BlockFolders {
                 }
             }
         }
+    }
+
+    /// Checks a block whose files are synced, moves it into `folder` and returns its new path.
+    public static Path install(Path block, Path folder) throws IOException {
+        BlockFormat.check(block);
+        var _ = Block.open(block);
+        sync(block.resolve("chunks"));
+        sync(block);
+        Path target = folder.resolve(String.valueOf(block.getFileName()));
+        Files.move(block, target, StandardCopyOption.ATOMIC_MOVE);
+        sync(folder);
+        return target;
     }
 
     /// Removes a folder and all in it.

@@ -23,9 +23,9 @@ public final class Batch {
 
     private final Head head;
     private final Window window;
-    private final boolean own;
-    private final ByteOut record = new ByteOut(1024);
-    private @Nullable LabelKey key;
+    private final SampleOrigin origin;
+    private final boolean fromPeer;
+
     private @Nullable MemSeries series;
     private final Log main = new Log();
     private final Log late = new Log();
@@ -74,11 +74,11 @@ public final class Batch {
         }
     }
 
-    /// @param own whether this member writes it itself
-    Batch(Head head, Window window, boolean own) {
+    Batch(Head head, Window window, SampleOrigin origin, boolean fromPeer) {
         this.head = head;
         this.window = window;
-        this.own = own;
+        this.origin = origin;
+        this.fromPeer = fromPeer;
     }
 
     /// Turns to the series of these labels.
@@ -87,7 +87,11 @@ public final class Batch {
     /// @throws IOException when the log takes nothing
     public void on(LabelKey labels) throws RefusedSeriesException, IOException {
         series = head.series(labels);
-        key = labels;
+    }
+
+    /// Selects a series that [HeadReplica#series] returned.
+    public void select(MemSeries known) {
+        series = known;
     }
 
     private MemSeries current() {
@@ -99,10 +103,7 @@ public final class Batch {
 
     /// The series that the table has was dropped: a new one in its place.
     private MemSeries anew() throws RefusedSeriesException, IOException {
-        if (key == null) {
-            throw new IllegalStateException("a sample before any series");
-        }
-        MemSeries fresh = head.seriesAnew(key);
+        MemSeries fresh = head.seriesAnew(LabelKey.of(current().labels()));
         series = fresh;
         return fresh;
     }
@@ -174,10 +175,11 @@ public final class Batch {
 
     private Verdict told(MemSeries into, Verdict verdict) {
         head.moveMany(window);
+        boolean own = origin != SampleOrigin.CLIENT;
         if (own) {
             into.isOwn = true;
         }
-        if (verdict.isStored()) {
+        if (verdict.isStored() || fromPeer) {
             return verdict;
         }
         head.metrics().refused(verdict);
@@ -188,42 +190,65 @@ public final class Batch {
     ///
     /// @throws IOException when the disk does not take it: it can be read, and may not survive
     public void commit() throws IOException {
+        CommitListener listener = head.listener();
+        if (main.size() + late.size() > 0) {
+            listener.stored(origin, window.oldest());
+        }
         window.close();
         head.moveAll(window);
         int histograms = main.histograms.size() + late.histograms.size();
         head.metrics().appended(main.floats + late.floats, histograms, late.size());
-        LogSink log = head.logs().main();
-        long position = write(main, log);
-        for (LoggedExemplar each : exemplars) {
-            Exemplar exemplar = each.exemplar();
-            WalRecords.exemplar(
-                    record,
-                    each.ref(),
-                    exemplar.timestampMillis(),
-                    exemplar.value(),
-                    exemplar.labels());
-            position = log.append(record);
+        List<ByteOut> inOrder = records(main);
+        exemplars.forEach(each -> inOrder.add(record(each)));
+        List<ByteOut> outOfOrder = records(late);
+        if (!fromPeer) {
+            // Before the disk can fail: a retry would find the samples present, and publish
+            // nothing.
+            listener.publish(origin, inOrder);
+            listener.publish(origin, outOfOrder);
         }
-        // Late samples stand in another log than the series that explain them.
-        log.await(late.size() > 0 ? log.last() : position);
-        head.logs().late().await(write(late, head.logs().late()));
+        // The main log goes first, because it defines the series of both.
+        write(inOrder, head.logs().main());
+        write(outOfOrder, head.logs().late());
         main.clear();
         late.clear();
         exemplars.clear();
+        if (origin == SampleOrigin.CLIENT && !fromPeer) {
+            listener.awaitReplication();
+        }
     }
 
-    private long write(Log of, LogSink into) throws IOException {
-        long position = 0;
+    /// Also waits for earlier records, which may hold the samples that this batch found present.
+    private static void write(List<ByteOut> records, LogSink log) throws IOException {
+        for (ByteOut record : records) {
+            log.append(record);
+        }
+        log.await(log.last());
+    }
+
+    private static List<ByteOut> records(Log of) {
+        var records = new ArrayList<ByteOut>();
         for (int from = 0; from < of.floats; from += RECORD_SAMPLES) {
-            position = into.append(samples(of, from, Math.min(of.floats, from + RECORD_SAMPLES)));
+            records.add(samples(of, from, Math.min(of.floats, from + RECORD_SAMPLES)));
         }
-        for (Logged each : of.histograms) {
-            position = into.append(histogram(each));
-        }
-        return position;
+        of.histograms.forEach(each -> records.add(histogram(each)));
+        return records;
     }
 
-    private ByteOut samples(Log of, int from, int to) {
+    private static ByteOut record(LoggedExemplar logged) {
+        var record = new ByteOut(128);
+        Exemplar exemplar = logged.exemplar();
+        WalRecords.exemplar(
+                record,
+                logged.ref(),
+                exemplar.timestampMillis(),
+                exemplar.value(),
+                exemplar.labels());
+        return record;
+    }
+
+    private static ByteOut samples(Log of, int from, int to) {
+        var record = new ByteOut(32 + 14 * (to - from));
         int ref = of.refs[from];
         long timestamp = of.timestamps[from];
         WalRecords.beginSamples(record, ref, timestamp);
@@ -234,7 +259,8 @@ public final class Batch {
         return record;
     }
 
-    private ByteOut histogram(Logged each) {
+    private static ByteOut histogram(Logged each) {
+        var record = new ByteOut(256);
         if (each.integers() != null) {
             WalRecords.beginHistograms(record, each.isCustom(), each.ref(), each.timestamp());
             record.varint(0).varint(0);

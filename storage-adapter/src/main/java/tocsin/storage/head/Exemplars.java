@@ -93,7 +93,9 @@ public final class Exemplars {
                 return Outcome.SAME;
             }
             if (own != null && exemplar.isBefore(own.getLast())) {
-                return Outcome.OUT_OF_ORDER;
+                return own.stream().anyMatch(exemplar::sameAs)
+                        ? Outcome.SAME
+                        : Outcome.OUT_OF_ORDER;
             }
             if (order.size() >= most) {
                 dropOldest();

@@ -40,6 +40,7 @@ public final class Head {
     private final SealedChunks sealed;
     private final HeadMetrics metrics;
     private final AtomicInteger count = new AtomicInteger();
+    private volatile CommitListener listener = CommitListener.NONE;
 
     /// Where the head writes what must outlive the process.
     ///
@@ -119,14 +120,33 @@ public final class Head {
 
     /// Begins a batch of samples from outside, for one thread.
     public Batch batch() {
-        return new Batch(this, bounds.window(), false);
+        Window window = listener.hasGaps() ? bounds.window().merging() : bounds.window();
+        return new Batch(this, window, SampleOrigin.CLIENT, false);
     }
 
     /// Begins a batch of samples that a member writes itself, for one thread.
     ///
     /// @param now by the member's clock
     public Batch ownBatch(long now) {
-        return new Batch(this, bounds.own(now), true);
+        return ownBatch(now, SampleOrigin.RECORDING_RULE);
+    }
+
+    /// Begins a batch of samples that this member produced at `now`.
+    public Batch ownBatch(long now, SampleOrigin origin) {
+        return new Batch(this, bounds.own(now), origin, false);
+    }
+
+    /// Returns the operations that replication needs.
+    public HeadReplica replica() {
+        return new HeadReplica(this, index);
+    }
+
+    CommitListener listener() {
+        return listener;
+    }
+
+    void listen(CommitListener newListener) {
+        listener = newListener;
     }
 
     /// The series of a label set, made when there is none.

@@ -55,13 +55,7 @@ public final class HeadCut {
     public Collection<Long> ranges(long rangeMillis) {
         var starts = new TreeSet<Long>();
         for (Part part : parts) {
-            for (Chunk chunk : part.contents().chunks()) {
-                starts.add(Math.floorDiv(chunk.minTime(), rangeMillis) * rangeMillis);
-            }
-            LateSamples late = part.contents().late();
-            for (int i = 0; late != null && i < late.size(); i++) {
-                starts.add(Math.floorDiv(late.timestamp(i), rangeMillis) * rangeMillis);
-            }
+            starts.addAll(part.contents().ranges(rangeMillis));
         }
         return starts;
     }

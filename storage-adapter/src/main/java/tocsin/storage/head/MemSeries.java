@@ -10,12 +10,16 @@ import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.value.StaleMarker;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.ChunkedSeries;
+import tocsin.storage.chunk.Encoding;
 import tocsin.storage.chunk.IntHistogram;
 import tocsin.storage.chunk.OpenChunk;
 import tocsin.storage.chunk.OpenFloatHistogram;
 import tocsin.storage.chunk.OpenHistogram;
 import tocsin.storage.chunk.OpenXor;
+import tocsin.storage.chunk.Recode;
+import tocsin.storage.codec.CorruptDataException;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -67,14 +71,13 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
     /// repeat what they did not hear an answer to.
     public Verdict append(long timestamp, long bits, Window window) {
         Verdict verdict = appendFloat(timestamp, bits, window);
-        boolean behind =
-                verdict == Verdict.OUT_OF_ORDER
-                        || verdict == Verdict.DUPLICATE
-                        || verdict == Verdict.OUT_OF_BOUNDS
-                        || verdict == Verdict.TOO_OLD;
-        return behind && contents(timestamp - 1, timestamp).holds(timestamp, bits)
+        return isRejected(verdict) && contents(timestamp - 1, timestamp).holds(timestamp, bits)
                 ? Verdict.SAME
                 : verdict;
+    }
+
+    private static boolean isRejected(Verdict verdict) {
+        return !verdict.isStored() && verdict != Verdict.SERIES_GONE;
     }
 
     private Verdict appendFloat(long timestamp, long bits, Window window) {
@@ -109,22 +112,19 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
 
     /// Adds a histogram with integer counts.
     public Verdict append(long timestamp, IntHistogram histogram, Window window) {
-        lock();
-        try {
-            return appendLocked(timestamp, histogram, window);
-        } finally {
-            unlock();
-        }
+        Verdict verdict = asked(() -> appendLocked(timestamp, histogram, window));
+        return isRejected(verdict)
+                        && contents(timestamp - 1, timestamp).holds(timestamp, histogram.toFloat())
+                ? Verdict.SAME
+                : verdict;
     }
 
     /// Adds a histogram with float counts.
     public Verdict append(long timestamp, FloatHistogram histogram, Window window) {
-        lock();
-        try {
-            return appendLocked(timestamp, histogram, window);
-        } finally {
-            unlock();
-        }
+        Verdict verdict = asked(() -> appendLocked(timestamp, histogram, window));
+        return isRejected(verdict) && contents(timestamp - 1, timestamp).holds(timestamp, histogram)
+                ? Verdict.SAME
+                : verdict;
     }
 
     private Verdict appendLocked(long timestamp, IntHistogram histogram, Window window) {
@@ -187,12 +187,85 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
 
     private Verdict insertLate(
             long timestamp, long bits, @Nullable Object histogram, Window window) {
+        if (window.merges(timestamp)) {
+            return mergeSample(timestamp, bits, histogram, window);
+        }
         if (late == null) {
             late = new LateSamples();
         }
         tail = null;
         window.took(timestamp);
         return late.insert(timestamp, bits, histogram) ? Verdict.STORED_LATE : Verdict.SAME;
+    }
+
+    /// Rewrites a chunk to insert a sample. Unlike [LateSamples], this does not slow down reads.
+    private Verdict mergeSample(
+            long timestamp, long bits, @Nullable Object histogram, Window window) {
+        var sample = new SampleBuffer();
+        switch (histogram) {
+            case IntHistogram integers -> sample.add(timestamp, integers.toFloat());
+            case FloatHistogram floats -> sample.add(timestamp, floats);
+            case null, default -> sample.add(timestamp, Double.longBitsToDouble(bits));
+        }
+        try {
+            return mergeLocked(Recode.chunks(sample).getFirst(), window)
+                    ? Verdict.STORED_LATE
+                    : Verdict.SAME;
+        } catch (CorruptDataException e) {
+            throw new IllegalStateException("a chunk in memory does not decode", e);
+        }
+    }
+
+    /// Adds the samples that the series lacks from a peer's chunks, which are in order of time.
+    Verdict merge(List<Chunk> chunks, Window window) throws CorruptDataException {
+        lock();
+        try {
+            if (gone) {
+                return Verdict.SERIES_GONE;
+            }
+            if (!window.merges(chunks.getFirst().minTime())) {
+                return Verdict.OUT_OF_BOUNDS;
+            }
+            boolean changed = false;
+            for (Chunk chunk : chunks) {
+                changed |= mergeLocked(chunk, window);
+            }
+            if (!changed) {
+                return Verdict.SAME;
+            }
+            for (Chunk chunk : sealed) {
+                if (!chunk.isMapped()) {
+                    window.sealed(this, chunk);
+                }
+            }
+            return Verdict.STORED;
+        } finally {
+            unlock();
+        }
+    }
+
+    private boolean mergeLocked(Chunk incoming, Window window) throws CorruptDataException {
+        var chunks = new ArrayList<>(SeriesContents.of(sealed, open, null).chunks());
+        ChunkMerge merge = ChunkMerge.of(chunks, incoming, window);
+        if (merge == null) {
+            return false;
+        }
+        if (merge.to() == chunks.size()) {
+            Chunk last = merge.replacement().getLast();
+            boolean extendsOpen = merge.from() < merge.to() && last.encoding() == Encoding.XOR;
+            open = extendsOpen ? ChunkMerge.reopen(last) : null;
+            endsAt = window.rangeEnd(last.minTime());
+        }
+        chunks.subList(merge.from(), merge.to()).clear();
+        chunks.addAll(merge.from(), merge.replacement());
+        if (open != null) {
+            chunks.removeLast();
+        }
+        sealed = chunks.toArray(NONE);
+        tail = null;
+        window.took(incoming.minTime());
+        window.took(incoming.maxTime());
+        return true;
     }
 
     /// The chunk that a float goes into.

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
 import tocsin.promql.source.SourceException;
+import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.Merging;
@@ -13,8 +14,10 @@ import tocsin.storage.codec.CorruptDataException;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
 
 /// What a series of the head holds at one moment.
 ///
@@ -80,6 +83,18 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
         }
     }
 
+    /// The starts of the aligned ranges in which the series has samples, oldest first.
+    Collection<Long> ranges(long rangeMillis) {
+        var starts = new TreeSet<Long>();
+        for (Chunk chunk : chunks) {
+            starts.add(Math.floorDiv(chunk.minTime(), rangeMillis) * rangeMillis);
+        }
+        for (int i = 0; late != null && i < late.size(); i++) {
+            starts.add(Math.floorDiv(late.timestamp(i), rangeMillis) * rangeMillis);
+        }
+        return starts;
+    }
+
     /// The chunks of the samples in `[from, to)`: as they are where nothing came late.
     List<Chunk> between(Labels labels, long from, long to) throws SourceException {
         var within = new ArrayList<Chunk>();
@@ -121,17 +136,29 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
                 List.of(deleted.from(chunks)), late == null ? null : late.without(deleted));
     }
 
-    /// Whether a float stands at a time.
+    /// Whether the series has this float sample.
     boolean holds(long timestamp, long bits) {
-        var there = new SampleBuffer();
+        SampleBuffer found = at(timestamp);
+        return found.size() == 1
+                && found.histogram(0) == null
+                && Double.doubleToRawLongBits(found.value(0)) == bits;
+    }
+
+    /// Whether the series has this histogram sample.
+    boolean holds(long timestamp, FloatHistogram histogram) {
+        SampleBuffer found = at(timestamp);
+        FloatHistogram stored = found.size() == 1 ? found.histogram(0) : null;
+        return stored != null && Histograms.same(stored, histogram);
+    }
+
+    private SampleBuffer at(long timestamp) {
+        var found = new SampleBuffer();
         try {
-            read(Labels.EMPTY, timestamp - 1, timestamp, there);
+            read(Labels.EMPTY, timestamp - 1, timestamp, found);
         } catch (SourceException e) {
-            return false;
+            return new SampleBuffer();
         }
-        return there.size() == 1
-                && there.histogram(0) == null
-                && Double.doubleToRawLongBits(there.value(0)) == bits;
+        return found;
     }
 
     private void inOrder(long fromExclusive, long toInclusive, SampleBuffer into)

@@ -22,6 +22,7 @@ public final class Window {
     private final long latestEnd;
 
     private boolean open;
+    private boolean merging;
     private long oldestInOrder;
     private long oldestLate;
     private long first = Long.MAX_VALUE;
@@ -71,6 +72,32 @@ public final class Window {
         return window;
     }
 
+    /// A window that accepts a peer's samples of any age and in any order.
+    static Window replicated(Bounds bounds, boolean fromClient) {
+        var window =
+                new Window(bounds, bounds.notBefore(), Long.MAX_VALUE, fromClient, Long.MAX_VALUE);
+        window.oldestLate = Long.MIN_VALUE;
+        window.open = true;
+        return window.merging();
+    }
+
+    /// Makes this window accept samples behind the end of their series, if they are within its
+    /// bounds.
+    Window merging() {
+        merging = true;
+        return this;
+    }
+
+    /// Whether an out-of-order sample is merged into the chunks. Call it with the series locked.
+    boolean merges(long timestamp) {
+        return merging && timestamp >= bounds.notBefore();
+    }
+
+    /// The smallest timestamp stored so far; `Long.MAX_VALUE` if there is none.
+    long oldest() {
+        return first;
+    }
+
     /// The first sample of an empty head sets the window.
     private void begin(long newest) {
         open = true;
@@ -86,12 +113,13 @@ public final class Window {
             begin(timestamp);
         }
         if (timestamp >= oldestInOrder && timestamp > lastOfSeries) {
-            return Verdict.STORED;
+            // Since the batch began, the range may have been closed to be written to a block.
+            return timestamp >= bounds.notBefore() ? Verdict.STORED : Verdict.STORED_LATE;
         }
         if (timestamp == lastOfSeries && hasSamples) {
             return Verdict.DUPLICATE;
         }
-        if (lastOfSeries > latestEnd && timestamp >= oldestInOrder) {
+        if ((merging || lastOfSeries > latestEnd) && timestamp >= oldestInOrder) {
             return Verdict.STORED_LATE;
         }
         if (lateWindowMillis == 0) {

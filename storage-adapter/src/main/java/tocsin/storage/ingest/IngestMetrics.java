@@ -1,15 +1,24 @@
 package tocsin.storage.ingest;
 
 import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 /// The instruments of ingestion, under upstream's names.
 public final class IngestMetrics {
     private final Counter invalidLabels;
     private final Counter exemplars;
+    private final Histogram lag;
 
     /// Instruments in a registry.
     public IngestMetrics(PrometheusRegistry registry) {
+        lag =
+                Histogram.builder()
+                        .name("tocsin_remote_write_lag_seconds")
+                        .help("Age of the newest sample in each remote write request received.")
+                        .classicOnly()
+                        .classicUpperBounds(1, 5, 10, 30, 60, 120, 300, 900, 3600)
+                        .register(registry);
         invalidLabels =
                 Counter.builder()
                         .name("prometheus_api_remote_write_invalid_labels_samples_total")
@@ -28,5 +37,9 @@ public final class IngestMetrics {
 
     void exemplars(long count) {
         exemplars.inc(count);
+    }
+
+    void lag(long millis) {
+        lag.observe(Math.max(0, millis) / 1e3);
     }
 }

@@ -1,6 +1,7 @@
 package tocsin.storage.ingest;
 
 import tocsin.labels.Labels;
+import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.head.LabelHash;
 import tocsin.storage.head.LabelKey;
 import tocsin.storage.head.RefusedSeriesException;
@@ -11,7 +12,7 @@ import java.util.Arrays;
 
 /// Labels as they stand in a message. They become strings only when their series is new, so that
 /// the common case allocates nothing. Used again for the next series.
-final class RawLabels implements LabelKey {
+final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
     private static final byte[] NAME = Labels.METRIC_NAME.getBytes(StandardCharsets.UTF_8);
 
     /// More bytes have more characters than a series may, for one takes three at most.
@@ -105,9 +106,29 @@ final class RawLabels implements LabelKey {
         return new String(bytes, spans[at + 2], spans[at + 3], StandardCharsets.UTF_8);
     }
 
+    @Override
+    public String value(String name) {
+        int at = 4 * indexOf(name.getBytes(StandardCharsets.UTF_8));
+        return at < 0
+                ? ""
+                : new String(bytes, spans[at + 2], spans[at + 3], StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void remove(String name) {
+        int at = 4 * indexOf(name.getBytes(StandardCharsets.UTF_8));
+        count--;
+        System.arraycopy(spans, at + 4, spans, at, 4 * count - at);
+        seal();
+    }
+
     private int indexOfMetricName() {
+        return indexOf(NAME);
+    }
+
+    private int indexOf(byte[] name) {
         for (int i = 0; i < count; i++) {
-            if (compareTo(NAME, i) == 0) {
+            if (compareTo(name, i) == 0) {
                 return i;
             }
         }

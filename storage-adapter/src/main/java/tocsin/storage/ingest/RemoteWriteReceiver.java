@@ -1,10 +1,13 @@
 package tocsin.storage.ingest;
 
 import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.ha.HaTracker;
+import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.local.LocalStore;
 
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.function.Supplier;
 
 /// Takes messages of remote write, already decompressed, of both versions.
 ///
@@ -17,11 +20,12 @@ public final class RemoteWriteReceiver {
     private final IngestMetrics metrics;
     private final Metadata metadata;
     private final boolean zerosAtStarts;
+    private final Supplier<ReplicaFilter> filters;
 
     /// Writes into a store.
     public RemoteWriteReceiver(
             LocalStore store, InstantSource clock, IngestMetrics metrics, Metadata metadata) {
-        this(store, clock, metrics, metadata, false);
+        this(store, clock, metrics, metadata, false, () -> ReplicaFilter.NONE);
     }
 
     private RemoteWriteReceiver(
@@ -29,7 +33,9 @@ public final class RemoteWriteReceiver {
             InstantSource clock,
             IngestMetrics metrics,
             Metadata metadata,
-            boolean zerosAtStarts) {
+            boolean zerosAtStarts,
+            Supplier<ReplicaFilter> filters) {
+        this.filters = filters;
         this.zerosAtStarts = zerosAtStarts;
         this.store = store;
         this.clock = clock;
@@ -39,7 +45,13 @@ public final class RemoteWriteReceiver {
 
     /// The same, which stores a zero where a counter began: `created-timestamp-zero-ingestion`.
     public RemoteWriteReceiver withZerosAtStarts() {
-        return new RemoteWriteReceiver(store, clock, metrics, metadata, true);
+        return new RemoteWriteReceiver(store, clock, metrics, metadata, true, filters);
+    }
+
+    /// Returns a receiver that deduplicates HA pairs.
+    public RemoteWriteReceiver withHaTracker(HaTracker tracker) {
+        return new RemoteWriteReceiver(
+                store, clock, metrics, metadata, zerosAtStarts, tracker::filter);
     }
 
     /// Takes a `prometheus.WriteRequest`. Blocks until it is as safe as the store promises.
@@ -59,12 +71,15 @@ public final class RemoteWriteReceiver {
 
     private WriteOutcome write(Message message) {
         var batch = store.batch();
-        var tally = new Tally(batch, clock.instant().toEpochMilli(), zerosAtStarts);
+        var tally = new Tally(batch, clock.instant().toEpochMilli(), zerosAtStarts, filters.get());
         try {
             try {
                 message.into(tally);
             } catch (CorruptDataException e) {
                 tally.reasons.add(String.valueOf(e.getMessage()));
+            }
+            if (tally.newest != Long.MIN_VALUE) {
+                metrics.lag(clock.millis() - tally.newest);
             }
             batch.commit();
             metrics.exemplars(tally.exemplars);

@@ -1,6 +1,7 @@
 package tocsin.storage.ingest;
 
 import tocsin.storage.chunk.IntHistogram;
+import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.head.Batch;
 import tocsin.storage.head.Exemplars;
 import tocsin.storage.head.Exemplars.Exemplar;
@@ -17,13 +18,20 @@ final class Tally {
     long samples;
     long histograms;
     long exemplars;
+    long newest = Long.MIN_VALUE;
 
     private final Batch batch;
     private final long latest;
     private final boolean zerosAtStarts;
+    private final ReplicaFilter replicas;
+
+    /// Whether the current series comes from a standby replica. Its samples are counted as written,
+    /// because a remote write 2.0 sender treats a lower count as an error.
+    private boolean standby;
 
     /// @param zerosAtStarts whether a zero is stored where a counter began
-    Tally(Batch batch, long nowMillis, boolean zerosAtStarts) {
+    Tally(Batch batch, long nowMillis, boolean zerosAtStarts, ReplicaFilter replicas) {
+        this.replicas = replicas;
         this.batch = batch;
         this.zerosAtStarts = zerosAtStarts;
         this.latest = nowMillis + FUTURE_MILLIS;
@@ -32,7 +40,10 @@ final class Tally {
     /// Turns to a series, if it may be.
     boolean on(RawLabels labels) throws IOException {
         try {
-            batch.on(labels);
+            standby = !replicas.accept(labels);
+            if (!standby) {
+                batch.on(labels);
+            }
             return true;
         } catch (RefusedSeriesException e) {
             reasons.add(String.valueOf(e.getMessage()));
@@ -46,9 +57,14 @@ final class Tally {
 
     /// @param start when the counter began; 0 when nobody said
     void sample(RawLabels labels, long start, long timestamp, double value) throws IOException {
+        if (standby) {
+            samples++;
+            return;
+        }
         if (isFuture(labels, timestamp)) {
             return;
         }
+        newest = Math.max(newest, timestamp);
         try {
             if (beginsAt(start, timestamp)) {
                 batch.add(start, 0.0);
@@ -65,9 +81,14 @@ final class Tally {
     }
 
     void histogram(RawLabels labels, HistogramIn histogram) throws IOException {
+        if (standby) {
+            histograms++;
+            return;
+        }
         if (isFuture(labels, histogram.timestamp())) {
             return;
         }
+        newest = Math.max(newest, histogram.timestamp());
         String problem = histogram.problem();
         if (problem != null) {
             reasons.add(problem + " for series " + labels);
@@ -103,6 +124,10 @@ final class Tally {
     ///
     /// @return what is wrong with it, in upstream's words; empty when nothing is
     String exemplar(Exemplar exemplar) {
+        if (standby) {
+            exemplars++;
+            return "";
+        }
         if (exemplar.timestampMillis() > latest) {
             return "out of bounds: timestamp is too far in the future";
         }

@@ -77,8 +77,13 @@ final class Images {
         }
     }
 
-    /// Renews it.
-    void renew() {
+    /// Whether a valid snapshot was read or written.
+    boolean exists() {
+        return newest.isPresent();
+    }
+
+    /// Writes a snapshot, and returns whether that succeeded.
+    boolean renew() {
         try {
             long room = 2 * Math.max(FIRST_IMAGE, image.size());
             if (Files.getFileStore(folder).getUsableSpace() < room) {
@@ -91,6 +96,7 @@ final class Images {
         } catch (IOException e) {
             tell(e);
         }
+        return !failed;
     }
 
     private void tell(IOException why) {

@@ -96,10 +96,7 @@ final class Keeper {
         blocks.deleteDoomed();
         long oldest = now.minus(settings.retention()).toEpochMilli();
         blocks.retain(oldest, settings.retentionBytes());
-        if (closing.isPresent()) {
-            write(closing.getAsLong(), now);
-            closing = OptionalLong.empty();
-        }
+        writeClosed(now);
         closing = complete(now.toEpochMilli());
         closing.ifPresent(end -> head.bounds().refuseBefore(end));
         long range = settings.blockRange().toMillis();
@@ -109,6 +106,54 @@ final class Keeper {
             head.forgetBefore(oldest);
         }
         images.renewIfLong();
+    }
+
+    private void writeClosed(Instant now) throws IOException {
+        if (closing.isPresent()) {
+            write(closing.getAsLong(), now);
+            closing = OptionalLong.empty();
+        }
+    }
+
+    /// Moves all samples before `end` to blocks now, including those that arrived out of order.
+    void flushHead(long end, Instant now) throws IOException {
+        Bounds bounds = head.bounds();
+        if (end <= bounds.notBefore() && end <= bounds.oldest()) {
+            return;
+        }
+        upkeep.lock();
+        try {
+            writeClosed(now);
+            bounds.refuseBefore(end);
+            if (bounds.oldest() < end) {
+                closing = OptionalLong.of(bounds.notBefore());
+                writeClosed(now);
+            }
+        } finally {
+            upkeep.unlock();
+        }
+    }
+
+    /// Moves a complete block into the store.
+    void install(Path downloaded) throws IOException {
+        upkeep.lock();
+        try {
+            blocks.add(BlockFolders.install(downloaded, settings.folder()));
+        } finally {
+            upkeep.unlock();
+        }
+    }
+
+    /// Writes a head snapshot unless maintenance is running, and returns whether it did.
+    boolean tryWriteImage() {
+        if (!upkeep.tryLock()) {
+            return false;
+        }
+        try {
+            return images.renew();
+        } finally {
+            upkeep.unlock();
+        }
     }
 
     /// Makes the next start short.
@@ -224,7 +269,7 @@ final class Keeper {
             blocks.add(placed.get());
             return;
         }
-        long to = from + settings.blockRange().toMillis();
+        long to = Math.min(from + settings.blockRange().toMillis(), all.before());
         var writer = new BlockWriter(settings.folder(), name, symbols);
         Optional<Path> block = write(all, writer, from, to);
         if (block.isPresent()) {

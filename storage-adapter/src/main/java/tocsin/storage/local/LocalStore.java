@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
@@ -23,6 +24,7 @@ import tocsin.storage.head.HeadMetrics;
 import tocsin.storage.head.LabelKey;
 import tocsin.storage.head.MappedChunks;
 import tocsin.storage.head.RefusedSeriesException;
+import tocsin.storage.head.SampleOrigin;
 import tocsin.storage.head.SealedChunks;
 import tocsin.storage.head.Verdict;
 
@@ -51,7 +53,10 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
     private final Blocks blocks;
     private final Keeper keeper;
 
-    private LocalStore(Logs logs, Head head, Blocks blocks, Keeper keeper) {
+    private final StoreReplica replica;
+
+    private LocalStore(Logs logs, Head head, Blocks blocks, Keeper keeper, StoreReplica replica) {
+        this.replica = replica;
         this.logs = logs;
         this.head = head;
         this.blocks = blocks;
@@ -92,7 +97,13 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
             }
         }
         var keeper = new Keeper(settings, head, blocks, logs, images, random);
-        return new LocalStore(logs, head, blocks, keeper);
+        var replica = new StoreReplica(settings, head.replica(), blocks, keeper, images.exists());
+        return new LocalStore(logs, head, blocks, keeper, replica);
+    }
+
+    /// Returns the operations that replication needs.
+    public StoreReplica replica() {
+        return replica;
     }
 
     /// Checks the format of the blocks, head snapshot, WAL and checkpoints without changing them.
@@ -162,7 +173,21 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
     /// The sink of what a member writes itself, at this moment: it moves no bound for what comes
     /// from outside.
     public SampleSink own(InstantSource clock) {
-        return samples -> append(head.ownBatch(clock.millis()), samples);
+        return samples ->
+                append(head.ownBatch(clock.millis(), originOfRuleOutput(samples)), samples);
+    }
+
+    /// The sink for this member's own metrics. Like [#own], but peers receive all of it.
+    public SampleSink ownMetrics(InstantSource clock) {
+        return samples -> append(head.ownBatch(clock.millis(), SampleOrigin.MEMBER), samples);
+    }
+
+    /// Each rule appends its output in a batch of its own.
+    private static SampleOrigin originOfRuleOutput(List<Sample> samples) {
+        String name = samples.isEmpty() ? "" : samples.getFirst().labels().get(Labels.METRIC_NAME);
+        return name.equals("ALERTS") || name.equals("ALERTS_FOR_STATE")
+                ? SampleOrigin.MEMBER
+                : SampleOrigin.RECORDING_RULE;
     }
 
     @Override

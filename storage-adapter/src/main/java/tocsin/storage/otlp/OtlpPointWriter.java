@@ -3,6 +3,7 @@ package tocsin.storage.otlp;
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
 import tocsin.storage.chunk.IntHistogram;
+import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.head.Batch;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.head.LabelKey;
@@ -13,6 +14,7 @@ import tocsin.storage.ingest.HistogramRules;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Stores data points as samples of series. A point that cannot be stored whole is refused, for its
 /// first reason; what of it could be stored is.
@@ -20,11 +22,13 @@ final class OtlpPointWriter {
     private static final long FUTURE_MILLIS = 10 * 60_000L;
 
     private final Batch batch;
+    private final ReplicaFilter replicas;
     private final OtlpTranslation rules;
     private final long latest;
     private String problem = "";
 
-    OtlpPointWriter(Batch batch, OtlpTranslation rules, long nowMillis) {
+    OtlpPointWriter(Batch batch, ReplicaFilter replicas, OtlpTranslation rules, long nowMillis) {
+        this.replicas = replicas;
         this.batch = batch;
         this.rules = rules;
         this.latest = nowMillis + FUTURE_MILLIS;
@@ -145,10 +149,21 @@ final class OtlpPointWriter {
         }
     }
 
+    /// Selects a series in the batch, unless it comes from a standby replica.
+    private boolean select(Labels series) throws RefusedSeriesException, IOException {
+        Optional<Labels> stored = replicas.apply(series);
+        if (stored.isPresent()) {
+            batch.on(LabelKey.of(stored.get()));
+        }
+        return stored.isPresent();
+    }
+
     /// Stores a float, and notes the first problem.
     private void put(Labels series, long at, double value) throws IOException {
         try {
-            batch.on(LabelKey.of(series));
+            if (!select(series)) {
+                return;
+            }
             note(batch.add(at, value), series);
         } catch (RefusedSeriesException e) {
             note(String.valueOf(e.getMessage()));
@@ -163,7 +178,9 @@ final class OtlpPointWriter {
             return;
         }
         try {
-            batch.on(LabelKey.of(series));
+            if (!select(series)) {
+                return;
+            }
             note(batch.add(at, histogram), series);
         } catch (RefusedSeriesException e) {
             note(String.valueOf(e.getMessage()));
@@ -177,7 +194,9 @@ final class OtlpPointWriter {
             return;
         }
         try {
-            batch.on(LabelKey.of(series));
+            if (!select(series)) {
+                return;
+            }
             for (Exemplar each : exemplars) {
                 if (each.timestampMillis() <= latest) {
                     var _ = batch.add(each);

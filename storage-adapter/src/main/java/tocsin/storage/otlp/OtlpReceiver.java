@@ -1,6 +1,8 @@
 package tocsin.storage.otlp;
 
 import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.ha.HaTracker;
+import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.ingest.Metadata;
 import tocsin.storage.local.LocalStore;
 
@@ -17,6 +19,7 @@ public final class OtlpReceiver {
     private final Supplier<OtlpTranslation> rules;
     private final OtlpMetrics metrics;
     private final Metadata metadata;
+    private final Supplier<ReplicaFilter> filters;
 
     /// Writes into a store.
     ///
@@ -27,6 +30,17 @@ public final class OtlpReceiver {
             Supplier<OtlpTranslation> rules,
             OtlpMetrics metrics,
             Metadata metadata) {
+        this(store, clock, rules, metrics, metadata, () -> ReplicaFilter.NONE);
+    }
+
+    private OtlpReceiver(
+            LocalStore store,
+            InstantSource clock,
+            Supplier<OtlpTranslation> rules,
+            OtlpMetrics metrics,
+            Metadata metadata,
+            Supplier<ReplicaFilter> filters) {
+        this.filters = filters;
         this.store = store;
         this.clock = clock;
         this.rules = rules;
@@ -34,11 +48,16 @@ public final class OtlpReceiver {
         this.metadata = metadata;
     }
 
+    /// Returns a receiver that deduplicates HA pairs.
+    public OtlpReceiver withHaTracker(HaTracker tracker) {
+        return new OtlpReceiver(store, clock, rules, metrics, metadata, tracker::filter);
+    }
+
     /// Takes an `ExportMetricsServiceRequest`. Blocks until it is as safe as the store promises.
     public OtlpOutcome write(byte[] message) {
         OtlpTranslation now = rules.get();
         var batch = store.batch();
-        var writer = new OtlpPointWriter(batch, now, clock.instant().toEpochMilli());
+        var writer = new OtlpPointWriter(batch, filters.get(), now, clock.instant().toEpochMilli());
         var reader = new OtlpRequestReader(message, now, writer, metadata);
         String broken = "";
         try {

@@ -1,0 +1,111 @@
+package tocsin.storage.head;
+
+import tocsin.labels.Labels;
+import tocsin.promql.source.SourceException;
+import tocsin.storage.chunk.Chunk;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Exports samples of the head to peers, and imports theirs. Thread-safe.
+public final class HeadReplica {
+    private final Head head;
+    private final LabelIndex index;
+
+    HeadReplica(Head head, LabelIndex index) {
+        this.head = head;
+        this.index = index;
+    }
+
+    /// Ordered chunks of one series, at least one. None spans two block ranges.
+    public record SeriesChunks(MemSeries series, List<Chunk> chunks) {}
+
+    /// Sets the listener for all later commits.
+    public void listen(CommitListener listener) {
+        head.listen(listener);
+    }
+
+    /// The time before which samples belong in blocks.
+    public long start() {
+        return head.bounds().notBefore();
+    }
+
+    /// The largest timestamp in the head.
+    public long newest() {
+        return head.bounds().newest();
+    }
+
+    /// A number above the id of every series. Ids are not reused while the process runs.
+    public int nextSeriesId() {
+        return index.next();
+    }
+
+    /// How often series were removed from the head.
+    public long truncations() {
+        return index.drops();
+    }
+
+    /// The labels of a series; empty if it no longer exists.
+    public Labels labels(int id) {
+        MemSeries series = index.series(id);
+        return series == null ? Labels.EMPTY : series.labels();
+    }
+
+    /// Finds or creates a series.
+    public MemSeries series(Labels labels) throws RefusedSeriesException, IOException {
+        return head.series(LabelKey.of(labels));
+    }
+
+    /// Begins a batch of a peer's samples, which is stored whatever the out-of-order window is.
+    public Batch batch(SampleOrigin origin) {
+        return new Batch(
+                head,
+                Window.replicated(head.bounds(), origin == SampleOrigin.CLIENT),
+                origin,
+                true);
+    }
+
+    /// The chunks of a series that end at or after `from`, without the samples before `start`.
+    public List<Chunk> export(int id, long start, long from) throws SourceException {
+        MemSeries series = index.series(id);
+        if (series == null) {
+            return List.of();
+        }
+        SeriesContents contents = series.settled();
+        long range = head.bounds().chunkRangeMillis();
+        var chunks = new ArrayList<Chunk>();
+        for (long rangeStart : contents.ranges(range)) {
+            if (rangeStart + range > Math.max(start, from)) {
+                chunks.addAll(
+                        contents.between(
+                                series.labels(), Math.max(start, rangeStart), rangeStart + range));
+            }
+        }
+        chunks.removeIf(chunk -> chunk.maxTime() < from);
+        return chunks;
+    }
+
+    /// Merges a peer's chunks into the head. They bypass the WAL: only a head snapshot persists
+    /// them.
+    ///
+    /// @return whether any sample was new
+    /// @throws IOException if the head no longer covers their time range
+    public boolean merge(List<SeriesChunks> page) throws IOException {
+        Window window = Window.replicated(head.bounds(), false);
+        try {
+            boolean changed = false;
+            for (SeriesChunks each : page) {
+                Verdict verdict = each.series().merge(each.chunks(), window);
+                if (!verdict.isStored()) {
+                    throw new IOException("the head was truncated during the copy");
+                }
+                changed |= verdict.isNew();
+            }
+            return changed;
+        } finally {
+            window.close();
+            head.moveAll(window);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package tocsin.storage.local;
+
+import tocsin.storage.block.Block;
+import tocsin.storage.head.HeadReplica;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+
+/// The operations of a [LocalStore] that only replication uses. Thread-safe.
+public final class StoreReplica {
+    private final StoreSettings settings;
+    private final HeadReplica head;
+    private final Blocks blocks;
+    private final Keeper keeper;
+    private final boolean startedFromSnapshot;
+
+    StoreReplica(
+            StoreSettings settings,
+            HeadReplica head,
+            Blocks blocks,
+            Keeper keeper,
+            boolean startedFromSnapshot) {
+        this.settings = settings;
+        this.head = head;
+        this.blocks = blocks;
+        this.keeper = keeper;
+        this.startedFromSnapshot = startedFromSnapshot;
+    }
+
+    /// The store's settings.
+    public StoreSettings settings() {
+        return settings;
+    }
+
+    /// The store's head.
+    public HeadReplica head() {
+        return head;
+    }
+
+    /// The current blocks, oldest first.
+    public List<Block> blocks() {
+        return blocks.all();
+    }
+
+    /// Moves all samples before `end` from the head to blocks.
+    public void flushHead(long end, Instant now) throws IOException {
+        keeper.flushHead(end, now);
+    }
+
+    /// Moves a downloaded block into the store. It must end no later than [HeadReplica#start],
+    /// because a restart skips the WAL up to the end of the newest block.
+    public void install(Path downloaded) throws IOException {
+        keeper.install(downloaded);
+    }
+
+    /// Tries to persist what [HeadReplica#merge] added, and returns whether that succeeded.
+    public boolean snapshotHead() {
+        return keeper.tryWriteImage();
+    }
+
+    /// If false, the head lacks what an earlier process added with [HeadReplica#merge].
+    public boolean startedFromSnapshot() {
+        return startedFromSnapshot;
+    }
+}

@@ -1,0 +1,101 @@
+package tocsin.storage.replication;
+
+import tocsin.storage.codec.ByteIn;
+import tocsin.storage.local.LocalStore;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// What this member has copied from its peers, and which of their blocks it still needs.
+/// Thread-safe.
+final class CopyProgress {
+    private static final int MAX_CURSORS = 256;
+    private final ReentrantLock saving = new ReentrantLock();
+    private final StateFile file;
+    private final LocalStore store;
+    private final Map<String, Cursor> cursors = new ConcurrentHashMap<>();
+    private final Set<String> neededSources = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean needsSnapshot = new AtomicBoolean();
+
+    CopyProgress(StateFile file, LocalStore store) throws IOException {
+        this.file = file;
+        this.store = store;
+        ByteIn in = file.read().orElse(null);
+        if (in == null) {
+            return;
+        }
+        neededSources.addAll(Lists.read(in, ByteIn::text));
+        if (store.replica().startedFromSnapshot()) {
+            cursors.putAll(Cursor.readAll(in));
+        } else {
+            // The cursors may count copied chunks that were lost with the snapshot.
+            Files.delete(file.path());
+        }
+    }
+
+    /// This member has everything that the peer had received by the returned point.
+    Cursor cursor(String peer) {
+        return cursors.getOrDefault(peer, Cursor.NONE);
+    }
+
+    Map<String, Cursor> cursors() {
+        return new HashMap<>(cursors);
+    }
+
+    void advance(String peer, Cursor cursor) {
+        cursors.merge(
+                peer,
+                cursor,
+                (known, _) ->
+                        known.storeId() == cursor.storeId() && known.time() > cursor.time()
+                                ? known
+                                : cursor);
+        if (cursors.size() > MAX_CURSORS) {
+            cursors.values()
+                    .remove(
+                            Collections.min(
+                                    cursors.values(), Comparator.comparingLong(Cursor::time)));
+        }
+    }
+
+    /// The modifiable set of block sources that may hold samples which this member missed.
+    Set<String> neededSources() {
+        return neededSources;
+    }
+
+    /// Notes that the head has chunks that are not in the WAL.
+    void headChanged() {
+        needsSnapshot.set(true);
+    }
+
+    /// Persists the samples, and then the cursors that count them.
+    void save() throws IOException {
+        saving.lock();
+        try {
+            Map<String, Cursor> reached = cursors();
+            if (reached.isEmpty()) {
+                return;
+            }
+            if (needsSnapshot.getAndSet(false) && !store.replica().snapshotHead()) {
+                needsSnapshot.set(true);
+                return;
+            }
+            store.sync();
+            file.write(out -> {
+                Lists.writeTexts(out, List.copyOf(neededSources));
+                Cursor.writeAll(reached, out);
+            });
+        } finally {
+            saving.unlock();
+        }
+    }
+}

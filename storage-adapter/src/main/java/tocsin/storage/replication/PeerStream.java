@@ -1,0 +1,152 @@
+package tocsin.storage.replication;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.storage.codec.ByteIn;
+import tocsin.storage.head.SampleOrigin;
+import tocsin.storage.replication.Protocol.Changes;
+import tocsin.storage.replication.Protocol.Poll;
+import tocsin.storage.wal.WalRecords;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// Follows one peer's stream, and tracks the gaps that a copy must fill. One thread calls [#poll];
+/// the other methods are thread-safe.
+final class PeerStream {
+    private final String peer;
+    private final LocalReplica local;
+    private final ReplicationClient client;
+    private final ReplicationSettings settings;
+    private final ReplicationMetrics metrics;
+    private final AtomicReference<Gap> gap = new AtomicReference<>(new Gap(0, Need.REPAIR));
+    private long position;
+    private volatile @Nullable PeerSeries series;
+    private volatile Cursor cursor = Cursor.NONE;
+
+    /// Every change that the peer had at this time is applied.
+    private volatile long currentNanos = System.nanoTime();
+
+    /// What must be copied from the peer, in ascending urgency.
+    enum Need {
+        /// The stream has delivered everything since the last copy.
+        NOTHING,
+        /// At most a few batches are missing, so this member still counts as complete.
+        REPAIR,
+        /// This member was away, and is incomplete until the copy ends.
+        CATCH_UP
+    }
+
+    /// A need with a serial number, so that a copy does not close a gap that opened after it began.
+    record Gap(long serial, Need need) {}
+
+    PeerStream(
+            String peer,
+            LocalReplica local,
+            ReplicationClient client,
+            ReplicationSettings settings,
+            ReplicationMetrics metrics) {
+        this.peer = peer;
+        this.local = local;
+        this.client = client;
+        this.settings = settings;
+        this.metrics = metrics;
+    }
+
+    String peer() {
+        return peer;
+    }
+
+    Gap gap() {
+        return gap.get();
+    }
+
+    void require(Need need) {
+        gap.updateAndGet(
+                open -> new Gap(open.serial() + 1, Collections.max(List.of(open.need(), need))));
+    }
+
+    void close(Gap copied) {
+        gap.compareAndSet(copied, new Gap(copied.serial(), Need.NOTHING));
+    }
+
+    /// Null until the peer has responded.
+    @Nullable PeerSeries series() {
+        return series;
+    }
+
+    Cursor cursor() {
+        return cursor;
+    }
+
+    boolean isCurrent() {
+        return System.nanoTime() - currentNanos < settings.peerTimeout().toNanos();
+    }
+
+    /// Fetches and applies the next changes.
+    void poll(boolean withRecorded) throws IOException, InterruptedException {
+        PeerSeries known = series;
+        long sentNanos = System.nanoTime();
+        Changes response =
+                client.poll(
+                        peer,
+                        new Poll(
+                                local.name(),
+                                known == null ? 0 : known.streamId(),
+                                position,
+                                withRecorded));
+        if (response.gap()) {
+            require(missedWrites(response.cursor()) ? Need.CATCH_UP : Need.REPAIR);
+        }
+        if (known == null || known.streamId() != response.streamId()) {
+            known = new PeerSeries(peer, response.streamId(), local.head(), client, metrics);
+            series = known;
+        }
+        apply(response.changes(), known);
+        position = response.next();
+        cursor = response.cursor();
+        currentNanos = sentNanos - TimeUnit.MILLISECONDS.toNanos(response.backlogMillis());
+    }
+
+    /// Distinguishes an absence of this member from one of the peer, which received nothing
+    /// meanwhile.
+    private boolean missedWrites(Cursor now) {
+        Cursor copied = local.progress().cursor(peer);
+        long tolerance = settings.peerTimeout().toSeconds();
+        return copied.storeId() == now.storeId()
+                ? now.activeSeconds() - copied.activeSeconds() > tolerance
+                : now.activeSeconds()
+                        > Math.min(tolerance, local.arrivals().cursor().activeSeconds());
+    }
+
+    private void apply(List<Change> changes, PeerSeries ids)
+            throws IOException, InterruptedException {
+        var pending = new EnumMap<SampleOrigin, StreamedSamples>(SampleOrigin.class);
+        for (Change change : changes) {
+            switch (change) {
+                case Change.Samples(SampleOrigin origin, byte[] record) ->
+                        WalRecords.read(
+                                new ByteIn(record),
+                                pending.computeIfAbsent(origin, _ -> new StreamedSamples()));
+                case Change.Delete(DeleteRequest request) -> {
+                    commit(pending, ids);
+                    local.deletions().apply(List.of(request));
+                }
+            }
+        }
+        commit(pending, ids);
+    }
+
+    private void commit(Map<SampleOrigin, StreamedSamples> pending, PeerSeries ids)
+            throws IOException, InterruptedException {
+        for (var samples : pending.entrySet()) {
+            samples.getValue().commit(ids, local.head().batch(samples.getKey()));
+        }
+        pending.clear();
+    }
+}

@@ -1,0 +1,281 @@
+package tocsin.storage.replication;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.cluster.PeerChannel;
+import tocsin.labels.Matcher;
+import tocsin.rules.SampleCoverage;
+import tocsin.storage.codec.ByteOut;
+import tocsin.storage.head.CommitListener;
+import tocsin.storage.head.SampleOrigin;
+import tocsin.storage.local.LocalStore;
+import tocsin.storage.replication.PeerStream.Need;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.random.RandomGenerator;
+
+/// Replicates a [LocalStore] to and from all peers, and reports how complete it is. Start it before
+/// the store takes writes, and close it before the store. Thread-safe.
+public final class SampleReplication implements SampleCoverage, AutoCloseable {
+    /// The mesh capability of members that replicate samples.
+    public static final String CAPABILITY = "samples";
+
+    /// How long a member that has become complete still takes its peers' recorded series, to cover
+    /// evaluations that it skipped and they had not yet finished.
+    private static final Duration RECORDED_OVERLAP = Duration.ofSeconds(30);
+
+    private static final Duration SAVE_INTERVAL = Duration.ofSeconds(15);
+
+    private final LocalReplica local;
+    private final ReplicationSettings settings;
+    private final RandomGenerator random;
+    private final ReplicationMetrics metrics;
+    private final Workers workers;
+    private final ReplicationLog log;
+    private final ReplicationClient client;
+    private final BlockCopier blocks;
+    private final CatchUp catchUp;
+
+    /// Held to change [#streams], and to advance cursors on the basis of all streams.
+    private final ReentrantLock membership = new ReentrantLock();
+
+    private final Map<String, PeerStream> streams = new ConcurrentHashMap<>();
+    private volatile boolean settled;
+    private volatile long incompleteNanos = System.nanoTime();
+
+    /// When the last peer was lost before this member had caught up.
+    private volatile long strandedAt = ALL;
+
+    /// How a member reaches its peers.
+    ///
+    /// @param streams carries new samples
+    /// @param copies carries stored samples, which must not delay new ones
+    public record Peers(String self, PeerChannel streams, PeerChannel copies) {}
+
+    private SampleReplication(
+            LocalReplica local,
+            Peers peers,
+            ReplicationSettings settings,
+            RandomGenerator random,
+            PrometheusRegistry registry) {
+        this.local = local;
+        this.settings = settings;
+        this.random = random;
+        metrics = new ReplicationMetrics(registry);
+        workers = new Workers(settings, metrics);
+        log =
+                new ReplicationLog(
+                        random.nextLong(1, Long.MAX_VALUE), local.arrivals(), settings, metrics);
+        client = new ReplicationClient(peers.streams(), peers.copies(), settings, metrics, workers);
+        blocks = new BlockCopier(local, client);
+        catchUp = new CatchUp(local, client, blocks);
+    }
+
+    /// Starts replication. The store counts as incomplete at least until [#membershipSettled].
+    public static SampleReplication start(
+            LocalStore store,
+            Peers peers,
+            ReplicationSettings settings,
+            InstantSource clock,
+            RandomGenerator random,
+            PrometheusRegistry registry)
+            throws IOException {
+        var replication =
+                new SampleReplication(
+                        LocalReplica.open(peers.self(), store, clock, random),
+                        peers,
+                        settings,
+                        random,
+                        registry);
+        replication.run(peers);
+        return replication;
+    }
+
+    private void run(Peers peers) {
+        metrics.export(this::status);
+        local.head().listen(new Publisher());
+        var server = new ReplicationServer(local, log, settings);
+        for (PeerChannel channel : List.of(peers.streams(), peers.copies())) {
+            channel.serve(request ->
+                    CompletableFuture.completedFuture(request)
+                            .thenApplyAsync(server::handle, workers));
+        }
+        workers.repeat(
+                "follow membership", settings.retryInterval(), () -> true, this::followMembership);
+        workers.repeat("copy recent samples", settings.retryInterval(), () -> true, this::fillGaps);
+        workers.repeat("copy blocks", settings.pollInterval(), () -> true, blocks::copyAll);
+        workers.repeat("save progress", SAVE_INTERVAL, () -> true, this::save);
+    }
+
+    /// Declares that this member has found its peers after starting, or has stopped waiting for
+    /// them.
+    public void membershipSettled() {
+        followMembership();
+        settled = true;
+    }
+
+    private void followMembership() {
+        membership.lock();
+        try {
+            Set<String> live = client.peers();
+            log.retainFor(live);
+            live.stream().filter(peer -> !streams.containsKey(peer)).forEach(this::follow);
+            List.copyOf(streams.values()).stream()
+                    .filter(stream -> !live.contains(stream.peer()))
+                    .forEach(this::unfollow);
+            advanceCursors();
+        } finally {
+            membership.unlock();
+        }
+    }
+
+    private void follow(String peer) {
+        var stream = new PeerStream(peer, local, client, settings, metrics);
+        if (!settled) {
+            stream.require(Need.CATCH_UP);
+        }
+        streams.put(peer, stream);
+        workers.repeat(
+                "stream from " + peer,
+                Duration.ZERO,
+                () -> stream.equals(streams.get(peer)),
+                () -> stream.poll(needsRecordedSeries()));
+    }
+
+    /// The lost peer's last batches may have reached only one of the others.
+    private void unfollow(PeerStream lost) {
+        Need need = lost.gap().need() == Need.CATCH_UP ? Need.CATCH_UP : Need.REPAIR;
+        streams.values().forEach(stream -> stream.require(need));
+        if (streams.size() == 1 && need == Need.CATCH_UP) {
+            strandedAt = local.clock().millis();
+        }
+        streams.remove(lost.peer());
+    }
+
+    /// A stream carries only what entered the cluster at its peer, so it takes all streams together
+    /// to show that this member has everything that one peer has.
+    private void advanceCursors() {
+        // Read first: a stream reports a gap before it moves its cursor past it.
+        var cursors = new HashMap<String, Cursor>();
+        streams.forEach((peer, stream) -> cursors.put(peer, stream.cursor()));
+        if (streams.values().stream()
+                .allMatch(stream -> stream.isCurrent() && stream.gap().need() == Need.NOTHING)) {
+            cursors.forEach(local.progress()::advance);
+        }
+    }
+
+    private void fillGaps() throws IOException, InterruptedException {
+        for (var next = catchUp.next(streams.values());
+                next.isPresent();
+                next = catchUp.next(streams.values())) {
+            catchUp.copy(next.get());
+            strandedAt = ALL;
+        }
+    }
+
+    /// An incomplete member skips recording rules, and takes their output from its peers.
+    private boolean needsRecordedSeries() {
+        if (completeSince() != ALL) {
+            incompleteNanos = System.nanoTime();
+        }
+        return System.nanoTime() - incompleteNanos < RECORDED_OVERLAP.toNanos();
+    }
+
+    @Override
+    public long completeSince() {
+        if (!settled) {
+            return NONE;
+        }
+        for (PeerStream stream : streams.values()) {
+            if (!stream.isCurrent() || stream.gap().need() == Need.CATCH_UP) {
+                return NONE;
+            }
+        }
+        return Math.max(strandedAt, blocks.completeSince());
+    }
+
+    /// Returns the progress of catching up.
+    public ReplicationStatus status() {
+        return new ReplicationStatus(completeSince(), catchUp.pendingSeries(), blocks.pending());
+    }
+
+    /// Deletes samples on every member, as [LocalStore#delete] does on one.
+    public int delete(List<Matcher> matchers, long from, long to) throws IOException {
+        local.deletions().checkCapacity();
+        // A member that applies an open-ended deletion later must keep what was written since.
+        long end = Math.min(to, Math.max(local.clock().millis(), local.head().newest()));
+        var request = new DeleteRequest(random.nextLong(), matchers, from, end);
+        int series = local.deletions().apply(List.of(request));
+        log.append(List.of(new Change.Delete(request)), true);
+        awaitPeer();
+        return series;
+    }
+
+    private void awaitPeer() throws InterruptedIOException {
+        try {
+            log.awaitReplication();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException(
+                    "interrupted while waiting for a peer to store the write");
+        }
+    }
+
+    private void save() throws IOException {
+        local.arrivals().save();
+        if (catchUp.pendingSeries() == 0) {
+            local.progress().save();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        log.close();
+        workers.close();
+        save();
+    }
+
+    /// Connects the head's commits to the stream.
+    private final class Publisher implements CommitListener {
+        @Override
+        public void stored(SampleOrigin origin, long oldest) {
+            local.arrivals().record(oldest, origin == SampleOrigin.CLIENT);
+        }
+
+        @Override
+        public void publish(SampleOrigin origin, List<ByteOut> records) {
+            if (records.isEmpty()) {
+                return;
+            }
+            if (streams.isEmpty() && !client.peers().isEmpty()) {
+                followMembership();
+            }
+            log.append(
+                    records.stream()
+                            .map(record -> new Change.Samples(origin, record.toBytes()))
+                            .toList(),
+                    origin == SampleOrigin.CLIENT);
+        }
+
+        @Override
+        public void awaitReplication() throws IOException {
+            awaitPeer();
+        }
+
+        @Override
+        public boolean hasGaps() {
+            return streams.values().stream()
+                    .anyMatch(stream -> stream.gap().need() != Need.NOTHING || !stream.isCurrent());
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package tocsin.storage.replication;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.labels.Labels;
+import tocsin.promql.value.FloatHistogram;
+import tocsin.storage.chunk.IntHistogram;
+import tocsin.storage.head.Batch;
+import tocsin.storage.head.Exemplars.Exemplar;
+import tocsin.storage.head.MemSeries;
+import tocsin.storage.head.RefusedSeriesException;
+import tocsin.storage.wal.WalVisitor;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The decoded samples of a peer's WAL records, which wait for their series ids to be resolved.
+final class StreamedSamples implements WalVisitor {
+    private final List<Sample> samples = new ArrayList<>();
+
+    /// A float by its bits, unless `other` is a histogram or an exemplar.
+    private record Sample(int id, long timestamp, long bits, @Nullable Object other) {}
+
+    @Override
+    public void sample(long ref, long timestamp, long bits) {
+        samples.add(new Sample((int) ref, timestamp, bits, null));
+    }
+
+    @Override
+    public void histogram(long ref, long timestamp, IntHistogram histogram) {
+        samples.add(new Sample((int) ref, timestamp, 0, histogram));
+    }
+
+    @Override
+    public void histogram(long ref, long timestamp, FloatHistogram histogram) {
+        samples.add(new Sample((int) ref, timestamp, 0, histogram));
+    }
+
+    @Override
+    public void exemplar(long ref, long timestamp, double value, Labels labels) {
+        samples.add(new Sample((int) ref, timestamp, 0, new Exemplar(labels, value, timestamp)));
+    }
+
+    void commit(PeerSeries series, Batch batch) throws IOException, InterruptedException {
+        PeerSeries.Table table = series.resolve(samples.stream().mapToInt(Sample::id));
+        try {
+            for (Sample sample : samples) {
+                MemSeries target = table.get(sample.id());
+                if (target != null) {
+                    batch.select(target);
+                    add(sample, batch);
+                }
+            }
+        } catch (RefusedSeriesException e) {
+            throw new IOException("a series was dropped and cannot be created again", e);
+        } finally {
+            batch.commit();
+        }
+    }
+
+    private static void add(Sample sample, Batch batch) throws IOException, RefusedSeriesException {
+        switch (sample.other()) {
+            case IntHistogram histogram -> batch.add(sample.timestamp(), histogram);
+            case FloatHistogram histogram -> batch.add(sample.timestamp(), histogram);
+            case Exemplar exemplar -> batch.add(exemplar);
+            case null, default ->
+                    batch.add(sample.timestamp(), Double.longBitsToDouble(sample.bits()));
+        }
+    }
+}

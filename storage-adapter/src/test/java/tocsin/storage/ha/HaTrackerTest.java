@@ -1,0 +1,138 @@
+package tocsin.storage.ha;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.labels.Labels;
+import tocsin.replica.Stamp;
+import tocsin.replica.Versioned;
+import tocsin.storage.codec.ProtoOut;
+import tocsin.storage.head.RefusedSeriesException;
+import tocsin.storage.ingest.IngestMetrics;
+import tocsin.storage.ingest.Metadata;
+import tocsin.storage.ingest.RemoteWriteReceiver;
+import tocsin.storage.ingest.WriteOutcome;
+import tocsin.storage.local.Contents;
+import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.StoreSettings;
+import tocsin.testkit.PeerNetwork;
+import tocsin.testkit.SimLoop;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+final class HaTrackerTest {
+    private static final HaSettings SETTINGS =
+            new HaSettings("replica", List.of("cluster"), Duration.ofSeconds(30));
+    private final SimLoop loop = new SimLoop(Instant.parse("2026-01-01T00:00:00Z"));
+    private final PeerNetwork network = new PeerNetwork(loop, Duration.ofMillis(5));
+    private final HaTracker a = start("a");
+    private final HaTracker b = start("b");
+
+    private HaTracker start(String member) {
+        return new HaTracker(SETTINGS, network.start(member), loop, new PrometheusRegistry());
+    }
+
+    private static boolean accepts(HaTracker member, String cluster, String replica)
+            throws RefusedSeriesException {
+        return member.filter().apply(Labels.of("cluster", cluster, "replica", replica)).isPresent();
+    }
+
+    private void pass(int seconds) {
+        loop.advance(Duration.ofSeconds(seconds));
+    }
+
+    @Test
+    void theElectedReplicaStaysWhileItWritesToAnyMember() throws Exception {
+        for (int i = 0; i < 20; i++) {
+            assertThat(accepts(a, "eu", "1")).isTrue();
+            pass(10);
+            assertThat(accepts(b, "eu", "0")).isFalse();
+        }
+        assertThat(accepts(b, "us", "0")).isTrue();
+        assertThat(accepts(b, "eu", "")).isTrue();
+    }
+
+    @Test
+    void aSilentReplicaIsReplacedOnAllMembersAndDoesNotTakeOverAgain() throws Exception {
+        assertThat(accepts(a, "eu", "0")).isTrue();
+        pass(29);
+        assertThat(accepts(b, "eu", "1")).isFalse();
+        pass(2);
+        assertThat(accepts(b, "eu", "1")).isTrue();
+        pass(1);
+        assertThat(accepts(a, "eu", "0")).isFalse();
+        network.crash("a");
+        assertThat(accepts(start("a"), "eu", "0")).isFalse();
+    }
+
+    @Test
+    void concurrentElectionsConverge() throws Exception {
+        assertThat(accepts(a, "eu", "1")).isTrue();
+        assertThat(accepts(b, "eu", "0")).isTrue();
+        pass(1);
+        for (HaTracker member : List.of(a, b)) {
+            assertThat(accepts(member, "eu", "0")).isTrue();
+            assertThat(accepts(member, "eu", "1")).isFalse();
+        }
+    }
+
+    @Test
+    void remoteWriteStoresOneReplicaWithoutItsLabel(@TempDir Path folder) throws Exception {
+        var registry = new PrometheusRegistry();
+        try (var store = LocalStore.open(StoreSettings.of(folder), registry, new Random(1))) {
+            var receiver =
+                    new RemoteWriteReceiver(
+                                    store, loop::now, new IngestMetrics(registry), new Metadata())
+                            .withHaTracker(a);
+            for (int replica = 0; replica < 2; replica++) {
+                var series = new ProtoOut(64);
+                Labels.of("__name__", "up", "replica", "r" + replica, "zone", "z")
+                        .forEachLabel((name, value) ->
+                                series.message(1, new ProtoOut(32).text(1, name).text(2, value)));
+                series.message(2, new ProtoOut(32).f64(1, 1).varint(2, 1000 + replica));
+                assertThat(receiver.writeV1(new ProtoOut(128).message(1, series).toBytes()))
+                        .isEqualTo(new WriteOutcome.Written(1, 0, 0));
+            }
+            assertThat(Contents.of(store))
+                    .isEqualTo(
+                            Map.of(
+                                    Labels.of("__name__", "up", "zone", "z").toString(),
+                                    "1000=1.0 "));
+        }
+    }
+
+    @Property(seed = "1", tries = 300)
+    void mergeIsCommutativeAssociativeAndIdempotent(@ForAll long seed) {
+        var random = new Random(seed);
+        var schema = new ElectionSchema();
+        var x = election(random);
+        var y = election(random);
+        var z = election(random);
+        assertThat(schema.merge(x, y)).isEqualTo(schema.merge(y, x));
+        assertThat(schema.merge(schema.merge(x, y), z))
+                .isEqualTo(schema.merge(x, schema.merge(y, z)));
+        assertThat(schema.merge(x, x)).isEqualTo(x);
+        assertThat(schema.values().decode(schema.values().encode(x.value()))).isEqualTo(x.value());
+    }
+
+    private static Versioned<Election> election(Random random) {
+        return new Versioned<>(
+                new Election(
+                        random.nextInt(2),
+                        "r" + random.nextInt(2),
+                        Instant.ofEpochSecond(random.nextInt(2))),
+                Stamp.of(random.nextInt(3), 0, "a"));
+    }
+}

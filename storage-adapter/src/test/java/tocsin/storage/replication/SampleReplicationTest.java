@@ -1,0 +1,288 @@
+package tocsin.storage.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static tocsin.storage.replication.ReplicaCluster.NOW;
+import static tocsin.storage.replication.ReplicaCluster.eventually;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.promql.value.FloatHistogram;
+import tocsin.promql.value.FloatHistogram.CounterResetHint;
+import tocsin.promql.value.FloatHistogram.Spans;
+import tocsin.rules.SampleCoverage;
+import tocsin.rules.SampleSink.Sample;
+import tocsin.storage.block.BlockFolders;
+import tocsin.storage.local.Contents;
+import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.StoreSettings;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Compares each member with one undisturbed store that takes the same writes.
+final class SampleReplicationTest {
+    private static final int HOUR = 3600;
+    private static final List<Matcher> GAUGE = List.of(Matcher.equal("__name__", "gauge"));
+
+    @TempDir Path folder;
+    private ReplicaCluster cluster;
+    private LocalStore reference;
+
+    @BeforeEach
+    void start() throws Exception {
+        reference =
+                LocalStore.open(
+                        StoreSettings.of(folder.resolve("reference")),
+                        new PrometheusRegistry(),
+                        new Random(1));
+        cluster = new ReplicaCluster(folder);
+        cluster.start("a", "b", "c");
+        awaitEqual();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        cluster.close();
+        reference.close();
+    }
+
+    private static long at(int secondsAgo) {
+        return NOW.minusSeconds(secondsAgo).toEpochMilli();
+    }
+
+    /// A float and a histogram every ten seconds in `[from, to)` seconds ago.
+    private static List<Sample> samples(int from, int to) {
+        var samples = new ArrayList<Sample>();
+        for (int ago = from; ago > to; ago -= 10) {
+            samples.add(new Sample(Labels.of("__name__", "gauge", "site", "Zürich"), at(ago), ago));
+            var histogram =
+                    new FloatHistogram(
+                            CounterResetHint.GAUGE,
+                            0,
+                            0,
+                            ago,
+                            ago,
+                            2.5,
+                            Spans.NONE,
+                            new double[0],
+                            Spans.NONE,
+                            new double[0],
+                            new double[0]);
+            samples.add(new Sample(Labels.of("__name__", "latency"), at(ago), 0, histogram));
+        }
+        return samples;
+    }
+
+    private void write(String member, int from, int to) {
+        assertThat(cluster.get(member).store().append(samples(from, to))).isEmpty();
+        assertThat(reference.append(samples(from, to))).isEmpty();
+    }
+
+    private void awaitEqual() throws Exception {
+        cluster.awaitContents(Contents.of(reference));
+    }
+
+    private void cutBlocks(String... members) throws IOException {
+        for (String member : members) {
+            cluster.get(member).store().maintain(NOW);
+            cluster.get(member).store().maintain(NOW);
+        }
+    }
+
+    private long completeSince(String member) {
+        return cluster.get(member).replication().completeSince();
+    }
+
+    @Test
+    void anAcknowledgedWriteIsOnASecondMember() throws Exception {
+        for (int ago = 300; ago > 0; ago -= 10) {
+            write("a", ago, ago - 10);
+            assertThat(List.of(cluster.contents("b"), cluster.contents("c")))
+                    .contains(Contents.of(reference));
+        }
+    }
+
+    @Test
+    void aLateBatchIsStoredWithoutAnOutOfOrderWindowAndSurvivesARestart() throws Exception {
+        cluster.dropped = request -> request.from().equals("c");
+        write("a", 900, 600);
+        write("c", 600, 300);
+        cluster.dropped = _ -> false;
+        awaitEqual();
+        write("c", 300, 0);
+        cluster.close();
+        cluster.start("c");
+        awaitEqual();
+    }
+
+    @Test
+    void aClientMayStillWriteToEveryMember() throws Exception {
+        write("a", 600, 0);
+        awaitEqual();
+        write("b", 600, 0);
+        write("c", 600, 0);
+        awaitEqual();
+    }
+
+    @Test
+    void aBatchThatReachedOnePeerReachesTheOtherAfterItsSenderIsLost() throws Exception {
+        cluster.dropped = request -> request.from().equals("c") && request.to().equals("a");
+        write("a", 600, 0);
+        cluster.wipe("a");
+        awaitEqual();
+    }
+
+    @Test
+    void aPeerThatFallsBehindTheLogCopiesInstead() throws Exception {
+        cluster.dropped = request -> request.from().equals("c");
+        for (int ago = 2 * HOUR; ago > 0; ago -= 600) {
+            write("a", ago, ago - 600);
+        }
+        cluster.dropped = _ -> false;
+        awaitEqual();
+    }
+
+    @Test
+    void aReturningMemberIsIncompleteAndWarnsUntilItHasCopied() throws Exception {
+        write("a", 900, 600);
+        awaitEqual();
+        cluster.stop("c");
+        write("a", 600, 300);
+        cluster.dropped = request -> request.type() == Protocol.HEAD;
+        cluster.start("c");
+        write("b", 300, 0);
+        var api = new CoverageWarnings(cluster.get("c").store(), cluster.get("c").replication());
+        assertThat(completeSince("c")).isEqualTo(SampleCoverage.NONE);
+        assertThat(completeSince("a")).isEqualTo(SampleCoverage.ALL);
+        assertThat(api.prepare(GAUGE).select(0, at(0)).warnings())
+                .singleElement()
+                .asString()
+                .contains("incomplete");
+
+        write("c", 600, 500); // The backlog of a client that writes to every member.
+        cluster.dropped = _ -> false;
+        awaitEqual();
+        assertThat(api.prepare(GAUGE).select(0, at(0)).warnings()).isEmpty();
+    }
+
+    @Test
+    void anEmptyMemberCopiesTheHeadAndThenResumesTheBlocksAfterARestart() throws Exception {
+        write("a", 9 * HOUR, 0);
+        awaitEqual();
+        cutBlocks("a", "b");
+        cluster.wipe("c");
+        var parts = new AtomicInteger();
+        cluster.dropped = request -> request.type() == Protocol.FILE && parts.incrementAndGet() > 6;
+        cluster.start("c");
+        long headStart = cluster.get("a").store().blocks().getLast().maxTime();
+        eventually(() -> assertThat(parts.get()).isGreaterThan(6));
+        eventually(() -> assertThat(completeSince("c")).isEqualTo(headStart));
+
+        cluster.stop("c");
+        cluster.dropped = _ -> false;
+        cluster.start("c");
+        awaitEqual();
+        cluster.close();
+        cluster.start("c");
+        awaitEqual();
+    }
+
+    @Test
+    void equalBlocksOfAnEarlierVersionAreNotCopied() throws Exception {
+        write("a", 9 * HOUR, 0);
+        awaitEqual();
+        cutBlocks("a", "b", "c");
+        cluster.close();
+        for (String member : List.of("a", "b", "c")) {
+            BlockFolders.remove(folder.resolve(member).resolve("replication"));
+        }
+        cluster.dropped = request -> request.type() == Protocol.FILE;
+        cluster.start("a", "b", "c");
+        awaitEqual();
+        assertThat(cluster.get("c").replication().status().pendingBlocks()).isZero();
+    }
+
+    @Test
+    void copiedSamplesAreCopiedAgainIfTheHeadSnapshotIsLost() throws Exception {
+        cluster.stop("c");
+        write("a", 600, 0);
+        cluster.start("c");
+        awaitEqual();
+        cluster.stop("c");
+        Files.delete(folder.resolve("c/head_image"));
+        cluster.start("c");
+        awaitEqual();
+    }
+
+    @Test
+    void aDeletionReachesAnAbsentMemberAndIsNotUndoneByIt() throws Exception {
+        write("a", 9 * HOUR, 600);
+        awaitEqual();
+        cutBlocks("a", "b", "c");
+        cluster.stop("c");
+        cluster.get("a").replication().delete(GAUGE, at(5 * HOUR), at(900));
+        reference.delete(GAUGE, at(5 * HOUR), at(900));
+        assertThat(cluster.contents("b")).isEqualTo(Contents.of(reference));
+        write("b", 600, 0);
+        cluster.wipe("a");
+        cluster.stop("b");
+        cluster.start("b", "c", "a");
+        awaitEqual();
+    }
+
+    @Test
+    void recordedSeriesAreCopiedAndAlertSeriesAreStreamed() throws Exception {
+        cluster.wipe("c");
+        cluster.stop("b");
+        var recorded = List.of(new Sample(Labels.of("__name__", "job:up:sum"), at(60), 3));
+        cluster.get("a").store().own(() -> NOW).append(recorded);
+        reference.append(recorded);
+        cluster.start("c");
+        awaitEqual();
+        var alerts = List.of(new Sample(Labels.of("__name__", "ALERTS"), at(0), 1));
+        cluster.get("c").store().own(() -> NOW).append(alerts);
+        reference.append(alerts);
+        awaitEqual();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void membersConvergeAfterRandomFaults(long seed) throws Exception {
+        var random = new Random(seed);
+        var names = new ArrayList<>(List.of("a", "b", "c"));
+        for (int ago = 8 * HOUR; ago > 0; ago -= HOUR) {
+            Collections.shuffle(names, random);
+            int fault = random.nextInt(3);
+            switch (fault) {
+                case 0 -> cluster.isolated = names.get(2);
+                case 1 -> cluster.stop(names.get(2));
+                default -> cluster.wipe(names.get(2));
+            }
+            for (int from = ago; from > ago - HOUR; from -= 200) {
+                write(names.get(random.nextInt(fault == 0 ? 3 : 2)), from, from - 200);
+            }
+            cutBlocks(names.getFirst());
+            cluster.isolated = "";
+            if (fault > 0) {
+                cluster.start(names.get(2));
+            }
+            awaitEqual();
+        }
+    }
+}
