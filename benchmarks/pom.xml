@@ -11,6 +11,7 @@
   <artifactId>benchmarks</artifactId>
 
   <dependencies>
+    <dependency><groupId>io.tocsin</groupId><artifactId>jepsen</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId></dependency>

@@ -70,7 +70,7 @@ public final class RemoteWriteLoad {
                 samples, seconds, samples / seconds, cpu, samples / cpu, rss(pid));
     }
 
-    private static byte[] labels(int series) {
+    static byte[] labels(int series) {
         String[] pairs = {
             "__name__", "http_requests_total_" + series % 200,
             "container", "app",
@@ -113,7 +113,7 @@ public final class RemoteWriteLoad {
         outstanding = Optional.empty();
     }
 
-    private static byte[] sample(long at, double value) {
+    static byte[] sample(long at, double value) {
         var sample = new ByteOut(24).u8(1 << 3 | 1);
         sample.u64(Long.reverseBytes(Double.doubleToRawLongBits(value)));
         byte[] body = sample.u8(2 << 3).uvarint(at).toBytes();
@@ -149,7 +149,7 @@ public final class RemoteWriteLoad {
         }
     }
 
-    private static double cpuSeconds(String pid) throws IOException {
+    static double cpuSeconds(String pid) throws IOException {
         String stat = Files.readString(Path.of("/proc", pid, "stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / 100.0;
