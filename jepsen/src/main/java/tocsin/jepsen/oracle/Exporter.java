@@ -21,7 +21,7 @@ final class Exporter implements AutoCloseable {
     private final RandomGenerator random;
     private final int fillerSeries;
     private final boolean[] failing = new boolean[SERVICES];
-    private final long[] secondsLeft = new long[SERVICES];
+    private final int[] secondsLeft = new int[SERVICES];
     private final long[] errors = new long[SERVICES];
     private volatile boolean changing;
     private long second = Instant.now().getEpochSecond();

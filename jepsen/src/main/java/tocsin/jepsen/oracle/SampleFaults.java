@@ -1,10 +1,10 @@
 package tocsin.jepsen.oracle;
 
-import tocsin.storage.block.BlockFolders;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Member;
+import tocsin.storage.block.BlockFolders;
 
 import java.io.IOException;
 import java.time.Duration;
