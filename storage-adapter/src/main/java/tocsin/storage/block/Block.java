@@ -3,7 +3,7 @@ package tocsin.storage.block;
 import org.roaringbitmap.IntIterator;
 
 import tocsin.promql.source.Patience;
-import tocsin.storage.block.IndexWriter.ChunkPlace;
+import tocsin.storage.block.IndexWriter.ChunkRef;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.Encoding;
 import tocsin.storage.codec.ByteOut;
@@ -20,11 +20,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 
-/// A block open for reading. Nothing is to be closed: its files are mapped, and let go with it.
+/// A block open for reading. It needs no closing: its files are unmapped when it is garbage
+/// collected.
 public final class Block {
     private static final long LARGEST_CHUNK = 64 << 20;
 
-    /// What reading a series of the index is worth, in samples read.
+    /// The cost of reading one index entry, in samples read.
     private static final long SERIES = 200;
 
     private final Path folder;
@@ -43,31 +44,31 @@ public final class Block {
         for (int number = 1; Files.exists(ChunkFiles.file(chunks, number)); number++) {
             var mapped = new Mapped(ChunkFiles.file(chunks, number));
             if (mapped.u32(0) != ChunkFiles.MAGIC) {
-                throw mapped.wrong("no file of chunks");
+                throw mapped.wrong("not a chunk file");
             }
             chunkFiles.add(mapped);
         }
         this.bytes = BlockFolders.size(folder);
     }
 
-    /// Opens the block of a folder.
+    /// Opens the block in a directory.
     ///
-    /// @throws IOException when it is not one, or not whole
+    /// @throws IOException if it is not a block, or is damaged
     public static Block open(Path folder) throws IOException {
         return new Block(folder);
     }
 
-    /// What it says of itself.
+    /// The contents of `meta.json`.
     public BlockMeta meta() {
         return meta;
     }
 
-    /// Where it stands.
+    /// The block's directory.
     public Path folder() {
         return folder;
     }
 
-    /// The bytes of its files.
+    /// The total size of its files.
     public long bytes() {
         return bytes;
     }
@@ -77,45 +78,44 @@ public final class Block {
         return chunkFiles.size();
     }
 
-    List<Tombstones.Stretch> deleted(long series) {
+    List<Tombstones.Interval> deleted(long series) {
         return tombstones.of(series);
     }
 
-    /// Deletes the samples of a range, both ends included, of the series that pass all tests. Safe
-    /// when this returns. One thread at a time.
+    /// Durably deletes an inclusive time range from the matching series. One thread at a time.
     ///
-    /// @return of how many series something was deleted
+    /// @return the number of series affected
     public int delete(List<ValueTest> tests, long from, long to) throws IOException {
-        var stretches = new HashMap<Long, Tombstones.Stretch>();
+        var intervals = new HashMap<Long, Tombstones.Interval>();
         for (BlockSeries series : find(tests, Patience.ENDLESS)) {
-            series.stretch(from, to).ifPresent(found -> stretches.put(series.id(), found));
+            series.interval(from, to).ifPresent(found -> intervals.put(series.id(), found));
         }
-        if (!stretches.isEmpty()) {
-            Tombstones more = tombstones.with(stretches);
+        if (!intervals.isEmpty()) {
+            Tombstones more = tombstones.with(intervals);
             more.write(folder);
             tombstones = more;
             BlockMeta counted = meta.withTombstones(more.count());
             counted.write(folder);
             meta = counted;
         }
-        return stretches.size();
+        return intervals.size();
     }
 
-    /// Whether something was deleted that is still there.
+    /// Whether the block still contains deleted samples.
     public boolean hasTombstones() {
         return tombstones.count() > 0;
     }
 
-    Chunk chunk(ChunkPlace place) throws CorruptDataException {
+    Chunk chunk(ChunkRef place) throws CorruptDataException {
         int number = (int) (place.ref() >>> 32);
         if (number < 0 || number >= chunkFiles.size()) {
-            throw new CorruptDataException(folder + ": no file of chunks " + (number + 1));
+            throw new CorruptDataException(folder + ": missing chunk file " + (number + 1));
         }
         Mapped file = chunkFiles.get(number);
         Mapped.Cursor cursor = file.at(place.ref() & 0xffffffffL);
         long length = cursor.uvarint();
         if (length > LARGEST_CHUNK) {
-            throw file.wrong("a chunk of " + length + " bytes");
+            throw file.wrong("invalid chunk size of " + length + " bytes");
         }
         byte[] content = file.copy(cursor.position(), 1 + length);
         if (file.u32(cursor.position() + 1 + length) != ByteOut.crc(content, 0, content.length)) {

@@ -10,13 +10,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The folders of blocks.
+/// File operations on block directories.
 public final class BlockFolders {
     private static final String DELETED = ".tmp-for-deletion";
 
     private BlockFolders() {}
 
-    /// The folders in a folder that are blocks, by name.
+    /// Lists the block directories in `folder`, sorted by name.
     public static List<Path> list(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
@@ -29,7 +29,7 @@ public final class BlockFolders {
         }
     }
 
-    /// Removes what a process that died left half written or half deleted.
+    /// Removes blocks that a crash left partly written or partly deleted.
     public static void sweep(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return;
@@ -44,15 +44,14 @@ public final class BlockFolders {
         }
     }
 
-    /// Removes a block: it is out of its place at once, whatever happens after.
+    /// Deletes a block. It is renamed first, so a crash cannot leave a partial block.
     public static void delete(Path block) throws IOException {
         Path aside = block.resolveSibling(block.getFileName() + DELETED);
         Files.move(block, aside, StandardCopyOption.ATOMIC_MOVE);
         remove(aside);
     }
 
-    /// Writes a small file whole, in place of the one that is there: whoever linked to the old one
-    /// keeps it.
+    /// Replaces a small file atomically. Hard links keep the old contents.
     public static void replace(Path file, byte[] bytes) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".tmp");
         Files.write(draft, bytes);
@@ -67,14 +66,14 @@ public final class BlockFolders {
         }
     }
 
-    /// Makes the names in a folder survive the machine.
+    /// Makes a directory's entries durable.
     static void sync(Path folder) throws IOException {
         try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
             directory.force(true);
         }
     }
 
-    /// Puts the files of a block into another folder too, without copying what never changes.
+    /// Hard-links the files of a block into another directory.
     public static void link(Path block, Path into) throws IOException {
         try (Stream<Path> all = Files.walk(block)) {
             for (Path each : all.sorted().toList()) {
@@ -100,7 +99,7 @@ public final class BlockFolders {
         return target;
     }
 
-    /// Removes a folder and all in it.
+    /// Deletes a directory recursively.
     public static void remove(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return;
@@ -112,7 +111,6 @@ public final class BlockFolders {
         }
     }
 
-    /// The bytes of all files.
     static long size(Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             long size = 0;

@@ -4,7 +4,7 @@ import org.roaringbitmap.RoaringBitmap;
 
 import tocsin.labels.Labels;
 import tocsin.promql.source.Patience;
-import tocsin.storage.block.IndexWriter.ChunkPlace;
+import tocsin.storage.block.IndexWriter.ChunkRef;
 import tocsin.storage.block.Mapped.Cursor;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.CorruptDataException;
@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The index of a block, read where it stands. In memory are the places of symbols, and of every
-/// 32nd value of each label.
+/// The memory-mapped index of a block. The heap holds only the offsets of symbols and of every 32nd
+/// value of each label.
 final class BlockIndex implements SearchableIndex {
     private static final int TOC = 52;
     private static final int SAMPLED = 32;
@@ -33,9 +33,9 @@ final class BlockIndex implements SearchableIndex {
     private final Map<String, LabelValues> names = new LinkedHashMap<>();
     private final RoaringBitmap all;
 
-    private record SeriesEntry(Labels labels, List<ChunkPlace> chunks) {}
+    private record SeriesEntry(Labels labels, List<ChunkRef> chunks) {}
 
-    /// Where the values of a label stand in the table.
+    /// The offsets of a label's values in the postings offset table.
     private static final class LabelValues {
         private int[] sampled = new int[4];
         private int count;
@@ -57,10 +57,10 @@ final class BlockIndex implements SearchableIndex {
         file = new Mapped(block.resolve("index"));
         long size = file.size();
         if (size < 5 + TOC || file.u32(0) != IndexWriter.MAGIC) {
-            throw file.wrong("no index");
+            throw file.wrong("not an index file");
         }
         if (file.u8(4) != 2) {
-            throw file.wrong("an index of version " + file.u8(4) + ", only 2 can be read");
+            throw file.wrong("unsupported index version " + file.u8(4) + ", only 2 can be read");
         }
         byte[] toc = file.checked(size - TOC, TOC - 4);
         var in = new ByteIn(toc);
@@ -93,7 +93,7 @@ final class BlockIndex implements SearchableIndex {
         return file.at(symbolsAt + (symbols[(int) number] & 0xffffffffL)).text();
     }
 
-    /// Reads the table of postings once, and gives all series.
+    /// Scans the postings offset table, and returns the ids of all series.
     private RoaringBitmap readTable(long tableAt) throws CorruptDataException {
         long count = file.u32(tableAt + 4) & 0xffffffffL;
         Cursor cursor = file.at(tableAt + 8);
@@ -118,7 +118,7 @@ final class BlockIndex implements SearchableIndex {
     private void addPostings(long at, RoaringBitmap into) throws CorruptDataException {
         long count = file.u32(at + 4) & 0xffffffffL;
         if (count > file.size() / 4) {
-            throw file.wrong("a list of " + count + " series");
+            throw file.wrong("invalid postings list of " + count + " series");
         }
         for (long i = 0; i < count; i++) {
             into.add(file.u32(at + 8 + 4 * i));
@@ -134,21 +134,21 @@ final class BlockIndex implements SearchableIndex {
         return names.keySet();
     }
 
-    /// Called for each value of a label with the place of its series, in order of values.
+    /// Receives each value of a label with the offset of its postings, in order.
     @FunctionalInterface
     private interface Values {
-        /// Says whether to go on.
+        /// Returns whether to continue.
         boolean take(String value, long postings) throws CorruptDataException;
     }
 
-    private void each(LabelValues values, long from, Values taker) throws CorruptDataException {
+    private void each(LabelValues values, long from, Values consumer) throws CorruptDataException {
         Cursor cursor = file.at(from);
         boolean more = true;
         while (more && cursor.position() < values.end) {
             cursor.u8();
             cursor.skipText();
             String value = cursor.text();
-            more = taker.take(value, cursor.uvarint());
+            more = consumer.take(value, cursor.uvarint());
         }
     }
 
@@ -242,7 +242,6 @@ final class BlockIndex implements SearchableIndex {
                 });
     }
 
-    /// Reads a series by its number.
     BlockSeries series(int id, Block block) throws CorruptDataException {
         SeriesEntry entry = entry(id);
         return new BlockSeries(entry.labels(), block, entry.chunks(), id & 0xffffffffL);
@@ -258,14 +257,14 @@ final class BlockIndex implements SearchableIndex {
             pairs[i] = symbol(in.uvarint());
         }
         int chunkCount = in.count(3);
-        var chunks = new ArrayList<ChunkPlace>(chunkCount);
+        var chunks = new ArrayList<ChunkRef>(chunkCount);
         long before = 0;
         long ref = 0;
         for (int i = 0; i < chunkCount; i++) {
             long minTime = i == 0 ? in.varint() : before + in.uvarint();
             long maxTime = minTime + in.uvarint();
             ref = i == 0 ? in.uvarint() : ref + in.varint();
-            chunks.add(new ChunkPlace(minTime, maxTime, ref));
+            chunks.add(new ChunkRef(minTime, maxTime, ref));
             before = maxTime;
         }
         return new SeriesEntry(Labels.ofSorted(pairs), chunks);

@@ -14,20 +14,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a block says of itself in `meta.json`.
+/// The contents of a block's `meta.json`.
 ///
-/// @param minTime of its samples, at least
-/// @param maxTime beyond all its samples
+/// @param minTime the inclusive start of its range
+/// @param maxTime the exclusive end of its range
 public record BlockMeta(String ulid, long minTime, long maxTime, Stats stats, Origin origin) {
     private static final int VERSION = 1;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /// What a block was made of.
+    /// The compaction history of a block.
     ///
-    /// @param level how often it was merged; 1 for one from the head
-    /// @param sources the blocks of level 1 that are in it
-    /// @param parents the blocks that it replaces: any that stand beside it were not deleted in
-    ///   time, and hold nothing that it does not
+    /// @param level 1 for a block written from the head; each compaction adds one
+    /// @param sources the level 1 blocks that it contains
+    /// @param parents the blocks that it replaces; any that still exist can be deleted
     public record Origin(int level, List<String> sources, List<Parent> parents) {
         /// A block from the head.
         public static final Origin HEAD = new Origin(1, List.of(), List.of());
@@ -42,12 +41,12 @@ public record BlockMeta(String ulid, long minTime, long maxTime, Stats stats, Or
     /// A block that was replaced.
     public record Parent(String ulid, long minTime, long maxTime) {}
 
-    /// How often it was merged.
+    /// The compaction level.
     public int level() {
         return origin.level();
     }
 
-    /// The blocks of level 1 that are in it.
+    /// The level 1 blocks that it contains.
     public List<String> sources() {
         return origin.sources();
     }
@@ -56,15 +55,14 @@ public record BlockMeta(String ulid, long minTime, long maxTime, Stats stats, Or
         return new Parent(ulid, minTime, maxTime);
     }
 
-    /// How much there is.
+    /// The counts of a block's contents.
     public record Stats(long samples, long series, long chunks, long tombstones) {}
 
-    /// Whether two blocks hold the same times.
     boolean overlaps(BlockMeta other) {
         return minTime < other.maxTime && other.minTime < maxTime;
     }
 
-    /// Reads the file of a block's folder.
+    /// Reads `meta.json` from a block's directory.
     public static BlockMeta read(Path block) throws IOException {
         Path file = block.resolve("meta.json");
         try {
@@ -76,7 +74,7 @@ public record BlockMeta(String ulid, long minTime, long maxTime, Stats stats, Or
                 throw new NewerFormatException(file, "block version", version, VERSION);
             }
             if (version != VERSION || !root.path("maxTime").isIntegralNumber()) {
-                throw new CorruptDataException(file + ": no meta file of version 1");
+                throw new CorruptDataException(file + ": not a version 1 meta file");
             }
             return new BlockMeta(
                     root.path("ulid").asText(),
@@ -119,7 +117,7 @@ public record BlockMeta(String ulid, long minTime, long maxTime, Stats stats, Or
         return new BlockMeta(ulid, minTime, maxTime, counted, origin);
     }
 
-    /// Writes the file of a block's folder, in place of the one that is there.
+    /// Replaces `meta.json` in a block's directory.
     void write(Path block) throws IOException {
         BlockFolders.replace(block.resolve("meta.json"), toJson());
     }

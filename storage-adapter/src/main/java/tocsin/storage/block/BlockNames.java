@@ -3,11 +3,11 @@ package tocsin.storage.block;
 import java.time.Instant;
 import java.util.random.RandomGenerator;
 
-/// Gives names to new blocks.
+/// Generates block names.
 public final class BlockNames {
     private BlockNames() {}
 
-    /// A name that sorts by time and that no other block has.
+    /// Returns a unique name that sorts by time.
     public static String next(Instant now, RandomGenerator random) {
         return Ulid.next(now.toEpochMilli(), random);
     }

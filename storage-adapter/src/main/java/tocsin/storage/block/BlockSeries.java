@@ -4,8 +4,8 @@ import tocsin.labels.Labels;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
-import tocsin.storage.block.IndexWriter.ChunkPlace;
-import tocsin.storage.block.Tombstones.Stretch;
+import tocsin.storage.block.IndexWriter.ChunkRef;
+import tocsin.storage.block.Tombstones.Interval;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.ChunkedSeries;
 import tocsin.storage.chunk.Recode;
@@ -19,10 +19,10 @@ import java.util.Optional;
 public final class BlockSeries implements Series, ChunkedSeries {
     private final Labels labels;
     private final Block block;
-    private final List<ChunkPlace> chunks;
+    private final List<ChunkRef> chunks;
     private final long id;
 
-    BlockSeries(Labels labels, Block block, List<ChunkPlace> chunks, long id) {
+    BlockSeries(Labels labels, Block block, List<ChunkRef> chunks, long id) {
         this.labels = labels;
         this.block = block;
         this.chunks = chunks;
@@ -38,10 +38,10 @@ public final class BlockSeries implements Series, ChunkedSeries {
         return id;
     }
 
-    /// Whether it has a chunk in a range that was not deleted as a whole.
+    /// Whether a chunk that is not entirely deleted overlaps the range.
     @Override
     public boolean mayHold(long fromExclusive, long toInclusive) {
-        for (ChunkPlace place : chunks) {
+        for (ChunkRef place : chunks) {
             if (place.maxTime() > fromExclusive && place.minTime() <= toInclusive) {
                 boolean deleted =
                         block.deleted(id).stream()
@@ -58,10 +58,10 @@ public final class BlockSeries implements Series, ChunkedSeries {
     @Override
     public void read(long fromExclusive, long toInclusive, SampleBuffer into)
             throws SourceException {
-        List<Stretch> deleted = block.deleted(id);
+        List<Interval> deleted = block.deleted(id);
         var all = deleted.isEmpty() ? into : new SampleBuffer();
         try {
-            for (ChunkPlace place : chunks) {
+            for (ChunkRef place : chunks) {
                 if (place.maxTime() > fromExclusive && place.minTime() <= toInclusive) {
                     block.chunk(place).read(fromExclusive, toInclusive, all);
                 }
@@ -74,22 +74,22 @@ public final class BlockSeries implements Series, ChunkedSeries {
         }
     }
 
-    /// What of a range, both ends included, it has samples in.
-    Optional<Stretch> stretch(long from, long to) {
+    /// Clips an inclusive range to the time span of the series.
+    Optional<Interval> interval(long from, long to) {
         if (chunks.isEmpty()) {
             return Optional.empty();
         }
         long first = Math.max(from, chunks.getFirst().minTime());
         long last = Math.min(to, chunks.getLast().maxTime());
-        return first <= last ? Optional.of(new Stretch(first, last)) : Optional.empty();
+        return first <= last ? Optional.of(new Interval(first, last)) : Optional.empty();
     }
 
-    /// The chunks themselves, in order of time, written anew where something was deleted from them.
+    /// Returns the chunks in order of time, re-encoding those that contain deleted samples.
     @Override
     public List<Chunk> chunks(long fromExclusive, long toInclusive) throws CorruptDataException {
-        List<Stretch> deleted = block.deleted(id);
+        List<Interval> deleted = block.deleted(id);
         var all = new ArrayList<Chunk>(chunks.size());
-        for (ChunkPlace place : chunks) {
+        for (ChunkRef place : chunks) {
             if (place.maxTime() <= fromExclusive || place.minTime() > toInclusive) {
                 continue;
             }

@@ -1,7 +1,7 @@
 package tocsin.storage.block;
 
 import tocsin.labels.Labels;
-import tocsin.storage.block.IndexWriter.ChunkPlace;
+import tocsin.storage.block.IndexWriter.ChunkRef;
 import tocsin.storage.chunk.Chunk;
 
 import java.io.IOException;
@@ -13,10 +13,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes a block beside its place, and moves it there when it is whole. Whatever is left of a
-/// process that died meanwhile is removed at the next start.
+/// Writes a block to a temporary directory and renames it when it is complete. The next start
+/// removes what a crash leaves behind.
 public final class BlockWriter implements AutoCloseable {
-    /// The end of the names of folders that are being written.
+    /// The suffix of directories that are being written.
     public static final String DRAFT = ".tmp-for-creation";
 
     private final Path folder;
@@ -31,10 +31,10 @@ public final class BlockWriter implements AutoCloseable {
     private long minTime = Long.MAX_VALUE;
     private long maxTime = Long.MIN_VALUE;
 
-    /// Begins a block.
+    /// Starts a block.
     ///
-    /// @param folder where blocks stand
-    /// @param sortedSymbols all strings of all labels, sorted by bytes
+    /// @param folder the parent directory of all blocks
+    /// @param sortedSymbols all label names and values, in byte order
     public BlockWriter(Path folder, String ulid, Collection<String> sortedSymbols)
             throws IOException {
         this.folder = folder;
@@ -47,10 +47,10 @@ public final class BlockWriter implements AutoCloseable {
         this.index = new IndexWriter(draft, sortedSymbols);
     }
 
-    /// The block of a name, when an earlier attempt put it in its place and failed only after that.
-    /// A folder in its place is whole; what may have failed is to make its name survive.
+    /// Returns the block if an earlier attempt failed only after renaming it. Such a block is
+    /// complete, but its directory entry may not be durable yet.
     ///
-    /// @throws IOException when that fails again
+    /// @throws IOException if syncing the directory fails again
     public static Optional<Path> placed(Path folder, String ulid) throws IOException {
         Path place = folder.resolve(ulid);
         if (!Files.exists(place)) {
@@ -65,9 +65,9 @@ public final class BlockWriter implements AutoCloseable {
         if (of.isEmpty()) {
             return;
         }
-        var places = new ArrayList<ChunkPlace>(of.size());
+        var places = new ArrayList<ChunkRef>(of.size());
         for (Chunk chunk : of) {
-            places.add(new ChunkPlace(chunk.minTime(), chunk.maxTime(), chunks.add(chunk)));
+            places.add(new ChunkRef(chunk.minTime(), chunk.maxTime(), chunks.add(chunk)));
             samples += chunk.count();
             minTime = Math.min(minTime, chunk.minTime());
             maxTime = Math.max(maxTime, chunk.maxTime());
@@ -82,10 +82,10 @@ public final class BlockWriter implements AutoCloseable {
         return series == 0;
     }
 
-    /// Ends the block and puts it in its place.
+    /// Completes the block and gives it its final name.
     ///
-    /// @param from the times it stands for, which may be more than it has samples of
-    /// @return its folder
+    /// @param from the start of its range, which may be wider than its samples
+    /// @return its directory
     public Path finish(long from, long to, BlockMeta.Origin origin) throws IOException {
         chunks.finish();
         index.finish();
@@ -113,7 +113,7 @@ public final class BlockWriter implements AutoCloseable {
         index.close();
     }
 
-    /// Forgets what was begun.
+    /// Deletes the unfinished block.
     public void discard() throws IOException {
         close();
         BlockFolders.remove(draft);

@@ -8,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/// The chunks of a block being written: files of at most 512 MiB.
+/// Writes the chunks of a block to files of at most 512 MiB.
 final class ChunkFiles implements AutoCloseable {
     static final int MAGIC = 0x85BD40DD;
     static final int VERSION = 1;
     static final int HEADER = 8;
-    private static final long MOST = 512L << 20;
+    private static final long MAX_COUNT = 512L << 20;
 
     private final Path folder;
     private final ByteOut record = new ByteOut(2048);
@@ -36,13 +36,13 @@ final class ChunkFiles implements AutoCloseable {
         return fresh;
     }
 
-    /// Writes a chunk, and says where it stands.
+    /// Writes a chunk and returns its reference.
     long add(Chunk chunk) throws IOException {
         byte[] data = chunk.data();
         record.clear().uvarint(data.length);
         int from = record.size();
         record.u8(chunk.encoding().id()).raw(data).crcSince(from);
-        if (file.position() + record.size() > MOST) {
+        if (file.position() + record.size() > MAX_COUNT) {
             byte[] kept = record.toBytes();
             file.finish();
             file.close();

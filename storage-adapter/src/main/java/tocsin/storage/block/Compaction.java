@@ -18,18 +18,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// Which blocks to merge, and merging them. Chunks that do not overlap are taken over as they are;
-/// the rest is decoded, merged by time, and written anew.
+/// Plans and runs compactions. Chunks that do not overlap are copied unchanged; the others are
+/// decoded, merged and re-encoded.
 public final class Compaction {
-    /// Stretches deleted for each series, from which on a large block is written anew.
-    private static final double WORTHWHILE = 0.05;
+    /// The number of tombstones per series above which a large block is rewritten.
+    private static final double REWRITE_THRESHOLD = 0.05;
 
     private Compaction() {}
 
-    /// The blocks to merge next, as upstream would: first those that overlap, then the oldest two
-    /// or more of a range that is complete.
+    /// Chooses the blocks to compact next, as Prometheus does: overlapping ones first, then the
+    /// oldest two or more that complete a range.
     ///
-    /// @param ranges of blocks, the smallest first
+    /// @param ranges the block durations, ascending
     public static List<Block> plan(List<Block> blocks, List<Long> ranges) {
         List<Block> sorted =
                 blocks.stream()
@@ -49,7 +49,7 @@ public final class Compaction {
         return deletedFrom(settled, ranges);
     }
 
-    /// The newest block of which so much was deleted that writing it anew is worth it.
+    /// The newest block with enough tombstones to justify a rewrite.
     private static List<Block> deletedFrom(List<Block> settled, List<Long> ranges) {
         for (Block block : settled.reversed()) {
             BlockMeta meta = block.meta();
@@ -58,7 +58,7 @@ public final class Compaction {
                     !ranges.isEmpty()
                             && meta.maxTime() - meta.minTime() >= ranges.get(ranges.size() / 2);
             boolean all = deleted > 0 && deleted >= meta.stats().series();
-            if (all || (large && deleted > WORTHWHILE * (meta.stats().series() + 1))) {
+            if (all || (large && deleted > REWRITE_THRESHOLD * (meta.stats().series() + 1))) {
                 return List.of(block);
             }
         }
@@ -110,16 +110,16 @@ public final class Compaction {
 
     /// Merges blocks into one.
     ///
-    /// @return the folder of the new block; nothing when nothing is left
+    /// @return the new block's directory; empty if no sample remains
     public static Optional<Path> merge(Path folder, String ulid, List<Block> blocks)
             throws IOException {
         int level = 1 + blocks.stream().mapToInt(b -> b.meta().level()).max().orElseThrow();
         return write(folder, ulid, blocks, level);
     }
 
-    /// Writes a block anew, without what was deleted from it.
+    /// Rewrites a block without its deleted samples.
     ///
-    /// @return the folder of the new block; nothing when nothing is left
+    /// @return the new block's directory; empty if no sample remains
     public static Optional<Path> rewrite(Path folder, String ulid, Block block) throws IOException {
         return write(folder, ulid, List.of(block), block.meta().level());
     }
@@ -160,7 +160,7 @@ public final class Compaction {
                 metas.stream().map(BlockMeta::asParent).toList());
     }
 
-    /// Walks the series of several blocks side by side.
+    /// Merges the sorted series of several blocks.
     private static final class Merger {
         private final List<Block.Iteration> iterations = new ArrayList<>();
         private final List<@Nullable BlockSeries> heads = new ArrayList<>();

@@ -8,7 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// A file being written from front to back, through a buffer.
+/// Buffered sequential output to a file.
 final class FileOut implements AutoCloseable {
     private static final int BUFFER = 1 << 20;
 

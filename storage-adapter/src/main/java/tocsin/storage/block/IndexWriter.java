@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The index of a block being written: symbols, series in order of labels, postings, and the table
-/// that finds them.
+/// Writes the index of a block: symbols, series in label order, postings and the postings offset
+/// table.
 final class IndexWriter implements AutoCloseable {
     static final int MAGIC = 0xBAAAD700;
     static final int VERSION = 2;
@@ -26,8 +26,8 @@ final class IndexWriter implements AutoCloseable {
     private final long symbolsAt;
     private final long seriesAt;
 
-    /// Where the chunks of a series stand.
-    record ChunkPlace(long minTime, long maxTime, long ref) {}
+    /// The time range and reference of a chunk.
+    record ChunkRef(long minTime, long maxTime, long ref) {}
 
     private static final class Ids {
         private int[] ids = new int[2];
@@ -41,7 +41,6 @@ final class IndexWriter implements AutoCloseable {
         }
     }
 
-    /// Begins an index that may use these strings, sorted by bytes.
     IndexWriter(Path block, Collection<String> sortedSymbols) throws IOException {
         file = new FileOut(block.resolve("index"));
         file.write(out.clear().u32(MAGIC).u8(VERSION));
@@ -60,8 +59,8 @@ final class IndexWriter implements AutoCloseable {
         file.write(out.crcSince(4));
     }
 
-    /// Adds a series, which must come after all before it in order of labels.
-    void series(Labels labels, List<ChunkPlace> chunks) throws IOException {
+    /// Adds a series. Series must be added in label order.
+    void series(Labels labels, List<ChunkRef> chunks) throws IOException {
         file.align(16);
         int id = (int) (file.position() / 16);
         out.clear().uvarint(labels.size());
@@ -76,7 +75,7 @@ final class IndexWriter implements AutoCloseable {
         long before = 0;
         long beforeRef = 0;
         for (int i = 0; i < chunks.size(); i++) {
-            ChunkPlace chunk = chunks.get(i);
+            ChunkRef chunk = chunks.get(i);
             if (i == 0) {
                 out.varint(chunk.minTime()).uvarint(chunk.maxTime() - chunk.minTime());
                 out.uvarint(chunk.ref());
@@ -96,7 +95,7 @@ final class IndexWriter implements AutoCloseable {
     private int symbol(String text) {
         Integer symbol = symbols.get(text);
         if (symbol == null) {
-            throw new IllegalStateException("a string that is no symbol: " + text);
+            throw new IllegalStateException("not in the symbol table: " + text);
         }
         return symbol;
     }

@@ -13,8 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// A file in memory as far as it is read. It stays readable after the file was removed, for as long
-/// as anyone holds it.
+/// A memory-mapped file. It stays readable after deletion, for as long as it is referenced.
 final class Mapped {
     private static final ValueLayout.OfInt INT =
             ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
@@ -67,7 +66,7 @@ final class Mapped {
         return copy;
     }
 
-    /// The bytes at a place, whose CRC-32C stands behind them.
+    /// Reads bytes and verifies the CRC-32C that follows them.
     byte[] checked(long at, long length) throws CorruptDataException {
         byte[] copy = copy(at, length);
         if (u32(at + length) != ByteOut.crc(copy, 0, copy.length)) {
@@ -80,7 +79,7 @@ final class Mapped {
         return new Cursor(position);
     }
 
-    /// Reads on from a place.
+    /// Reads sequentially from an offset.
     final class Cursor {
         private long at;
 

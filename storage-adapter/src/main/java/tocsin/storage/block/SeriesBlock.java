@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeSet;
 
-/// Makes a block of series that are all known: history that comes from elsewhere.
+/// Writes a block of backfilled series.
 public final class SeriesBlock {
     private SeriesBlock() {}
 
-    /// The samples of one series, made when their turn comes, so that only one series stands in
-    /// memory twice.
+    /// Produces the samples of one series on demand, so that only one series at a time is copied in
+    /// memory.
     public interface Samples {
-        /// The samples in order of time, none twice.
+        /// Returns the samples in order of time, without duplicates.
         SampleBuffer inOrder(Labels labels) throws IOException;
     }
 
-    /// Writes a block that stands for the times it has samples of, as upstream's does. Nothing is
-    /// left behind where it fails.
+    /// Writes a block whose range is that of its samples, as promtool does. A failure leaves no
+    /// files.
     public static BlockMeta write(
             Path folder, String name, NavigableMap<Labels, ? extends Samples> series)
             throws IOException {

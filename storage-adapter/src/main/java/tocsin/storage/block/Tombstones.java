@@ -15,31 +15,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What was deleted from a block: stretches of time by series. Filtered out when read, and gone for
-/// good when the block is written anew. Immutable.
+/// The deleted time ranges of a block, by series. Reads filter them out until the block is
+/// rewritten. Immutable.
 final class Tombstones {
     static final int MAGIC = 0x0130BA30;
     static final int VERSION = 1;
     private static final int HEAD = 5;
     static final String FILE = "tombstones";
 
-    /// Nothing deleted.
     static final Tombstones NONE = new Tombstones(Map.of());
 
-    private final Map<Long, List<Stretch>> bySeries;
+    private final Map<Long, List<Interval>> bySeries;
 
-    private Tombstones(Map<Long, List<Stretch>> bySeries) {
+    private Tombstones(Map<Long, List<Interval>> bySeries) {
         this.bySeries = bySeries;
     }
 
-    /// Deleted times, both ends included.
-    record Stretch(long from, long to) {
+    /// An inclusive range of deleted samples.
+    record Interval(long from, long to) {
         boolean holds(long timestamp) {
             return timestamp >= from && timestamp <= to;
         }
     }
 
-    /// Reads the file of a block; none means that nothing was deleted.
+    /// Reads a block's tombstones. A missing file means that there are none.
     static Tombstones read(Path block) throws IOException {
         Path file = block.resolve(FILE);
         if (!Files.exists(file)) {
@@ -51,74 +50,74 @@ final class Tombstones {
         }
         var in = new ByteIn(bytes, 0, bytes.length - 4);
         if (in.u32() != MAGIC || in.u8() != VERSION) {
-            throw new CorruptDataException(file + ": no tombstones of version 1");
+            throw new CorruptDataException(file + ": not a version 1 tombstones file");
         }
         int crc = new ByteIn(bytes, bytes.length - 4, 4).u32();
         if (crc != ByteOut.crc(bytes, HEAD, bytes.length - HEAD - 4)) {
             throw new CorruptDataException(file + ": the checksum does not match");
         }
-        var found = new TreeMap<Long, List<Stretch>>();
+        var found = new TreeMap<Long, List<Interval>>();
         while (in.hasMore()) {
             long series = in.uvarint();
-            var stretch = new Stretch(in.varint(), in.varint());
-            found.computeIfAbsent(series, _ -> new ArrayList<>()).add(stretch);
+            var interval = new Interval(in.varint(), in.varint());
+            found.computeIfAbsent(series, _ -> new ArrayList<>()).add(interval);
         }
         return new Tombstones(found);
     }
 
-    /// Writes the file of a block, in place of the one that is there.
+    /// Replaces a block's tombstones file.
     void write(Path block) throws IOException {
         var out = new ByteOut(1024).u32(MAGIC).u8(VERSION);
-        bySeries.forEach((series, stretches) -> {
-            for (Stretch each : stretches) {
+        bySeries.forEach((series, intervals) -> {
+            for (Interval each : intervals) {
                 out.uvarint(series).varint(each.from()).varint(each.to());
             }
         });
         BlockFolders.replace(block.resolve(FILE), out.crcSince(HEAD).toBytes());
     }
 
-    /// The same with more deleted.
-    Tombstones with(Map<Long, Stretch> more) {
+    /// Returns a copy with further deleted ranges.
+    Tombstones with(Map<Long, Interval> more) {
         var all = new TreeMap<>(bySeries);
-        more.forEach((series, stretch) -> all.merge(series, List.of(stretch), Tombstones::united));
+        more.forEach(
+                (series, interval) -> all.merge(series, List.of(interval), Tombstones::united));
         return new Tombstones(all);
     }
 
-    /// In order of time, none touching another.
-    private static List<Stretch> united(List<Stretch> some, List<Stretch> more) {
+    /// Returns sorted, disjoint ranges.
+    private static List<Interval> united(List<Interval> some, List<Interval> more) {
         var sorted = new ArrayList<>(some);
         sorted.addAll(more);
-        sorted.sort(Comparator.comparingLong(Stretch::from));
-        var united = new ArrayList<Stretch>();
-        for (Stretch next : sorted) {
-            Stretch last = united.isEmpty() ? null : united.getLast();
+        sorted.sort(Comparator.comparingLong(Interval::from));
+        var united = new ArrayList<Interval>();
+        for (Interval next : sorted) {
+            Interval last = united.isEmpty() ? null : united.getLast();
             if (last == null || next.from() - 1 > last.to()) {
                 united.add(next);
             } else {
                 long to = Math.max(last.to(), next.to());
-                united.set(united.size() - 1, new Stretch(last.from(), to));
+                united.set(united.size() - 1, new Interval(last.from(), to));
             }
         }
         return united;
     }
 
-    List<Stretch> of(long series) {
+    List<Interval> of(long series) {
         return bySeries.getOrDefault(series, List.of());
     }
 
-    /// How many stretches there are.
     int count() {
         return bySeries.values().stream().mapToInt(List::size).sum();
     }
 
     /// Appends the samples that were not deleted.
-    static void filter(SampleBuffer from, List<Stretch> deleted, SampleBuffer into) {
+    static void filter(SampleBuffer from, List<Interval> deleted, SampleBuffer into) {
         Merging.keep(from, at -> isKept(at, deleted), into);
     }
 
-    static boolean isKept(long timestamp, List<Stretch> deleted) {
-        for (Stretch stretch : deleted) {
-            if (stretch.holds(timestamp)) {
+    static boolean isKept(long timestamp, List<Interval> deleted) {
+        for (Interval interval : deleted) {
+            if (interval.holds(timestamp)) {
                 return false;
             }
         }

@@ -2,7 +2,7 @@ package tocsin.storage.block;
 
 import java.util.random.RandomGenerator;
 
-/// Names of blocks: the time in milliseconds and eighty random bits, in letters that sort by time.
+/// ULIDs: a millisecond timestamp and 80 random bits, in a text form that sorts by time.
 final class Ulid {
     private static final String LETTERS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
     static final int LENGTH = 26;

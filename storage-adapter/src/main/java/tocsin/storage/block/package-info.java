@@ -1,4 +1,4 @@
-/// Immutable blocks of samples on disk, in Prometheus's format: written, read, merged.
+/// Reads, writes and compacts immutable blocks in Prometheus's format.
 @NullMarked
 package tocsin.storage.block;
 

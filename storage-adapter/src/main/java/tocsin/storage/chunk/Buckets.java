@@ -66,7 +66,7 @@ final class Buckets {
         return new Spans(Arrays.copyOf(offsets, spans), Arrays.copyOf(lengths, spans));
     }
 
-    /// Counts of one layout in the places of a wider one, zeros in the new buckets.
+    /// Maps counts to a wider layout, with zeros in the new buckets.
     static double[] widen(double[] counts, Spans from, Spans to) {
         if (from.equals(to)) {
             return counts;
@@ -83,7 +83,7 @@ final class Buckets {
         return moved;
     }
 
-    /// The same for counts written as differences.
+    /// Maps delta-encoded counts to a wider layout.
     static long[] widen(long[] deltas, Spans from, Spans to) {
         if (from.equals(to)) {
             return deltas;
@@ -106,7 +106,7 @@ final class Buckets {
         return moved;
     }
 
-    /// Whether any bucket that was there holds less now, a vanished one counting as zero.
+    /// Whether any bucket's count decreased. A missing bucket counts as zero.
     static boolean shrank(double[] before, Spans beforeSpans, double[] now, Spans nowSpans) {
         int[] old = indexes(beforeSpans);
         int[] current = indexes(nowSpans);

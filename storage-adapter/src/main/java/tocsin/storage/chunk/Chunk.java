@@ -6,9 +6,9 @@ import tocsin.storage.codec.CorruptDataException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
-/// A run of samples of one series, its data in an array or in a file that is mapped.
+/// Consecutive samples of one series, encoded in an array or a memory-mapped file.
 public final class Chunk {
-    private static final byte[] ELSEWHERE = {};
+    private static final byte[] NO_DATA = {};
     private static final int IN_ARRAY = -1;
 
     private final Encoding encoding;
@@ -20,15 +20,15 @@ public final class Chunk {
     private final int offset;
     private final int size;
 
-    /// A chunk in memory.
+    /// Creates a chunk on the heap.
     ///
-    /// @param data upstream's payload: the count in two bytes, then the samples; the count here
-    ///   rules
+    /// @param data Prometheus's encoding: a two-byte count, which `count` overrides, then the
+    ///   samples
     public Chunk(Encoding encoding, long minTime, long maxTime, int count, byte[] data) {
         this(encoding, minTime, maxTime, count, data, MemorySegment.NULL, IN_ARRAY, data.length);
     }
 
-    @SuppressWarnings("TooManyParameters") // All fields of it.
+    @SuppressWarnings("TooManyParameters") // One for each field.
     private Chunk(
             Encoding encoding,
             long minTime,
@@ -48,22 +48,22 @@ public final class Chunk {
         this.size = size;
     }
 
-    /// A chunk from a file: the count is found in the data.
+    /// Creates a chunk, reading the sample count from its data.
     public static Chunk of(Encoding encoding, long minTime, long maxTime, byte[] data)
             throws CorruptDataException {
         if (data.length < 2) {
-            throw new CorruptDataException("a chunk of " + data.length + " bytes");
+            throw new CorruptDataException("truncated chunk of " + data.length + " bytes");
         }
         int count = (data[0] & 0xff) << 8 | (data[1] & 0xff);
         return new Chunk(encoding, minTime, maxTime, count, data);
     }
 
-    /// The same chunk, whose data was written to a place of a file.
+    /// Returns this chunk with its data in a mapped file.
     public Chunk in(MemorySegment mapped, int at, int length) {
-        return new Chunk(encoding, minTime, maxTime, count, ELSEWHERE, mapped, at, length);
+        return new Chunk(encoding, minTime, maxTime, count, NO_DATA, mapped, at, length);
     }
 
-    /// Its form.
+    /// The chunk's encoding.
     public Encoding encoding() {
         return encoding;
     }
@@ -78,12 +78,12 @@ public final class Chunk {
         return maxTime;
     }
 
-    /// How many samples it has.
+    /// The number of samples.
     public int count() {
         return count;
     }
 
-    /// The bytes of its data.
+    /// The size of the data in bytes.
     public int size() {
         return size;
     }
@@ -93,7 +93,7 @@ public final class Chunk {
         return offset != IN_ARRAY;
     }
 
-    /// Its data; nothing when a file holds it.
+    /// The data; empty for a mapped chunk.
     byte[] array() {
         return array;
     }
@@ -108,9 +108,9 @@ public final class Chunk {
         return offset;
     }
 
-    /// Its data, not to be changed.
+    /// Returns the data, which must not be modified.
     ///
-    /// @throws CorruptDataException when the file was let go meanwhile
+    /// @throws CorruptDataException if its file has been unmapped
     public byte[] data() throws CorruptDataException {
         if (!isMapped()) {
             return array;
@@ -119,7 +119,8 @@ public final class Chunk {
         try {
             MemorySegment.copy(file, ValueLayout.JAVA_BYTE, offset, copy, 0, size);
         } catch (IllegalStateException e) {
-            throw new CorruptDataException("a chunk that the head let go while it was read", e);
+            throw new CorruptDataException(
+                    "the head was truncated while a chunk was being read", e);
         }
         return copy;
     }

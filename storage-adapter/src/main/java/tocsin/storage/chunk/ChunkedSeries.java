@@ -5,12 +5,12 @@ import tocsin.storage.codec.CorruptDataException;
 
 import java.util.List;
 
-/// A series whose chunks can be had as they are, for those who pass them on.
+/// A series that can return its encoded chunks.
 public interface ChunkedSeries {
-    /// Its labels.
+    /// The labels of the series.
     Labels labels();
 
-    /// The chunks that may hold samples in `(fromExclusive, toInclusive]`, whole, in order of their
-    /// first sample. They overlap where samples stand in several places.
+    /// Returns the whole chunks that overlap `(fromExclusive, toInclusive]`, sorted by their first
+    /// sample. Chunks from different blocks may overlap each other.
     List<Chunk> chunks(long fromExclusive, long toInclusive) throws CorruptDataException;
 }

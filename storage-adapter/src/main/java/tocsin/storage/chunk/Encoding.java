@@ -3,9 +3,9 @@ package tocsin.storage.chunk;
 import tocsin.replica.NewerVersionException;
 import tocsin.storage.codec.CorruptDataException;
 
-/// The forms of chunks, with upstream's numbers.
+/// Chunk encodings, with Prometheus's ids.
 public enum Encoding {
-    /// Floats, each against the one before.
+    /// Floats, each XORed with the previous one.
     XOR(1),
     /// Native histograms with integer counts.
     HISTOGRAM(2),
@@ -18,7 +18,7 @@ public enum Encoding {
         this.id = id;
     }
 
-    /// The number in files.
+    /// The id used in files.
     public int id() {
         return id;
     }
@@ -33,9 +33,9 @@ public enum Encoding {
         return id;
     }
 
-    /// The encoding of a number.
+    /// Returns the encoding with this id.
     ///
-    /// @throws CorruptDataException when it is none that can be read
+    /// @throws CorruptDataException if it is unknown
     public static Encoding of(int id) throws CorruptDataException {
         return switch (id) {
             case 1 -> XOR;
@@ -43,7 +43,7 @@ public enum Encoding {
             case 3 -> FLOAT_HISTOGRAM;
             default ->
                     throw new CorruptDataException(
-                            "a chunk of encoding " + id + ", none of 1 to 3");
+                            "unknown chunk encoding " + id + ", expected 1 to 3");
         };
     }
 }

@@ -1,13 +1,13 @@
 package tocsin.storage.chunk;
 
-/// How a histogram goes with those already in a chunk.
+/// Whether a histogram can be appended to a chunk.
 public enum Fit {
     /// It can be added.
     FITS,
     /// It can be added once the chunk has the buckets of both.
     WIDENS,
-    /// The counter began anew: a chunk of its own.
+    /// A counter reset, which needs a new chunk.
     RESET,
-    /// Another kind of histogram: a chunk of its own.
+    /// An incompatible histogram, which needs a new chunk.
     OTHER
 }

@@ -65,7 +65,7 @@ public final class HistogramChunk {
         return samples;
     }
 
-    /// What both kinds share: the head of the chunk, and the clock.
+    /// Decodes what both encodings share: the header and the timestamps.
     private static final class Reading {
         final BitIn in;
         final ResetHeader header;

@@ -7,8 +7,8 @@ import tocsin.promql.value.StaleMarker;
 
 import java.util.Arrays;
 
-/// A native histogram with integer counts, as clients send it: each bucket as the difference to the
-/// one before it. Arrays are shared and never written to again.
+/// A native histogram with integer counts and delta-encoded buckets, as clients send it. The arrays
+/// are shared and must not be modified.
 public record IntHistogram(
         CounterResetHint counterResetHint,
         int schema,
@@ -22,12 +22,12 @@ public record IntHistogram(
         long[] negativeDeltas,
         double[] customValues) {
 
-    /// Whether it says that the series has ended.
+    /// Whether this is a stale marker.
     public boolean isStale() {
         return StaleMarker.is(sum);
     }
 
-    /// The same with float counts.
+    /// Converts the counts to floats.
     public FloatHistogram toFloat() {
         return new FloatHistogram(
                 counterResetHint,
@@ -53,7 +53,7 @@ public record IntHistogram(
         return counts;
     }
 
-    /// Whether two histograms say the same, NaN payloads included.
+    /// Whether two histograms are equal, including NaN payloads.
     public boolean sameAs(IntHistogram other) {
         return counterResetHint == other.counterResetHint
                 && schema == other.schema

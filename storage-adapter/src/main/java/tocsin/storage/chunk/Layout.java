@@ -13,7 +13,7 @@ record Layout(
     private static final int CUSTOM = -53;
 
     /// More buckets than any client may send; a chunk that claims more is corrupt.
-    static final int MOST_BUCKETS = 1 << 16;
+    static final int MAX_BUCKETS = 1 << 16;
 
     boolean sameBase(Layout other) {
         return schema == other.schema
@@ -117,7 +117,7 @@ record Layout(
         for (int i = 0; i < count; i++) {
             long length = Varbit.readUnsigned(in);
             buckets += length;
-            if (length < 0 || length > MOST_BUCKETS || buckets > MOST_BUCKETS) {
+            if (length < 0 || length > MAX_BUCKETS || buckets > MAX_BUCKETS) {
                 throw new CorruptDataException("a histogram of more than 65536 buckets");
             }
             lengths[i] = (int) length;
@@ -128,7 +128,7 @@ record Layout(
 
     private static int count(BitIn in) throws CorruptDataException {
         long count = Varbit.readUnsigned(in);
-        if (count < 0 || count > MOST_BUCKETS) {
+        if (count < 0 || count > MAX_BUCKETS) {
             throw new CorruptDataException("a histogram with " + count + " spans or bounds");
         }
         return (int) count;

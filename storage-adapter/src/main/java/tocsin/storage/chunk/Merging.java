@@ -6,14 +6,14 @@ import tocsin.promql.value.SampleBuffer;
 
 import java.util.function.LongPredicate;
 
-/// Samples of one series from two places, as one run; or with some left out.
+/// Merges and filters the samples of a series.
 ///
-/// What a histogram says of the step from the one before it holds only beside that one: where
-/// another stands there now, it says nothing.
+/// A histogram's counter reset hint refers to its predecessor, so it is cleared when the
+/// predecessor changes.
 public final class Merging {
     private Merging() {}
 
-    /// Appends the samples of both in order of time; where both have one time, the first's.
+    /// Appends the samples of both buffers in order of time. For equal timestamps, `first` wins.
     public static void merge(SampleBuffer first, SampleBuffer second, SampleBuffer into) {
         int i = 0;
         int j = 0;
@@ -31,7 +31,7 @@ public final class Merging {
         }
     }
 
-    /// Appends the samples whose times are kept.
+    /// Appends the samples whose timestamps pass `kept`.
     public static void keep(SampleBuffer from, LongPredicate kept, SampleBuffer into) {
         boolean follows = true;
         for (int i = 0; i < from.size(); i++) {

@@ -4,8 +4,8 @@ import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 
-/// A chunk at the end of a series that still grows. Confined to the owner of its series; what
-/// `view` gives may be read by anyone, while more is appended or it begins anew.
+/// The last chunk of a series, which is still appended to. It is guarded by the series' lock; the
+/// result of `view` may be read without it.
 public abstract sealed class OpenChunk permits OpenXor, OpenHistogram, OpenFloatHistogram {
     /// The time of the first sample.
     protected long minTime;
@@ -16,33 +16,33 @@ public abstract sealed class OpenChunk permits OpenXor, OpenHistogram, OpenFloat
     /// The number of samples.
     protected int count;
 
-    /// Its form.
+    /// The chunk's encoding.
     public abstract Encoding encoding();
 
-    /// The bytes of its data so far.
+    /// The current size of the data in bytes.
     public abstract int bytes();
 
-    /// What it holds now.
+    /// Returns a copy of the current samples, for reading.
     public abstract Chunk view();
 
-    /// What it holds at its end, in no more room than needed.
+    /// Returns the finished chunk, with its sample count in the data.
     public abstract Chunk seal();
 
-    /// Writes what it needs to go on, for `resume`.
+    /// Writes the state that `resume` needs.
     public final void saveTo(ByteOut into) {
         into.u8(encoding().id());
         save(into);
     }
 
-    /// A chunk of histograms is made anew from its data: that takes longer, and there are few.
+    /// Histogram chunks are rebuilt from their samples. That is slower, but they are rare.
     void save(ByteOut into) {
         byte[] data = seal().array();
         into.varint(minTime).varint(maxTime).uvarint(count).uvarint(data.length).raw(data);
     }
 
-    /// A chunk that goes on where one was saved.
+    /// Restores a chunk that `saveTo` wrote.
     ///
-    /// @param id of its encoding, which is the first byte that was written
+    /// @param id the encoding, which is the first byte written
     public static OpenChunk resume(int id, ByteIn from) throws CorruptDataException {
         Encoding encoding = Encoding.of(id);
         if (encoding == Encoding.XOR) {

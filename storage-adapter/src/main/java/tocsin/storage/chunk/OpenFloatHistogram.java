@@ -86,7 +86,7 @@ public final class OpenFloatHistogram extends OpenChunk {
                 narrow.customValues());
     }
 
-    /// How the next histogram goes with those here.
+    /// Checks whether a histogram can be appended.
     public Fit fit(FloatHistogram next) {
         boolean gauge = next.counterResetHint() == CounterResetHint.GAUGE;
         if (StaleMarker.is(next.sum())) {
@@ -123,7 +123,7 @@ public final class OpenFloatHistogram extends OpenChunk {
                         now.negativeSpans());
     }
 
-    /// The same samples in a chunk that has room for the buckets of `next` too.
+    /// Re-encodes the samples with a layout that also has the buckets of `next`.
     public OpenFloatHistogram widened(FloatHistogram next) throws CorruptDataException {
         Layout wide = layout.union(layout(next));
         var held = HistogramChunk.floats(view());
@@ -136,7 +136,7 @@ public final class OpenFloatHistogram extends OpenChunk {
         return wider;
     }
 
-    /// A chunk that goes on where another ended.
+    /// Reopens a sealed chunk.
     static OpenFloatHistogram resume(Chunk held) throws CorruptDataException {
         var samples = HistogramChunk.floats(held);
         if (samples.isEmpty()) {

@@ -5,8 +5,8 @@ import tocsin.promql.value.StaleMarker;
 import tocsin.storage.codec.BitOut;
 import tocsin.storage.codec.CorruptDataException;
 
-/// A chunk of integer histograms being written: the second difference of every count. All share one
-/// layout of buckets; one with more buckets makes the chunk be written anew.
+/// Encodes integer histograms as the delta of deltas of each count. All share one bucket layout, so
+/// a histogram with more buckets causes the chunk to be re-encoded.
 public final class OpenHistogram extends OpenChunk {
     private final BitOut out = new BitOut(128);
     private final ResetHeader header;
@@ -76,7 +76,7 @@ public final class OpenHistogram extends OpenChunk {
                 narrow.customValues());
     }
 
-    /// How the next histogram goes with those here.
+    /// Checks whether a histogram can be appended.
     public Fit fit(IntHistogram next) {
         boolean gauge = next.counterResetHint() == CounterResetHint.GAUGE;
         if (next.isStale()) {
@@ -99,7 +99,7 @@ public final class OpenHistogram extends OpenChunk {
         return same ? Fit.FITS : Fit.WIDENS;
     }
 
-    /// Whether a counter began anew between two histograms of the same base.
+    /// Whether there is a counter reset between two histograms of the same schema.
     static boolean fell(IntHistogram before, IntHistogram now) {
         return now.count() < before.count()
                 || now.zeroCount() < before.zeroCount()
@@ -115,7 +115,7 @@ public final class OpenHistogram extends OpenChunk {
                         now.negativeSpans());
     }
 
-    /// The same samples in a chunk that has room for the buckets of `next` too.
+    /// Re-encodes the samples with a layout that also has the buckets of `next`.
     public OpenHistogram widened(IntHistogram next) throws CorruptDataException {
         Layout wide = layout.union(layout(next));
         var held = HistogramChunk.integers(view());
@@ -128,7 +128,7 @@ public final class OpenHistogram extends OpenChunk {
         return wider;
     }
 
-    /// A chunk that goes on where another ended.
+    /// Reopens a sealed chunk.
     static OpenHistogram resume(Chunk held) throws CorruptDataException {
         var samples = HistogramChunk.integers(held);
         if (samples.isEmpty()) {

@@ -5,12 +5,12 @@ import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 
-/// A chunk of floats being written: each timestamp as the change of the distance to the one before,
-/// each value XORed with the one before. Most samples of most series take one or two bytes.
+/// Encodes floats: timestamps as deltas of deltas, and each value XORed with the previous one. Most
+/// samples take one or two bytes.
 ///
-/// Pelkonen et al.: *Gorilla* (VLDB 2015), with upstream's bit widths.
+/// See Pelkonen et al., *Gorilla* (VLDB 2015). The bit widths are those of Prometheus's format.
 public final class OpenXor extends OpenChunk {
-    private static final int FIRST_ROOM = 40;
+    private static final int INITIAL_CAPACITY = 40;
     private static final int NO_WINDOW = 0xff;
 
     private final BitOut out;
@@ -21,11 +21,11 @@ public final class OpenXor extends OpenChunk {
 
     /// An empty chunk.
     public OpenXor() {
-        out = new BitOut(FIRST_ROOM);
+        out = new BitOut(INITIAL_CAPACITY);
         out.write(0, 16);
     }
 
-    /// Goes on where another was saved.
+    /// Restores a saved chunk.
     OpenXor(ByteIn from) throws CorruptDataException {
         minTime = from.varint();
         maxTime = from.varint();
@@ -44,8 +44,8 @@ public final class OpenXor extends OpenChunk {
         into.u8(leading).u8(trailing).uvarint(out.bits()).raw(out.array(), 0, out.size());
     }
 
-    /// Becomes an empty chunk again: there are as many of these as series, and the room of one that
-    /// was sealed is what the next one needs.
+    /// Empties the chunk and keeps its buffer, which is the right size for the next chunk of the
+    /// series.
     public void clear() {
         out.clear();
         out.write(0, 16);
@@ -58,7 +58,7 @@ public final class OpenXor extends OpenChunk {
         trailing = 0;
     }
 
-    /// Adds a sample that is later than all before.
+    /// Appends a sample, which must be newer than the last one.
     public void append(long timestamp, long bits) {
         if (count == 0) {
             out.varint(timestamp);

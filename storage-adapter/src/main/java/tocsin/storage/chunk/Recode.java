@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 
-/// Writes samples into chunks anew: what overlapped, came late, or was deleted in part.
+/// Re-encodes samples that overlapped, arrived out of order or were partly deleted.
 public final class Recode {
-    private static final int MOST_SAMPLES = 120;
+    private static final int MAX_SAMPLES = 120;
     private static final int HISTOGRAM_BYTES = 1024;
 
     private Recode() {}
 
-    /// The chunks of samples that stand in order of time.
+    /// Encodes samples that are sorted by time.
     public static List<Chunk> chunks(SampleBuffer samples) {
         var chunks = new ArrayList<Chunk>();
         OpenChunk open = null;
@@ -40,10 +40,9 @@ public final class Recode {
         return chunks;
     }
 
-    /// A chunk without some of its samples, in its own form: histograms with integer counts stay
-    /// such.
+    /// Removes samples from a chunk and keeps its encoding.
     ///
-    /// @param kept says of a time whether its sample stays
+    /// @param kept tests whether the sample with a timestamp remains
     public static List<Chunk> keeping(Chunk chunk, LongPredicate kept) throws CorruptDataException {
         return switch (chunk.encoding()) {
             case XOR -> {
@@ -93,7 +92,7 @@ public final class Recode {
 
     private static OpenChunk add(@Nullable OpenChunk open, long timestamp, double value) {
         OpenXor into =
-                open instanceof OpenXor xor && xor.count() < MOST_SAMPLES ? xor : new OpenXor();
+                open instanceof OpenXor xor && xor.count() < MAX_SAMPLES ? xor : new OpenXor();
         into.append(timestamp, Double.doubleToRawLongBits(value));
         return into;
     }

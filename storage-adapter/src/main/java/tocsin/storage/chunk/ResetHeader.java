@@ -1,14 +1,14 @@
 package tocsin.storage.chunk;
 
-/// What the head of a chunk of histograms says of the step from the chunk before it.
+/// The counter reset header of a histogram chunk, which relates it to the previous chunk.
 public enum ResetHeader {
     /// Not known.
     UNKNOWN(0b00),
-    /// The counter did not go on falling.
+    /// There was no counter reset.
     NOT_RESET(0b01),
-    /// The counter began anew with the first sample.
+    /// The first sample follows a counter reset.
     RESET(0b10),
-    /// Gauges: a reset means nothing.
+    /// Gauge histograms, which have no resets.
     GAUGE(0b11);
 
     private final int bits;

@@ -4,7 +4,7 @@ import tocsin.storage.codec.BitIn;
 import tocsin.storage.codec.BitOut;
 import tocsin.storage.codec.CorruptDataException;
 
-/// Integers of few bits when they are near zero: a run of ones names the width that follows.
+/// Variable-width integers: a unary prefix selects the number of bits that follow.
 final class Varbit {
     private static final int[] WIDTHS = {0, 3, 6, 9, 12, 18, 25, 56, 64};
 
@@ -42,7 +42,7 @@ final class Varbit {
         out.write(value, 64);
     }
 
-    /// As many ones, and a zero.
+    /// Writes a unary prefix.
     private static void prefix(BitOut out, int ones) {
         out.write((1L << (ones + 1)) - 2, ones + 1);
     }

@@ -63,10 +63,13 @@ final class XorChunk {
             significant = significant == 0 ? 64 : significant;
             if (leading + significant > 64) {
                 throw new CorruptDataException(
-                        "a value of " + significant + " bits behind " + leading);
+                        "invalid XOR value: "
+                                + significant
+                                + " significant bits, leading zeros: "
+                                + leading);
             }
         } else if (significant == 0) {
-            throw new CorruptDataException("a value that refers to a window before there is one");
+            throw new CorruptDataException("invalid XOR value: no previous bit window");
         }
         valueBits ^= in.read(significant) << (64 - leading - significant);
     }

@@ -52,11 +52,14 @@ final class XorWindow {
                 significant = significant == 0 ? 64 : significant;
                 if (leading + significant > 64) {
                     throw new CorruptDataException(
-                            "a value of " + significant + " bits behind " + leading);
+                            "invalid XOR value: "
+                                    + significant
+                                    + " significant bits, leading zeros: "
+                                    + leading);
                 }
                 trailing = 64 - leading - significant;
             } else if (leading < 0) {
-                throw new CorruptDataException("a value without a window before it");
+                throw new CorruptDataException("invalid XOR value: no previous bit window");
             }
             bits ^= in.read(64 - leading - trailing) << trailing;
         }

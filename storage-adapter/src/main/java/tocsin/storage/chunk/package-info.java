@@ -1,4 +1,4 @@
-/// Runs of samples, compressed bit for bit as Prometheus does.
+/// Chunk encodings, compatible with Prometheus.
 @NullMarked
 package tocsin.storage.chunk;
 

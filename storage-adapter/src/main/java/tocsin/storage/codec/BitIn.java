@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/// A bit stream being read, most significant bit first, never beyond its end.
+/// Reads a bit stream with bounds checks, most significant bit first.
 public final class BitIn {
     private static final VarHandle LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -13,7 +13,7 @@ public final class BitIn {
     private final long limit;
     private long at;
 
-    /// A part of an array, from one byte up to another.
+    /// Reads the bytes in `[from, end)`.
     public BitIn(byte[] bytes, int from, int end) {
         this.bytes = bytes;
         this.at = 8L * from;
@@ -42,13 +42,13 @@ public final class BitIn {
     public boolean bit() throws CorruptDataException {
         long from = at;
         if (from >= limit) {
-            throw new CorruptDataException("a bit expected at the end, bit " + limit);
+            throw new CorruptDataException("unexpected end of data at bit " + limit);
         }
         at = from + 1;
         return (bytes[(int) (from >>> 3)] & (0x80 >>> (from & 7))) != 0;
     }
 
-    /// Eight bytes from here on, zeros beyond the array.
+    /// Reads eight bytes, padded with zeros past the end of the array.
     private long word(int from) {
         if (from + 8 <= bytes.length) {
             return (long) LONG.get(bytes, from);
@@ -60,15 +60,14 @@ public final class BitIn {
         return word;
     }
 
-    /// The number of set bits before the next clear one, at most `most`; the clear one is passed,
-    /// unless `most` was reached.
-    public int ones(int most) throws CorruptDataException {
+    /// Counts up to `max` set bits, and consumes the clear bit that ends a shorter run.
+    public int ones(int max) throws CorruptDataException {
         long from = at;
         long ahead = word((int) (from >>> 3)) << (int) (from & 7);
-        int count = Math.min(Long.numberOfLeadingZeros(~ahead), most);
-        at = from + count + (count < most ? 1 : 0);
+        int count = Math.min(Long.numberOfLeadingZeros(~ahead), max);
+        at = from + count + (count < max ? 1 : 0);
         if (at > limit) {
-            throw new CorruptDataException("a bit expected at the end, bit " + limit);
+            throw new CorruptDataException("unexpected end of data at bit " + limit);
         }
         return count;
     }

@@ -2,24 +2,24 @@ package tocsin.storage.codec;
 
 import java.util.Arrays;
 
-/// A bit stream being written, most significant bit first. Until it is cleared, bits once written
-/// never change, so that another thread may decode what it was told of while more is written.
+/// Writes a bit stream, most significant bit first. Written bits do not change until `clear`, so
+/// another thread may read a published prefix.
 public final class BitOut {
     private byte[] bytes;
     private int bits;
 
-    /// An empty stream with room for `capacity` bytes.
+    /// Creates an empty stream with an initial capacity in bytes.
     public BitOut(int capacity) {
         bytes = new byte[capacity];
     }
 
-    /// Goes on with a stream of `bits` bits.
+    /// Continues a stream of `bits` bits.
     public BitOut(byte[] bytes, int bits) {
         this.bytes = bytes;
         this.bits = bits;
     }
 
-    /// Begins anew, in the same room unless it is far larger than what was needed.
+    /// Empties the stream. The buffer is reused unless it is much too large.
     public void clear() {
         if (bytes.length > 2 * size() + 64) {
             bytes = new byte[size()];
@@ -29,7 +29,7 @@ public final class BitOut {
         bits = 0;
     }
 
-    /// The bytes themselves; replaced when they grow.
+    /// The backing array, which is replaced when it grows.
     public byte[] array() {
         return bytes;
     }

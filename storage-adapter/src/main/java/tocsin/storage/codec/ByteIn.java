@@ -5,8 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/// Bytes being read, never beyond their end: whatever they claim, a read is bounded by what is
-/// there, and nothing is allocated for a length that cannot be true.
+/// Reads bytes with bounds checks. Lengths are validated before anything is allocated.
 public final class ByteIn {
     private static final VarHandle LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -17,19 +16,19 @@ public final class ByteIn {
     private final int end;
     private int at;
 
-    /// All of an array.
+    /// Reads a whole array.
     public ByteIn(byte[] bytes) {
         this(bytes, 0, bytes.length);
     }
 
-    /// A part of an array.
+    /// Reads a part of an array.
     public ByteIn(byte[] bytes, int offset, int length) {
         this.bytes = bytes;
         this.at = offset;
         this.end = offset + length;
     }
 
-    /// Where the next byte stands in the array.
+    /// The array index of the next byte.
     public int position() {
         return at;
     }
@@ -97,11 +96,12 @@ public final class ByteIn {
         throw new CorruptDataException("an integer of more than ten bytes before offset " + at);
     }
 
-    /// A number of things that do not stand here.
+    /// Reads a non-negative int that is not checked against the remaining bytes.
     public int number() throws CorruptDataException {
         long value = uvarint();
         if (value < 0 || value > Integer.MAX_VALUE) {
-            throw new CorruptDataException("the number " + value + " before offset " + at);
+            throw new CorruptDataException(
+                    "out-of-range integer " + value + " before offset " + at);
         }
         return (int) value;
     }
@@ -112,12 +112,12 @@ public final class ByteIn {
         return (raw >>> 1) ^ -(raw & 1);
     }
 
-    /// A count of things of which each takes at least `smallest` bytes.
+    /// Reads the count of the following elements, each of at least `smallest` bytes.
     public int count(int smallest) throws CorruptDataException {
         return checked(uvarint(), smallest);
     }
 
-    /// A count in four bytes, of things of which each takes at least `smallest` bytes.
+    /// Like [#count], for a four-byte count.
     public int count32(int smallest) throws CorruptDataException {
         return checked(u32() & 0xffffffffL, smallest);
     }
@@ -136,14 +136,14 @@ public final class ByteIn {
         return (int) count;
     }
 
-    /// A string behind its length.
+    /// Reads a length-prefixed string.
     public String text() throws CorruptDataException {
         int length = count(1);
         int from = take(length);
         return new String(bytes, from, length, StandardCharsets.UTF_8);
     }
 
-    /// Passes over bytes, and says where they begin in the array.
+    /// Skips bytes, and returns the array index of the first.
     public int skip(int count) throws CorruptDataException {
         return take(count);
     }
@@ -154,7 +154,7 @@ public final class ByteIn {
         return java.util.Arrays.copyOfRange(bytes, from, from + count);
     }
 
-    /// The next bytes as an input of their own.
+    /// Returns a reader for the next bytes, and skips them here.
     public ByteIn slice(int count) throws CorruptDataException {
         int from = take(count);
         return new ByteIn(bytes, from, count);

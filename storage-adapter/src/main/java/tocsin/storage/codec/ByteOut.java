@@ -7,8 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/// Bytes being written, in the integer forms of Prometheus's files: big-endian words and LEB128.
-/// Used again after `clear`.
+/// A growable buffer that writes big-endian and LEB128 integers, as Prometheus's files use them.
 public final class ByteOut {
     private static final VarHandle LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -18,12 +17,12 @@ public final class ByteOut {
     private byte[] bytes;
     private int size;
 
-    /// An empty output with room for `capacity` bytes.
+    /// Creates an empty buffer with an initial capacity in bytes.
     public ByteOut(int capacity) {
         bytes = new byte[Math.max(16, capacity)];
     }
 
-    /// Forgets what was written, and keeps the room.
+    /// Empties the buffer for reuse.
     public ByteOut clear() {
         size = 0;
         return this;
@@ -34,7 +33,7 @@ public final class ByteOut {
         return size;
     }
 
-    /// The bytes themselves, valid up to `size()` and until the next write.
+    /// The backing array, valid up to `size()` and until the next write.
     public byte[] array() {
         return bytes;
     }
@@ -44,7 +43,7 @@ public final class ByteOut {
         return Arrays.copyOf(bytes, size);
     }
 
-    private int room(int count) {
+    private int reserve(int count) {
         int at = size;
         if (at + count > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.max(at + count, 2 * bytes.length));
@@ -55,7 +54,7 @@ public final class ByteOut {
 
     /// One byte.
     public ByteOut u8(int value) {
-        int at = room(1);
+        int at = reserve(1);
         bytes[at] = (byte) value;
         return this;
     }
@@ -67,14 +66,14 @@ public final class ByteOut {
 
     /// Four bytes.
     public ByteOut u32(int value) {
-        int at = room(4);
+        int at = reserve(4);
         INT.set(bytes, at, value);
         return this;
     }
 
     /// Eight bytes.
     public ByteOut u64(long value) {
-        int at = room(8);
+        int at = reserve(8);
         LONG.set(bytes, at, value);
         return this;
     }
@@ -86,7 +85,7 @@ public final class ByteOut {
 
     /// An unsigned LEB128 integer.
     public ByteOut uvarint(long value) {
-        int at = room(10);
+        int at = reserve(10);
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
             bytes[at++] = (byte) (rest | 0x80);
@@ -102,19 +101,19 @@ public final class ByteOut {
         return uvarint((value << 1) ^ (value >> 63));
     }
 
-    /// Bytes as they are.
+    /// Appends bytes.
     public ByteOut raw(byte[] from) {
         return raw(from, 0, from.length);
     }
 
-    /// A part of bytes as they are.
+    /// Appends a part of an array.
     public ByteOut raw(byte[] from, int offset, int length) {
-        int at = room(length);
+        int at = reserve(length);
         System.arraycopy(from, offset, bytes, at, length);
         return this;
     }
 
-    /// A string in UTF-8 behind its length in bytes.
+    /// Appends a length-prefixed UTF-8 string.
     public ByteOut text(String text) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         return uvarint(utf8.length).raw(utf8);

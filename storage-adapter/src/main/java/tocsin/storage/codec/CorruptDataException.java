@@ -2,16 +2,16 @@ package tocsin.storage.codec;
 
 import java.io.IOException;
 
-/// Bytes that cannot be what they claim to be. The message says what was expected and where.
+/// Data that cannot be decoded. The message says what was expected and where.
 public final class CorruptDataException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /// What is wrong.
+    /// Creates an exception with a description of the fault.
     public CorruptDataException(String message) {
         super(message);
     }
 
-    /// What is wrong, and what was met.
+    /// Creates an exception with a description and a cause.
     public CorruptDataException(String message, Throwable cause) {
         super(message, cause);
     }

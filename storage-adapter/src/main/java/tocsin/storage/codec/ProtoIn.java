@@ -6,19 +6,18 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Reads a protobuf message in place: nothing is allocated for what it claims, and nested messages
-/// are ranges of the same bytes.
+/// Reads a protobuf message in place. Nested messages are ranges of the same array.
 public final class ProtoIn {
-    /// The wire type of that name.
+    /// The wire type of variable-length integers.
     public static final int VARINT = 0;
 
-    /// The wire type of that name.
+    /// The wire type of eight-byte values.
     public static final int FIXED64 = 1;
 
-    /// The wire type of that name.
+    /// The wire type of length-delimited values.
     public static final int BYTES = 2;
 
-    /// The wire type of that name.
+    /// The wire type of four-byte values.
     public static final int FIXED32 = 5;
 
     private static final VarHandle LONG =
@@ -35,17 +34,17 @@ public final class ProtoIn {
         this.end = bytes.length;
     }
 
-    /// The bytes it reads.
+    /// The backing array.
     public byte[] bytes() {
         return bytes;
     }
 
-    /// Where it reads next.
+    /// The index of the next byte.
     public int position() {
         return at;
     }
 
-    /// Turns to a range of the bytes.
+    /// Restricts reading to `[from, to)`.
     public void range(int from, int to) {
         at = from;
         end = to;
@@ -56,7 +55,7 @@ public final class ProtoIn {
         return end;
     }
 
-    /// Turns to the next field, if there is one.
+    /// Advances to the next field, and returns whether there is one.
     public boolean next() throws CorruptDataException {
         if (at >= end) {
             return false;
@@ -64,7 +63,7 @@ public final class ProtoIn {
         long read = varint();
         tag = (int) read;
         if (read != tag || tag >>> 3 == 0) {
-            throw wrong("a field with tag " + read);
+            throw wrong("invalid field tag " + read);
         }
         return true;
     }
@@ -74,7 +73,7 @@ public final class ProtoIn {
         return tag >>> 3;
     }
 
-    /// The form of the field.
+    /// The wire type of the field.
     public int wire() {
         return tag & 7;
     }
@@ -118,7 +117,7 @@ public final class ProtoIn {
         return value;
     }
 
-    /// The length of a nested message, string or packed field, which stands at `position()`.
+    /// Reads the length of a length-delimited field, whose content then starts at `position()`.
     public int length() throws CorruptDataException {
         if (wire() != BYTES) {
             throw wrong("field " + field() + " of wire type " + wire());
@@ -130,9 +129,9 @@ public final class ProtoIn {
         return (int) length;
     }
 
-    /// Enters the nested message of the field.
+    /// Enters the current field as a nested message.
     ///
-    /// @return what to give to `leave`
+    /// @return the value to pass to `leave`
     public int enter() throws CorruptDataException {
         int length = length();
         int outer = end;
@@ -140,7 +139,7 @@ public final class ProtoIn {
         return outer;
     }
 
-    /// Leaves a nested message, whatever of it was read.
+    /// Skips the rest of a nested message.
     public void leave(int outer) {
         at = end;
         end = outer;
@@ -162,12 +161,12 @@ public final class ProtoIn {
         return raw;
     }
 
-    /// Passes over the bytes of a string.
+    /// Skips bytes.
     public void pass(int length) {
         at += length;
     }
 
-    /// Passes over the field.
+    /// Skips the current field.
     public void skip() throws CorruptDataException {
         switch (wire()) {
             case VARINT -> varint();
@@ -183,14 +182,14 @@ public final class ProtoIn {
         }
     }
 
-    /// Refuses a field that has another form than it must have.
+    /// Checks the wire type of the current field.
     public void expect(int wire) throws CorruptDataException {
         if (wire() != wire) {
             throw wrong("field " + field() + " of wire type " + wire() + ", expected " + wire);
         }
     }
 
-    /// What to throw when something is wrong here.
+    /// Creates an exception that names the current position.
     public CorruptDataException wrong(String what) {
         return new CorruptDataException("proto: " + what + " at byte " + at);
     }

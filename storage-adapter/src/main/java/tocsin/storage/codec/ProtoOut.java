@@ -1,11 +1,10 @@
 package tocsin.storage.codec;
 
-/// A protobuf message being written. Fields that hold their default may be left out by whoever
-/// writes them.
+/// Writes a protobuf message. Callers may omit fields that have their default value.
 public final class ProtoOut {
     private final ByteOut out;
 
-    /// An empty message with room for `capacity` bytes.
+    /// Creates an empty message with an initial capacity in bytes.
     public ProtoOut(int capacity) {
         out = new ByteOut(capacity);
     }
@@ -15,7 +14,7 @@ public final class ProtoOut {
         return out.toBytes();
     }
 
-    /// How many bytes there are.
+    /// The current size in bytes.
     public int size() {
         return out.size();
     }

@@ -15,8 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Samples that come together: judged by one window, logged in one record, made safe by one wait.
-/// Confined to one thread.
+/// Samples that are validated against one window and committed together. Confined to one thread.
 public final class Batch {
     /// Records of about 64 KiB: large enough to compress, far below what a segment holds.
     private static final int RECORD_SAMPLES = 4096;
@@ -31,7 +30,7 @@ public final class Batch {
     private final Log late = new Log();
     private final List<LoggedExemplar> exemplars = new ArrayList<>();
 
-    /// What one of the logs gets.
+    /// The samples for one of the two logs.
     private static final class Log {
         int[] refs = new int[16];
         long[] timestamps = new long[16];
@@ -81,10 +80,10 @@ public final class Batch {
         this.fromPeer = fromPeer;
     }
 
-    /// Turns to the series of these labels.
+    /// Selects the series for the following samples, creating it if necessary.
     ///
-    /// @throws RefusedSeriesException when it may not be
-    /// @throws IOException when the log takes nothing
+    /// @throws RefusedSeriesException if it is invalid or exceeds a limit
+    /// @throws IOException if the WAL cannot be written
     public void on(LabelKey labels) throws RefusedSeriesException, IOException {
         series = head.series(labels);
     }
@@ -96,20 +95,19 @@ public final class Batch {
 
     private MemSeries current() {
         if (series == null) {
-            throw new IllegalStateException("a sample before any series");
+            throw new IllegalStateException("no series is selected");
         }
         return series;
     }
 
-    /// The series that the table has was dropped: a new one in its place.
-    private MemSeries anew() throws RefusedSeriesException, IOException {
-        MemSeries fresh = head.seriesAnew(LabelKey.of(current().labels()));
+    /// Replaces the selected series after the head has dropped it.
+    private MemSeries recreateSeries() throws RefusedSeriesException, IOException {
+        MemSeries fresh = head.recreateSeries(LabelKey.of(current().labels()));
         series = fresh;
         return fresh;
     }
 
-    /// Whether a zero may stand where the counter of the current series began: it is in order, or
-    /// it does not count.
+    /// Whether a zero at the counter's start time would be in order for the selected series.
     public boolean takesStart(long start) {
         return start != 0 && window.takesInOrder(start) && current().endsBefore(start);
     }
@@ -120,13 +118,13 @@ public final class Batch {
         MemSeries into = current();
         Verdict verdict = into.append(timestamp, raw, window);
         while (verdict == Verdict.SERIES_GONE) {
-            into = anew();
+            into = recreateSeries();
             verdict = into.append(timestamp, raw, window);
         }
         if (verdict.isNew()) {
             log(verdict).add(into.id(), timestamp, raw);
         }
-        return told(into, verdict);
+        return recordResult(into, verdict);
     }
 
     /// Adds a histogram with integer counts to the current series.
@@ -135,13 +133,13 @@ public final class Batch {
         MemSeries into = current();
         Verdict verdict = into.append(timestamp, histogram, window);
         while (verdict == Verdict.SERIES_GONE) {
-            into = anew();
+            into = recreateSeries();
             verdict = into.append(timestamp, histogram, window);
         }
         if (verdict.isNew()) {
             log(verdict).histograms.add(new Logged(into.id(), timestamp, histogram, null));
         }
-        return told(into, verdict);
+        return recordResult(into, verdict);
     }
 
     /// Adds a histogram with float counts to the current series.
@@ -150,13 +148,13 @@ public final class Batch {
         MemSeries into = current();
         Verdict verdict = into.append(timestamp, histogram, window);
         while (verdict == Verdict.SERIES_GONE) {
-            into = anew();
+            into = recreateSeries();
             verdict = into.append(timestamp, histogram, window);
         }
         if (verdict.isNew()) {
             log(verdict).histograms.add(new Logged(into.id(), timestamp, null, histogram));
         }
-        return told(into, verdict);
+        return recordResult(into, verdict);
     }
 
     /// Adds an exemplar of the current series.
@@ -173,7 +171,7 @@ public final class Batch {
         return verdict == Verdict.STORED_LATE ? late : main;
     }
 
-    private Verdict told(MemSeries into, Verdict verdict) {
+    private Verdict recordResult(MemSeries into, Verdict verdict) {
         head.moveMany(window);
         boolean own = origin != SampleOrigin.CLIENT;
         if (own) {
@@ -186,9 +184,9 @@ public final class Batch {
         return into.isOwn && !own ? Verdict.OVERRULED : verdict;
     }
 
-    /// Logs what was stored, and blocks until it is as safe as the log promises.
+    /// Writes the samples to the WAL. For a client's samples, it also waits for replication.
     ///
-    /// @throws IOException when the disk does not take it: it can be read, and may not survive
+    /// @throws IOException if the write fails; the samples are then readable but not durable
     public void commit() throws IOException {
         CommitListener listener = head.listener();
         if (main.size() + late.size() > 0) {

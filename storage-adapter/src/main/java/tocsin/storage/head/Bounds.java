@@ -2,15 +2,14 @@ package tocsin.storage.head;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Which times the head holds and takes. Shared by all series; a batch takes a [Window] of it.
+/// The time range that the head holds and accepts. Each batch uses a [Window] of it.
 ///
-/// Upstream takes nothing that is half a range behind the newest sample of all. Here the newest
-/// sample *from outside* decides: what a member writes itself (its own metrics, results of rules)
-/// is always of this moment, and would refuse the backlog of a sender that was cut off for an hour,
-/// although the member could hold it. So the head lags behind as long as the senders do, up to
-/// `PATIENCE_RANGES`; beyond, it moves on without them.
+/// Prometheus rejects samples more than half a block range behind its newest sample. Here only
+/// clients' samples move that bound. A member's own metrics and rule results are always current,
+/// and would cause the backlog of a disconnected sender to be rejected. The head waits for senders
+/// for up to `MAX_LAG_RANGES` block ranges.
 public final class Bounds {
-    private static final int PATIENCE_RANGES = 6;
+    private static final int MAX_LAG_RANGES = 6;
 
     private final long chunkRangeMillis;
     private final long lateWindowMillis;
@@ -19,11 +18,10 @@ public final class Bounds {
     private final AtomicLong oldest = new AtomicLong(Long.MAX_VALUE);
     private volatile long notBefore = Long.MIN_VALUE;
 
-    /// Bounds that take anything at first.
+    /// Creates bounds that initially accept any timestamp.
     ///
     /// @param chunkRangeMillis chunks end at multiples of it
-    /// @param lateWindowMillis how far behind the newest sample of all a sample may come late; 0
-    ///   for none
+    /// @param lateWindowMillis the out-of-order window; 0 for none
     public Bounds(long chunkRangeMillis, long lateWindowMillis) {
         this.chunkRangeMillis = chunkRangeMillis;
         this.lateWindowMillis = lateWindowMillis;
@@ -34,21 +32,21 @@ public final class Bounds {
         return chunkRangeMillis;
     }
 
-    /// The newest sample of all; the smallest number when there is none.
+    /// The newest timestamp; `Long.MIN_VALUE` if the head is empty.
     public long newest() {
         return newest.get();
     }
 
-    /// Where the head stands: half a range behind this, ranges are complete.
+    /// The head's current time. Ranges that ended half a range before it are complete.
     ///
-    /// @param now samples after it were written by a clock that was ahead
+    /// @param now later samples come from a clock that was ahead, and are ignored
     public long front(long now) {
         long all = Math.min(newest.get(), now);
-        long patience = PATIENCE_RANGES * chunkRangeMillis;
-        return all == Long.MIN_VALUE ? all : Math.max(newestFed.get(), all - patience);
+        long maxLag = MAX_LAG_RANGES * chunkRangeMillis;
+        return all == Long.MIN_VALUE ? all : Math.max(newestFed.get(), all - maxLag);
     }
 
-    /// The oldest sample held; the largest number when there is none.
+    /// The oldest timestamp; `Long.MAX_VALUE` if the head is empty.
     public long oldest() {
         return oldest.get();
     }
@@ -58,23 +56,23 @@ public final class Bounds {
         return newest.get() > fromExclusive && oldest.get() <= toInclusive;
     }
 
-    /// Nothing before this is taken in order any more: it was written to a block, or forgotten.
+    /// The oldest timestamp accepted in order. Older samples are in blocks or expired.
     public long notBefore() {
         return notBefore;
     }
 
-    /// Takes nothing before a time in order any more, and holds what it has.
+    /// Stops accepting in-order samples before a time, without dropping any.
     public void refuseBefore(long timestamp) {
         notBefore = Math.max(notBefore, timestamp);
     }
 
-    /// Raises the oldest time that is taken and held.
+    /// Records that the samples before a time were dropped.
     public void forgetBefore(long timestamp) {
         notBefore = Math.max(notBefore, timestamp);
         oldest.accumulateAndGet(timestamp, Math::max);
     }
 
-    /// @param fed whether they came from outside
+    /// Extends the bounds; `fed` is true for clients' samples.
     void took(long first, long last, boolean fed) {
         newest.accumulateAndGet(last, Math::max);
         if (fed) {
@@ -83,25 +81,23 @@ public final class Bounds {
         oldest.accumulateAndGet(first, Math::min);
     }
 
-    /// What the samples of one batch from outside are judged by, whatever the batch itself moves.
+    /// Returns the window for a client's batch.
     public Window window() {
         return Window.fed(this, newestFed.get(), notBefore, lateWindowMillis);
     }
 
-    /// What the samples are judged by that a member writes itself. They move nobody else's bound.
-    ///
-    /// @param now by the member's clock
+    /// Returns the window for this member's own samples, which do not move the clients' bound.
     public Window own(long now) {
         return Window.own(this, newest.get(), notBefore, lateWindowMillis, now);
     }
 
-    /// What samples of the log are judged by: they were taken once, and are taken again, in
-    /// whatever order they come. What was written to blocks is not.
+    /// Returns the window for WAL replay. It accepts any order, but nothing that is already in
+    /// blocks.
     public Window replay() {
         return Window.replay(this, notBefore, notBefore);
     }
 
-    /// What samples of the log of late samples are judged by: none is in order.
+    /// Returns the window for replaying the out-of-order WAL.
     public Window replayLate() {
         return Window.replay(this, Long.MAX_VALUE, Long.MIN_VALUE);
     }

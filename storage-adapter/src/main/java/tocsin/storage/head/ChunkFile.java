@@ -15,8 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 
-/// One file of chunks, each of which is its data and a checksum. Written once from front to back,
-/// and read through a map.
+/// An append-only file of chunks, each followed by its checksum, and read through a memory map.
 final class ChunkFile {
     private static final int CHECKSUM = 4;
     private static final int WINDOW = 1 << 20;
@@ -30,7 +29,7 @@ final class ChunkFile {
     private long maxTime = Long.MIN_VALUE;
     private volatile boolean unsynced;
 
-    /// What is to be verified: where it begins, and its size in the lower half.
+    /// The chunks to verify: offset in the high 32 bits, size in the low ones.
     private long[] claims = new long[0];
 
     private int claimed;
@@ -42,8 +41,7 @@ final class ChunkFile {
         this.bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, size, arena);
     }
 
-    /// Begins a file, of its full length at once, so that it is mapped once: room is taken as it is
-    /// written.
+    /// Creates a sparse file of its full length, so that it is mapped only once.
     static ChunkFile create(Path folder, int number, int size) throws IOException {
         Path path = folder.resolve(String.valueOf(number));
         FileChannel channel =
@@ -60,7 +58,7 @@ final class ChunkFile {
             throw e;
         } catch (UnsupportedOperationException e) {
             abandon(channel, path);
-            throw new IOException("files cannot be mapped there", e);
+            throw new IOException("the file system does not support memory-mapped files", e);
         }
     }
 
@@ -81,8 +79,8 @@ final class ChunkFile {
         }
     }
 
-    /// The bytes that chunks take in a file.
-    static long room(List<Chunk> chunks) {
+    /// The size of chunks in a file.
+    static long requiredBytes(List<Chunk> chunks) {
         return chunks.stream().mapToLong(chunk -> chunk.size() + CHECKSUM).sum();
     }
 
@@ -102,19 +100,19 @@ final class ChunkFile {
         return maxTime;
     }
 
-    /// Keeps room for chunks, and says where.
-    int take(List<Chunk> chunks, long room) {
+    /// Reserves space for chunks and returns its offset.
+    int take(List<Chunk> chunks, long requiredBytes) {
         int at = used;
-        used += (int) room;
+        used += (int) requiredBytes;
         for (Chunk chunk : chunks) {
             maxTime = Math.max(maxTime, chunk.maxTime());
         }
         return at;
     }
 
-    /// Writes chunks into the room they took.
+    /// Writes chunks into their reserved space.
     void write(List<Chunk> chunks, int at, Chunk[] moved) throws IOException {
-        var left = new ByteOut((int) room(chunks));
+        var left = new ByteOut((int) requiredBytes(chunks));
         for (int i = 0; i < moved.length; i++) {
             Chunk chunk = chunks.get(i);
             int from = left.size();
@@ -128,8 +126,7 @@ final class ChunkFile {
         }
     }
 
-    /// Makes what was written survive the machine. Through a channel of its own: that of the file
-    /// may have been closed by the interrupt of a thread that wrote.
+    /// Syncs through a new channel, because an interrupted writer may have closed the shared one.
     void sync() throws IOException {
         if (unsynced) {
             unsynced = false;
@@ -156,7 +153,7 @@ final class ChunkFile {
         return described.in(bytes, at, size);
     }
 
-    /// Reads what was claimed, and not through the map, in which it would stay resident.
+    /// Verifies checksums without the memory map, which would keep the pages resident.
     void verify() throws IOException {
         Arrays.sort(claims, 0, claimed);
         var window = ByteBuffer.allocate(WINDOW);
@@ -190,13 +187,11 @@ final class ChunkFile {
         return fit.flip();
     }
 
-    /// Lets it go.
-    ///
-    /// @param forGood whether its name goes too
-    void close(boolean forGood) throws IOException {
+    /// Unmaps and closes the file, and optionally deletes it.
+    void close(boolean delete) throws IOException {
         arena.close();
         channel.close();
-        if (forGood) {
+        if (delete) {
             Files.deleteIfExists(path);
         }
     }

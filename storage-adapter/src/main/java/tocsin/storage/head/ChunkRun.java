@@ -5,8 +5,8 @@ import tocsin.storage.chunk.Chunk;
 import java.util.Arrays;
 import java.util.List;
 
-/// Sealed chunks of a series in order of time, in arrays: a list object more for each of a million
-/// series would be felt.
+/// Operations on the sorted array of a series' sealed chunks. A list would cost another object for
+/// each series.
 final class ChunkRun {
     private ChunkRun() {}
 
@@ -16,7 +16,7 @@ final class ChunkRun {
         return longer;
     }
 
-    /// Puts a chunk in the place of another, if that is still there.
+    /// Replaces a chunk if it is still present.
     static void replace(Chunk[] run, Chunk was, Chunk by) {
         for (int i = run.length - 1; i >= 0; i--) {
             if (run[i] == was) {
@@ -34,7 +34,7 @@ final class ChunkRun {
         }
     }
 
-    /// Those that do not end before a time.
+    /// Drops the chunks that end before a time.
     static Chunk[] from(Chunk[] run, long timestamp) {
         int first = 0;
         while (first < run.length && run[first].maxTime() < timestamp) {

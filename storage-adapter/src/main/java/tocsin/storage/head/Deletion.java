@@ -7,8 +7,8 @@ import tocsin.storage.codec.CorruptDataException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A range of times whose samples are deleted, both ends included. The head forgets them at once,
-/// so that a sample that comes later for one of these times is taken like any other.
+/// An inclusive time range to delete. The head removes its samples immediately, so new samples in
+/// the range are accepted.
 public record Deletion(long from, long to) {
     boolean isEmpty() {
         return from > to;
@@ -22,7 +22,7 @@ public record Deletion(long from, long to) {
         return minTime <= to && maxTime >= from;
     }
 
-    /// What of it a series has samples around.
+    /// Clips this range to the time span of a series.
     Deletion within(SeriesContents contents) {
         long first = Long.MAX_VALUE;
         long last = Long.MIN_VALUE;
@@ -38,7 +38,7 @@ public record Deletion(long from, long to) {
         return new Deletion(Math.max(from, first), Math.min(to, last));
     }
 
-    /// Chunks without these times.
+    /// Removes this range from chunks.
     Chunk[] from(List<Chunk> chunks) {
         var left = new ArrayList<Chunk>(chunks.size());
         try {

@@ -13,21 +13,21 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 
-/// The newest exemplars of all series together: as many as there is room for, then the oldest go.
-/// As upstream, those of one series come in order of time.
+/// A bounded store of the newest exemplars of all series. As in Prometheus, those of one series
+/// must arrive in order.
 public final class Exemplars {
     private static final int MOST_CHARACTERS = 128;
 
-    /// Labels of more bytes are too long, whatever characters these are.
+    /// The size in bytes above which labels exceed the character limit in any script.
     public static final int MOST_BYTES = 4 * MOST_CHARACTERS;
 
-    private final int most;
+    private final int limit;
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<Labels> order = new ArrayDeque<>();
     private final Map<Labels, ArrayDeque<Exemplar>> bySeries = new HashMap<>();
 
-    Exemplars(int most) {
-        this.most = most;
+    Exemplars(int limit) {
+        this.limit = limit;
     }
 
     /// One exemplar.
@@ -52,20 +52,20 @@ public final class Exemplars {
         }
     }
 
-    /// What became of an exemplar.
+    /// The result of adding an exemplar.
     public enum Outcome {
-        /// Kept.
+        /// Stored.
         KEPT,
-        /// The same was the last one already.
+        /// Already stored.
         SAME,
         /// Older than the last one of its series.
         OUT_OF_ORDER,
-        /// More characters of labels than an exemplar may have.
+        /// Its labels exceed the length limit.
         TOO_LONG,
-        /// None are kept.
+        /// Exemplar storage is turned off.
         DISABLED;
 
-        /// In upstream's words, for whoever sent it.
+        /// Prometheus's error message for this outcome, or the empty string.
         public String message() {
             return switch (this) {
                 case KEPT, SAME, DISABLED -> "";
@@ -80,7 +80,7 @@ public final class Exemplars {
 
     /// Adds an exemplar of a series.
     Outcome add(Labels series, Exemplar exemplar) {
-        if (most == 0) {
+        if (limit == 0) {
             return Outcome.DISABLED;
         }
         if (characters(exemplar.labels()) > MOST_CHARACTERS) {
@@ -97,7 +97,7 @@ public final class Exemplars {
                         ? Outcome.SAME
                         : Outcome.OUT_OF_ORDER;
             }
-            if (order.size() >= most) {
+            if (order.size() >= limit) {
                 dropOldest();
             }
             bySeries.computeIfAbsent(series, _ -> new ArrayDeque<>(2)).add(exemplar);
@@ -130,8 +130,8 @@ public final class Exemplars {
         }
     }
 
-    /// Gives all with the labels of their series, in the order in which they came.
-    void each(BiConsumer<Labels, Exemplar> taker) {
+    /// Visits all exemplars in order of arrival.
+    void each(BiConsumer<Labels, Exemplar> consumer) {
         lock.lock();
         try {
             var next = new HashMap<Labels, Iterator<Exemplar>>();
@@ -139,7 +139,7 @@ public final class Exemplars {
             for (Labels series : order) {
                 Iterator<Exemplar> of = next.get(series);
                 if (of != null && of.hasNext()) {
-                    taker.accept(series, of.next());
+                    consumer.accept(series, of.next());
                 }
             }
         } finally {
@@ -157,7 +157,7 @@ public final class Exemplars {
         }
     }
 
-    /// How many there are.
+    /// The number of exemplars.
     public int size() {
         lock.lock();
         try {
@@ -167,8 +167,8 @@ public final class Exemplars {
         }
     }
 
-    /// Those of a range of time, both ends included, of the series that any of the selections
-    /// holds, in order of labels.
+    /// Finds the exemplars in an inclusive range for the series that match any selector, in label
+    /// order.
     public List<OfSeries> find(List<List<ValueTest>> selections, long from, long to) {
         var found = new TreeMap<Labels, List<Exemplar>>();
         lock.lock();

@@ -21,11 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// The newest samples of all series, in memory. Any thread may append and read; each series has one
-/// writer at a time.
+/// The newest samples of all series, in memory. Thread-safe.
 ///
-/// The log may hold the samples of two batches in another order than the chunks do. That is no
-/// harm: reading the log takes samples in whatever order they come.
+/// Concurrent batches may reach the WAL in a different order than the chunks. Replay accepts any
+/// order.
 public final class Head {
     private static final Logger LOG = LoggerFactory.getLogger(Head.class);
     private static final int LARGE_RECORD = 64 * 1024;
@@ -42,19 +41,19 @@ public final class Head {
     private final AtomicInteger count = new AtomicInteger();
     private volatile CommitListener listener = CommitListener.NONE;
 
-    /// Where the head writes what must outlive the process.
+    /// The head's write-ahead logs.
     ///
-    /// @param main series, samples in order, deletions, exemplars
-    /// @param late samples that came late: apart, for they outlive the blocks of their time
+    /// @param main series, in-order samples, deletions and exemplars
+    /// @param late out-of-order samples, which must be replayed even if a block covers their time
     public record Logs(LogSink main, LogSink late) {
-        /// Nowhere.
+        /// Logs that discard everything.
         public static final Logs NONE = new Logs(LogSink.NONE, LogSink.NONE);
     }
 
-    /// An empty head.
+    /// Creates an empty head.
     ///
-    /// @param mostExemplars kept; the oldest go first
-    /// @param sealed where chunks are that grow no more; closed by who made it
+    /// @param mostExemplars how many exemplars to keep
+    /// @param sealed the storage for full chunks, which the caller closes
     public Head(
             Bounds bounds,
             SeriesLimits limits,
@@ -71,7 +70,7 @@ public final class Head {
         metrics.watch(this);
     }
 
-    /// The times it holds and takes.
+    /// The time range that the head holds and accepts.
     public Bounds bounds() {
         return bounds;
     }
@@ -85,19 +84,19 @@ public final class Head {
         return exemplars;
     }
 
-    /// Where its chunks are that grow no more.
+    /// The storage for full chunks.
     public SealedChunks sealed() {
         return sealed;
     }
 
-    /// Moves what was sealed in a window, once it is enough to be worth a write.
+    /// Moves a window's sealed chunks off the heap if there are enough for one write.
     public void moveMany(Window window) {
         if (window.sealed().size() >= MOVED_AT_ONCE) {
             moveAll(window);
         }
     }
 
-    /// Moves what was sealed in a window.
+    /// Moves a window's sealed chunks off the heap.
     public void moveAll(Window window) {
         List<Sealed> from = window.sealed();
         if (!from.isEmpty()) {
@@ -113,20 +112,18 @@ public final class Head {
         return metrics;
     }
 
-    /// How many series it holds.
+    /// The number of series.
     public int seriesCount() {
         return index.size();
     }
 
-    /// Begins a batch of samples from outside, for one thread.
+    /// Begins a batch of a client's samples, for one thread.
     public Batch batch() {
         Window window = listener.hasGaps() ? bounds.window().merging() : bounds.window();
         return new Batch(this, window, SampleOrigin.CLIENT, false);
     }
 
-    /// Begins a batch of samples that a member writes itself, for one thread.
-    ///
-    /// @param now by the member's clock
+    /// Begins a batch of recording rule results at `now`.
     public Batch ownBatch(long now) {
         return ownBatch(now, SampleOrigin.RECORDING_RULE);
     }
@@ -149,17 +146,17 @@ public final class Head {
         listener = newListener;
     }
 
-    /// The series of a label set, made when there is none.
+    /// Finds or creates a series.
     ///
-    /// @throws RefusedSeriesException when it may not be made
-    /// @throws IOException when the log cannot take it
+    /// @throws RefusedSeriesException if it is invalid or exceeds a limit
+    /// @throws IOException if the WAL cannot be written
     MemSeries series(LabelKey key) throws RefusedSeriesException, IOException {
-        MemSeries there = table.find(key);
-        return there != null ? there : make(key);
+        MemSeries existing = table.find(key);
+        return existing != null ? existing : make(key);
     }
 
-    /// The same, knowing that what the table has may be gone.
-    MemSeries seriesAnew(LabelKey key) throws RefusedSeriesException, IOException {
+    /// Like [#series], but skips a dropped series that is still in the table.
+    MemSeries recreateSeries(LabelKey key) throws RefusedSeriesException, IOException {
         return make(key);
     }
 
@@ -173,13 +170,13 @@ public final class Head {
             throw e;
         }
         try {
-            return table.findOrAdd(key, () -> index.add(labels, key.hash(), this::born));
+            return table.findOrAdd(key, () -> index.add(labels, key.hash(), this::created));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
     }
 
-    private void born(MemSeries series) {
+    private void created(MemSeries series) {
         var record = new ByteOut(256);
         WalRecords.beginSeries(record);
         WalRecords.series(record, series.id(), series.labels());
@@ -192,7 +189,7 @@ public final class Head {
         count.incrementAndGet();
     }
 
-    /// Takes a series from the log; the one that is there when two have the same labels.
+    /// Restores a series from the WAL, or returns the existing one with the same labels.
     public MemSeries restore(long ref, Labels labels) {
         return restore(ref, labels, LabelKey.of(labels));
     }
@@ -206,17 +203,17 @@ public final class Head {
                         () ->
                                 usable
                                         ? index.restore(id, labels, key.hash())
-                                        : index.add(labels, key.hash(), this::born));
+                                        : index.add(labels, key.hash(), this::created));
         count.set(index.size());
         return series;
     }
 
-    /// Takes an exemplar from the log.
+    /// Restores an exemplar from the WAL.
     public void restore(MemSeries of, Exemplar exemplar) {
         exemplars.add(of.labels(), exemplar);
     }
 
-    /// The series that match, kept current.
+    /// Returns a selector that tracks the matching series.
     public HeadSelector select(List<Matcher> matchers) {
         return new HeadSelector(index, matchers);
     }
@@ -231,14 +228,13 @@ public final class Head {
         return index.values(name);
     }
 
-    /// All series at about this moment.
+    /// A weakly consistent list of all series.
     public List<MemSeries> all() {
         return table.all();
     }
 
-    /// All series at about this moment, by their numbers.
-    MemSeries[] inOrderOfBirth() {
-        LabelIndex.Born all = index.bornSince(0, Integer.MAX_VALUE);
+    MemSeries[] seriesById() {
+        LabelIndex.Created all = index.createdSince(0, Integer.MAX_VALUE);
         return all == null ? new MemSeries[0] : all.series();
     }
 
@@ -252,15 +248,15 @@ public final class Head {
         sealed.forgetBefore(Long.MAX_VALUE);
     }
 
-    /// Whether there is a series of a number.
+    /// Whether a series has this id.
     public boolean has(int id) {
         return index.series(id) != null;
     }
 
-    /// Deletes the samples of a range of the series that match. Safe when this returns.
+    /// Durably deletes a time range from the matching series.
     ///
-    /// @return of how many series something was deleted
-    /// @throws IOException when the log does not take it: it is deleted, and may come back
+    /// @return the number of series affected
+    /// @throws IOException if the WAL cannot be written; a restart may then restore the samples
     public int delete(List<Matcher> matchers, Deletion range) throws IOException {
         var record = new ByteOut(1024);
         WalRecords.beginTombstones(record);
@@ -286,18 +282,18 @@ public final class Head {
         logs.late().await(logs.late().append(record));
     }
 
-    /// A picture of everything before a time, for writing it elsewhere.
+    /// Captures the samples before a time, to write them to blocks.
     public HeadCut cut(long before) {
         return HeadCut.of(table.all(), before);
     }
 
-    /// Forgets what was written elsewhere.
+    /// Drops the samples that were written to blocks.
     public void forget(HeadCut written) {
         written.forgetLate();
         forgetBefore(written.before());
     }
 
-    /// Forgets the samples before a time, and the series that have no others.
+    /// Drops the samples before a time, and the series that become empty.
     public void forgetBefore(long timestamp) {
         bounds.forgetBefore(timestamp);
         List<MemSeries> gone = new ArrayList<>();

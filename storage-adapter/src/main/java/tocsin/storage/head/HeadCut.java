@@ -11,17 +11,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 
-/// What the head holds before a time, as it was when the cut was made: the source of blocks.
+/// An immutable view of the head's samples before a time, from which blocks are written.
 public final class HeadCut {
     private final long before;
     private final List<Part> parts;
 
     private record Part(MemSeries series, SeriesContents contents) {}
 
-    /// Takes a series of a range.
+    /// Receives the series of one block.
     @FunctionalInterface
     public interface Taker<E extends Exception> {
-        /// Takes the chunks of a series, of which there is at least one.
+        /// Receives at least one chunk of a series.
         void take(Labels labels, List<Chunk> chunks) throws E;
     }
 
@@ -46,12 +46,12 @@ public final class HeadCut {
         return new HeadCut(before, parts);
     }
 
-    /// Where it ends.
+    /// The exclusive end of the view.
     public long before() {
         return before;
     }
 
-    /// Where the ranges begin that it has samples of, the oldest first.
+    /// The starts of the aligned ranges that contain samples, oldest first.
     public Collection<Long> ranges(long rangeMillis) {
         var starts = new TreeSet<Long>();
         for (Part part : parts) {
@@ -60,7 +60,7 @@ public final class HeadCut {
         return starts;
     }
 
-    /// All strings of labels, sorted by bytes.
+    /// All label names and values, in byte order.
     public Collection<String> symbols() {
         var symbols = new TreeSet<String>(Labels.BYTE_ORDER);
         for (Part part : parts) {
@@ -74,19 +74,19 @@ public final class HeadCut {
         return symbols;
     }
 
-    /// Gives every series with samples in `[from, to)`, in order of labels.
-    public <E extends Exception> void each(long from, long to, Taker<E> taker)
+    /// Visits each series with samples in `[from, to)`, in label order.
+    public <E extends Exception> void each(long from, long to, Taker<E> consumer)
             throws E, SourceException {
         for (Part part : parts) {
             Labels labels = part.series().labels();
             List<Chunk> chunks = part.contents().between(labels, from, to);
             if (!chunks.isEmpty()) {
-                taker.take(labels, chunks);
+                consumer.take(labels, chunks);
             }
         }
     }
 
-    /// The same without what was deleted since.
+    /// Returns a copy without deleted samples.
     public HeadCut without(List<ValueTest> tests, Deletion deleted) {
         var left = new ArrayList<Part>();
         for (Part part : parts) {

@@ -21,12 +21,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the head held at some moment, in a file, so that a start reads only the log behind that
-/// moment. The log stays whole up to its own checkpoints: an image that is missing, torn, or of
-/// another time costs time and nothing else.
+/// A snapshot of the head, which lets a start replay only the later part of the WAL. If it is
+/// missing, damaged or outdated, the whole WAL is replayed, and chunks copied from peers are copied
+/// again.
 ///
-/// The file is a row of sections, each behind its length and checksum: a head, series with the
-/// strings that are new, exemplars, an end. Chunks that are in files are named, not copied.
+/// The file consists of sections, each preceded by its length and checksum: a header, series with
+/// their new symbols, exemplars and an end marker. Mapped chunks are referenced, not copied.
 public final class HeadImage {
     static final int SERIES = 1;
     static final int EXEMPLARS = 2;
@@ -35,36 +35,37 @@ public final class HeadImage {
     private static final int MAGIC = 0x70C51A6E;
     private static final int VERSION = 1;
 
-    /// Its hash is written too: series are found by theirs, and a change of it would lose them.
+    /// Its hash is stored to detect a change of the hash function, which would invalidate the
+    /// stored hashes.
     private static final Labels PROBE = Labels.of("__name__", "probe", "ä", "ö");
 
     private final Path file;
 
-    /// The image of a folder.
+    /// The snapshot in a store's directory.
     public HeadImage(Path folder) {
         file = folder.resolve("head_image");
     }
 
-    /// The first segments of the logs that are not in an image.
+    /// The first segment of each log that a snapshot does not cover.
     public record Ends(int main, int late) {}
 
-    /// Makes durable what an image relies on.
+    /// Syncs the logs that a snapshot depends on.
     @FunctionalInterface
     public interface Sync {
-        /// Returns when the logs are safe.
+        /// Returns when the logs are durable.
         void sync() throws IOException;
     }
 
-    /// The bytes it takes; 0 when there is none.
+    /// The size of the file; 0 if it does not exist.
     public long size() throws IOException {
         return Files.exists(file) ? Files.size(file) : 0;
     }
 
-    /// Writes an image in place of the one before.
+    /// Replaces the snapshot.
     ///
-    /// @param ends segments that were begun before this was called
-    /// @param logs called once all series are written: each must be known to the log by then
-    /// @throws IOException when the disk fails; the one before stays
+    /// @param ends segments that were started before this call
+    /// @param logs called after all series are written, because the WAL must define each of them
+    /// @throws IOException if writing fails; the previous snapshot remains
     public void write(Head head, Ends ends, Sync logs) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".tmp");
         Set<Integer> files;
@@ -74,10 +75,10 @@ public final class HeadImage {
                         StandardOpenOption.CREATE,
                         StandardOpenOption.TRUNCATE_EXISTING,
                         StandardOpenOption.WRITE)) {
-            var writer = new ImageWriter(channel, head.sealed());
+            var writer = new SnapshotWriter(channel, head.sealed());
             var first = new ByteOut(64).u32(MAGIC).u8(VERSION).u64(LabelKey.hashOf(PROBE));
             writer.write(first.u32(ends.main()).u32(ends.late()));
-            for (MemSeries series : head.inOrderOfBirth()) {
+            for (MemSeries series : head.seriesById()) {
                 series.show(writer);
                 writer.flushMany();
             }
@@ -107,12 +108,12 @@ public final class HeadImage {
         }
     }
 
-    /// Takes series as they are read.
+    /// Receives the restored series.
     @FunctionalInterface
     public interface Taker {
-        /// A series that goes on from where it was.
+        /// Receives one series.
         ///
-        /// @param end the time of its last sample in order; the smallest number when it has none
+        /// @param end its last in-order timestamp, or `Long.MIN_VALUE`
         void take(MemSeries series, long end);
     }
 
@@ -123,7 +124,7 @@ public final class HeadImage {
     /// @throws NewerFormatException if the version is newer
     public Optional<Ends> checkFormat() throws NewerFormatException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            return readHead(new ImageSections(channel).next());
+            return readHead(new SnapshotSections(channel).next());
         } catch (NewerVersionException e) {
             throw new NewerFormatException(file, e);
         } catch (IOException e) {
@@ -131,18 +132,17 @@ public final class HeadImage {
         }
     }
 
-    /// Fills an empty head.
+    /// Loads the snapshot into an empty head.
     ///
-    /// @param usable whether the logs go on where an image ends
-    /// @return where to go on; nothing when the head is still empty, and all of the log is to be
-    ///   read
-    public Optional<Ends> read(Head head, UsableEnds usable, Taker taker) throws IOException {
+    /// @param usable checks that the logs continue where the snapshot ends
+    /// @return where replay starts; empty if the whole WAL must be replayed
+    public Optional<Ends> read(Head head, UsableEnds usable, Taker consumer) throws IOException {
         Optional<Ends> ends = Optional.empty();
         Set<Integer> files = Set.of();
         if (Files.exists(file)) {
-            var reader = new ImageReader(head, taker);
+            var reader = new SnapshotReader(head, consumer);
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-                var sections = new ImageSections(channel);
+                var sections = new SnapshotSections(channel);
                 ends = readHead(sections.next()).filter(usable::test);
                 if (ends.isPresent()) {
                     reader.readAll(sections);
@@ -155,7 +155,7 @@ public final class HeadImage {
                 LOG.atWarn()
                         .addKeyValue("file", file)
                         .addKeyValue("why", e)
-                        .log("The image of the head cannot be used; all of the log is read");
+                        .log("Loading the head snapshot failed; the whole WAL will be replayed");
                 ends = Optional.empty();
                 files = Set.of();
                 head.clear();
@@ -168,16 +168,16 @@ public final class HeadImage {
         return ends;
     }
 
-    /// Says whether the logs go on there.
+    /// Checks that the logs continue a snapshot.
     @FunctionalInterface
     public interface UsableEnds {
-        /// Whether nothing is missing behind these ends.
+        /// Whether all segments from these on exist.
         boolean test(Ends ends);
     }
 
     private static Optional<Ends> readHead(@Nullable ByteIn in) throws CorruptDataException {
         if (in == null || in.u32() != MAGIC) {
-            throw new CorruptDataException("no image of a head");
+            throw new CorruptDataException("not a head snapshot");
         }
         int version = in.u8();
         if (version > VERSION) {

@@ -5,7 +5,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/// The instruments of the head, under upstream's names.
+/// The metrics of the head, under Prometheus's names.
 public final class HeadMetrics {
     private static final String HEAD = "prometheus_tsdb_head_";
 
@@ -21,7 +21,7 @@ public final class HeadMetrics {
     private final Counter duplicates;
     private final Counter refusedSeries;
 
-    /// Instruments in a registry.
+    /// Registers the metrics.
     public HeadMetrics(PrometheusRegistry registry) {
         this.registry = registry;
         created = counter(registry, HEAD + "series_created_total", "Series created in the head.");
@@ -52,12 +52,12 @@ public final class HeadMetrics {
                 counter(
                         registry,
                         "tocsin_storage_duplicate_samples_total",
-                        "Samples refused because another value has their time.");
+                        "Samples rejected because their timestamp already has another value.");
         refusedSeries =
                 counter(
                         registry,
                         "tocsin_storage_refused_series_total",
-                        "Samples refused for a limit on series or labels.");
+                        "Samples rejected by a limit on series or labels.");
     }
 
     private static Counter counter(PrometheusRegistry registry, String name, String help) {
@@ -72,11 +72,17 @@ public final class HeadMetrics {
         return Counter.builder().name(name).help(help).labelNames("type").register(registry);
     }
 
-    /// Shows what a head holds.
+    /// Registers the gauges of a head.
     void watch(Head head) {
         gauge(HEAD + "series", "Series in the head.", head::seriesCount);
-        gauge(HEAD + "min_time", "The oldest sample of the head.", () -> head.bounds().oldest());
-        gauge(HEAD + "max_time", "The newest sample of the head.", () -> head.bounds().newest());
+        gauge(
+                HEAD + "min_time",
+                "Oldest timestamp in the head, in milliseconds.",
+                () -> head.bounds().oldest());
+        gauge(
+                HEAD + "max_time",
+                "Newest timestamp in the head, in milliseconds.",
+                () -> head.bounds().newest());
     }
 
     private void gauge(String name, String help, java.util.function.LongSupplier value) {

@@ -12,11 +12,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// A standing selection in the head. It looks at the index again only for series that were born or
-/// dropped since; as long as none of them match, the same list comes back.
+/// A cached selection of head series. It checks only the series created or dropped since the last
+/// call.
 public final class HeadSelector {
-    /// With more births than this, asking the index anew is cheaper than asking each.
-    private static final int MOST_BIRTHS = 1000;
+    /// With more new series than this, a new index lookup is cheaper than testing each.
+    private static final int MAX_NEW_SERIES = 1000;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final LabelIndex index;
@@ -30,7 +30,7 @@ public final class HeadSelector {
         this.tests = matchers.stream().map(ValueTest::new).toList();
     }
 
-    /// The series that match now, sorted by labels; the same list as long as they are the same.
+    /// Returns the matching series in label order; the same list instance while they are unchanged.
     public List<MemSeries> series(Patience patience) {
         lock.lock();
         try {
@@ -59,21 +59,21 @@ public final class HeadSelector {
         if (seen == index.next()) {
             return before;
         }
-        LabelIndex.Born born = index.bornSince(seen, MOST_BIRTHS);
-        if (born == null) {
+        LabelIndex.Created created = index.createdSince(seen, MAX_NEW_SERIES);
+        if (created == null) {
             return searched(before, patience);
         }
         MemSeries[] fitting =
-                Arrays.stream(born.series())
+                Arrays.stream(created.series())
                         .filter(series -> ValueTest.pass(tests, series.labels()))
                         .toArray(MemSeries[]::new);
-        seen = born.next();
+        seen = created.next();
         return fitting.length == 0 ? before : joined(before, fitting);
     }
 
-    private static List<MemSeries> joined(List<MemSeries> before, MemSeries[] born) {
-        MemSeries[] all = before.toArray(new MemSeries[before.size() + born.length]);
-        System.arraycopy(born, 0, all, before.size(), born.length);
+    private static List<MemSeries> joined(List<MemSeries> before, MemSeries[] created) {
+        MemSeries[] all = before.toArray(new MemSeries[before.size() + created.length]);
+        System.arraycopy(created, 0, all, before.size(), created.length);
         Arrays.sort(all, Comparator.comparing(MemSeries::labels));
         return Collections.unmodifiableList(Arrays.asList(all));
     }

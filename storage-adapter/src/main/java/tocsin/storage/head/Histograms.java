@@ -16,9 +16,9 @@ import tocsin.storage.codec.CorruptDataException;
 
 import java.util.Arrays;
 
-/// What the head asks of histograms.
+/// Appends and compares histograms for the head.
 final class Histograms {
-    /// The end of a series of integer histograms.
+    /// The stale marker for integer histograms.
     static final IntHistogram STALE_INTEGERS =
             new IntHistogram(
                     CounterResetHint.UNKNOWN,
@@ -33,7 +33,7 @@ final class Histograms {
                     new long[0],
                     new double[0]);
 
-    /// The end of a series of float histograms.
+    /// The stale marker for float histograms.
     static final FloatHistogram STALE_FLOATS = STALE_INTEGERS.toFloat();
 
     private Histograms() {}
@@ -46,7 +46,7 @@ final class Histograms {
         };
     }
 
-    /// The head of a chunk that follows another.
+    /// The header of a chunk that follows another.
     static ResetHeader header(CounterResetHint hint, Fit fit) {
         if (hint == CounterResetHint.GAUGE) {
             return ResetHeader.GAUGE;
@@ -58,7 +58,6 @@ final class Histograms {
         };
     }
 
-    /// A chunk with room for the buckets of the next histogram too.
     static OpenHistogram widened(OpenHistogram end, IntHistogram next) {
         try {
             return end.widened(next);
@@ -67,7 +66,6 @@ final class Histograms {
         }
     }
 
-    /// A chunk with room for the buckets of the next histogram too.
     static OpenFloatHistogram widened(OpenFloatHistogram end, FloatHistogram next) {
         try {
             return end.widened(next);
@@ -76,7 +74,7 @@ final class Histograms {
         }
     }
 
-    /// Whether two say the same, whatever layout they say it in.
+    /// Whether two histograms are equal apart from their bucket layout.
     static boolean same(IntHistogram held, IntHistogram next) {
         return same(held.toFloat(), next.toFloat());
     }
@@ -92,7 +90,7 @@ final class Histograms {
                 && Arrays.equals(full(held.negativeBuckets()), full(next.negativeBuckets()));
     }
 
-    /// The buckets that hold something: a wider layout holds more that do not.
+    /// The non-empty buckets.
     private static double[] full(double[] counts) {
         return Arrays.stream(counts).filter(count -> count != 0).toArray();
     }
@@ -101,8 +99,7 @@ final class Histograms {
         return Double.doubleToRawLongBits(a) == Double.doubleToRawLongBits(b);
     }
 
-    /// The chunk that took a histogram: the one given, a wider one in its place, or a new one in
-    /// which it is the first.
+    /// Appends a histogram and returns its chunk: the given one, a widened copy or a new one.
     static OpenChunk grown(
             @Nullable OpenChunk open, long timestamp, IntHistogram next, long endsAt) {
         ResetHeader header = header(next.counterResetHint());
@@ -119,8 +116,6 @@ final class Histograms {
         return new OpenHistogram(header, timestamp, next);
     }
 
-    /// The chunk that took a histogram: the one given, a wider one in its place, or a new one in
-    /// which it is the first.
     static OpenChunk grown(
             @Nullable OpenChunk open, long timestamp, FloatHistogram next, long endsAt) {
         ResetHeader header = header(next.counterResetHint());

@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 /// The hash by which series are looked up: eight bytes at a time, multiplied and folded. It never
 /// leaves the process.
 public final class LabelHash {
-    /// Where a hash begins.
+    /// The initial hash value.
     public static final long SEED = 0x9e3779b97f4a7c15L;
 
     private static final VarHandle LONG =
@@ -17,7 +17,7 @@ public final class LabelHash {
 
     private LabelHash() {}
 
-    /// Goes on with a name or a value.
+    /// Adds a label name or value to a hash.
     public static long add(long hash, byte[] bytes, int offset, int length) {
         long mixed = hash ^ (length * A);
         int at = offset;
@@ -25,11 +25,11 @@ public final class LabelHash {
         for (; at + 8 <= end; at += 8) {
             mixed = fold(mixed ^ (long) LONG.get(bytes, at));
         }
-        long tail = 0;
+        long recent = 0;
         for (; at < end; at++) {
-            tail = tail << 8 | (bytes[at] & 0xff);
+            recent = recent << 8 | (bytes[at] & 0xff);
         }
-        return fold(mixed ^ tail ^ B);
+        return fold(mixed ^ recent ^ B);
     }
 
     private static long fold(long value) {

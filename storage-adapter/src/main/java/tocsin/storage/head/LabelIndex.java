@@ -21,15 +21,14 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 
-/// Which series have which labels. Also the one place where strings of labels live: series share
-/// the copies that stand here.
+/// The inverted index of the head, which also interns label strings.
 ///
-/// Series have ascending numbers that are never used twice, so that whoever has a selection needs
-/// to look only at those born since.
+/// Series ids ascend and are not reused, so a cached selection needs to check only the series with
+/// higher ids.
 final class LabelIndex {
     private static final int PAGE = 4096;
 
-    /// What comparing two sets of labels is worth in samples read.
+    /// The cost of comparing two label sets, in samples read.
     private static final long COMPARISON = 10;
 
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
@@ -50,25 +49,25 @@ final class LabelIndex {
         }
     }
 
-    /// What a search found.
+    /// The result of a search.
     ///
-    /// @param next the number of the next series to be born
+    /// @param next the next series id
     /// @param drops how often series were dropped
     record Found(MemSeries[] series, int next, long drops) {}
 
-    /// Adds a series that is new.
+    /// Adds a new series.
     ///
-    /// @param born told of it before anyone else can see it
-    MemSeries add(Labels labels, long hash, Consumer<MemSeries> born) {
+    /// @param created called before the series becomes visible
+    MemSeries add(Labels labels, long hash, Consumer<MemSeries> created) {
         lock.writeLock().lock();
         try {
-            return put(next, labels, hash, born);
+            return put(next, labels, hash, created);
         } finally {
             lock.writeLock().unlock();
         }
     }
 
-    /// Adds a series that a log knows by its number.
+    /// Adds a series under its id from the WAL.
     MemSeries restore(int id, Labels labels, long hash) {
         lock.writeLock().lock();
         try {
@@ -78,10 +77,10 @@ final class LabelIndex {
         }
     }
 
-    private MemSeries put(int id, Labels labels, long hash, Consumer<MemSeries> born) {
+    private MemSeries put(int id, Labels labels, long hash, Consumer<MemSeries> created) {
         Labels shared = intern(labels);
         var series = new MemSeries(id, shared, hash);
-        born.accept(series);
+        created.accept(series);
         for (int i = 0; i < shared.size(); i++) {
             LabelValues of = names.get(shared.name(i));
             Postings postings = of == null ? null : of.values.get(shared.value(i));
@@ -120,7 +119,6 @@ final class LabelIndex {
         return Labels.ofSorted(pairs);
     }
 
-    /// The series of a number; null when there is none.
     @Nullable MemSeries series(int id) {
         lock.readLock().lock();
         try {
@@ -139,12 +137,12 @@ final class LabelIndex {
     /// The series that pass all tests, sorted by labels.
     Found find(List<ValueTest> tests, Patience patience) {
         MemSeries[] series;
-        int born;
+        int created;
         long dropped;
         lock.readLock().lock();
         try {
             series = collect(Search.matching(new Searchable(), tests, patience), patience);
-            born = next;
+            created = next;
             dropped = drops;
         } finally {
             lock.readLock().unlock();
@@ -155,7 +153,7 @@ final class LabelIndex {
                     patience.spend(COMPARISON);
                     return a.labels().compareTo(b.labels());
                 });
-        return new Found(series, born, dropped);
+        return new Found(series, created, dropped);
     }
 
     private MemSeries[] collect(RoaringBitmap ids, Patience patience) {
@@ -171,25 +169,25 @@ final class LabelIndex {
         return count == series.length ? series : Arrays.copyOf(series, count);
     }
 
-    /// Series born, and the number of the next.
-    record Born(MemSeries[] series, int next) {}
+    /// New series, and the next series id.
+    record Created(MemSeries[] series, int next) {}
 
-    /// The series born since a number, in order of birth; null when there are more than `most`.
-    @Nullable Born bornSince(int from, int most) {
+    /// The series with ids from `from` on, or null if there are more than `limit`.
+    @Nullable Created createdSince(int from, int limit) {
         lock.readLock().lock();
         try {
-            if (next - from > most) {
+            if (next - from > limit) {
                 return null;
             }
-            MemSeries[] born = new MemSeries[next - from];
+            MemSeries[] created = new MemSeries[next - from];
             int count = 0;
             for (int id = from; id < next; id++) {
                 MemSeries one = at(id);
                 if (one != null) {
-                    born[count++] = one;
+                    created[count++] = one;
                 }
             }
-            return new Born(Arrays.copyOf(born, count), next);
+            return new Created(Arrays.copyOf(created, count), next);
         } finally {
             lock.readLock().unlock();
         }
@@ -213,7 +211,7 @@ final class LabelIndex {
         }
     }
 
-    /// With the lock held by whoever searches.
+    /// Requires the read lock.
     private final class Searchable implements SearchableIndex {
         @Override
         public RoaringBitmap all() {
@@ -317,7 +315,6 @@ final class LabelIndex {
         }
     }
 
-    /// How many series there are.
     int size() {
         lock.readLock().lock();
         try {

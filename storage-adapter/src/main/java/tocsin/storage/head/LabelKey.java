@@ -4,21 +4,21 @@ import tocsin.labels.Labels;
 
 import java.nio.charset.StandardCharsets;
 
-/// A label set to look up, in whatever form it came: a message need not become strings when its
-/// series is known already.
+/// A label set to look up. It avoids decoding a request's labels into strings when the series
+/// exists.
 public interface LabelKey {
-    /// Equal label sets have equal hashes, whatever form they come in.
+    /// A hash that does not depend on the representation.
     long hash();
 
-    /// Whether it is this label set.
+    /// Whether this key equals a label set.
     boolean is(Labels labels);
 
-    /// The label set, made.
+    /// Decodes the label set.
     ///
-    /// @throws RefusedSeriesException when it cannot be one
+    /// @throws RefusedSeriesException if it is invalid
     Labels toLabels() throws RefusedSeriesException;
 
-    /// A label set that is one already.
+    /// Wraps a decoded label set.
     static LabelKey of(Labels labels) {
         return of(labels, hashOf(labels));
     }

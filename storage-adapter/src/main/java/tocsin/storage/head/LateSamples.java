@@ -12,8 +12,8 @@ import tocsin.storage.wal.HistogramRecords;
 
 import java.util.Arrays;
 
-/// The samples of one series that came behind its end, sorted by time. Few by nature, so a sorted
-/// array does. Confined to the owner of the series; `copy` is for readers.
+/// The out-of-order samples of one series, in a sorted array because there are few. Guarded by the
+/// series' lock; readers use `copy`.
 final class LateSamples {
     private long[] timestamps;
     private long[] bits;
@@ -31,7 +31,7 @@ final class LateSamples {
         this.size = size;
     }
 
-    /// Adds a sample, unless the time is taken.
+    /// Adds a sample unless its timestamp is present.
     ///
     /// @param histogram an integer or float histogram; null for a float
     boolean insert(long timestamp, long valueBits, @Nullable Object histogram) {
@@ -55,7 +55,7 @@ final class LateSamples {
         return true;
     }
 
-    /// Writes them, for `read`.
+    /// Writes the samples for `resume`.
     void save(ByteOut into) {
         into.uvarint(size);
         for (int i = 0; i < size; i++) {
@@ -68,7 +68,7 @@ final class LateSamples {
         }
     }
 
-    /// Those that were saved; null when none were.
+    /// Reads saved samples; null if there are none.
     static @Nullable LateSamples resume(ByteIn from) throws CorruptDataException {
         int count = from.count(2);
         var late = new LateSamples();
@@ -103,7 +103,7 @@ final class LateSamples {
         return new LateSamples(timestamps.clone(), bits.clone(), histograms.clone(), size);
     }
 
-    /// What is left once others are written elsewhere; null when nothing is.
+    /// Removes the samples that were written to blocks; null if none remain.
     @Nullable LateSamples without(LateSamples written) {
         var left = new LateSamples();
         for (int i = 0; i < size; i++) {
@@ -114,7 +114,7 @@ final class LateSamples {
         return left.size == 0 ? null : left;
     }
 
-    /// What is left once a range is deleted; null when nothing is.
+    /// Removes a deleted range; null if no samples remain.
     @Nullable LateSamples without(Deletion deleted) {
         var left = new LateSamples();
         for (int i = 0; i < size; i++) {
@@ -136,7 +136,7 @@ final class LateSamples {
                 kept);
     }
 
-    /// What is left without the samples before a time; null when nothing is.
+    /// Removes the samples before a time; null if none remain.
     @Nullable LateSamples from(long timestamp) {
         int at = Arrays.binarySearch(timestamps, 0, size, timestamp);
         int first = at >= 0 ? at : -at - 1;

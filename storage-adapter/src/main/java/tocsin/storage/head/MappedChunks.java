@@ -26,12 +26,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Chunks in files that are written to and read through a map: they are most of what a head holds,
-/// and here they are neither the garbage collector's to move nor resident unless they are read.
+/// Keeps sealed chunks in memory-mapped files. They are most of the head, and there they cost no
+/// garbage collection and are resident only while read.
 ///
-/// A file is deleted when its chunks are old, unless the image that the next start reads names it;
-/// then it goes with the next image. Where the disk takes nothing, chunks stay in memory until it
-/// does.
+/// A file is deleted once its chunks are truncated and the snapshot no longer references it. While
+/// the disk is failing, chunks stay on the heap.
 public final class MappedChunks implements SealedChunks {
     private static final Logger LOG = LoggerFactory.getLogger(MappedChunks.class);
     private static final int FILE_BYTES = 32 << 20;
@@ -51,7 +50,7 @@ public final class MappedChunks implements SealedChunks {
     private final Map<Integer, ChunkFile> reopened = new HashMap<>();
     private Set<Integer> named = Set.of();
 
-    /// Copied when it changes.
+    /// Copied on write.
     private volatile IdentityHashMap<MemorySegment, Integer> numbers = new IdentityHashMap<>();
 
     private record Place(ChunkFile file, int at) {}
@@ -62,23 +61,23 @@ public final class MappedChunks implements SealedChunks {
         mapped =
                 Counter.builder()
                         .name("prometheus_tsdb_mmap_chunks_total")
-                        .help("Chunks of the head that were moved to files.")
+                        .help("Head chunks moved to memory-mapped files.")
                         .register(registry);
         unmapped =
                 Counter.builder()
                         .name("tocsin_storage_unmapped_chunks_total")
-                        .help("Chunks that stay in memory because the disk does not take them.")
+                        .help("Head chunks kept on the heap because writing them failed.")
                         .register(registry);
         GaugeWithCallback.builder()
                 .name("tocsin_storage_mapped_chunks_bytes")
-                .help("The chunks of the head that are in files.")
+                .help("Size of the head chunks in memory-mapped files.")
                 .callback(callback -> callback.call((double) bytes()))
                 .register(registry);
     }
 
-    /// Begins in a folder of its own.
+    /// Opens a directory of chunk files.
     ///
-    /// @throws IOException when the folder cannot be made or read
+    /// @throws IOException if it cannot be created or read
     public static MappedChunks open(Path folder, PrometheusRegistry registry) throws IOException {
         return open(folder, FILE_BYTES, registry);
     }
@@ -91,7 +90,7 @@ public final class MappedChunks implements SealedChunks {
         return chunks;
     }
 
-    /// The numbers of the files there are.
+    /// The numbers of the existing files.
     private List<Integer> left() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> String.valueOf(file.getFileName()))
@@ -119,7 +118,7 @@ public final class MappedChunks implements SealedChunks {
         }
     }
 
-    private void refuse(IOException why, int chunks) {
+    private void refuse(IOException cause, int chunks) {
         unmapped.inc(chunks);
         lock.lock();
         try {
@@ -128,17 +127,17 @@ public final class MappedChunks implements SealedChunks {
                 refused = true;
                 LOG.atWarn()
                         .addKeyValue("folder", folder)
-                        .addKeyValue("why", why)
-                        .log("Chunks of the head stay in memory");
+                        .addKeyValue("why", cause)
+                        .log("Writing head chunks failed; they will stay in memory");
             }
         } finally {
             lock.unlock();
         }
     }
 
-    /// Room for chunks, or none while the disk is known to take nothing.
+    /// Reserves space for chunks; null while the disk is failing.
     private @Nullable Place place(List<Chunk> chunks) throws IOException {
-        long size = ChunkFile.room(chunks);
+        long size = ChunkFile.requiredBytes(chunks);
         lock.lock();
         try {
             if (refused || size > fileBytes) {
@@ -154,8 +153,7 @@ public final class MappedChunks implements SealedChunks {
         }
     }
 
-    /// Writes no more to a file: it is full, of another time, or closed by the interrupt of a
-    /// thread that wrote to it.
+    /// Stops writing to the current file, because it is full, truncated or closed by an interrupt.
     private void retire() {
         if (current != null) {
             full.add(current);
@@ -220,21 +218,21 @@ public final class MappedChunks implements SealedChunks {
 
     @Override
     public void sync() throws IOException {
-        for (ChunkFile file : living()) {
+        for (ChunkFile file : live()) {
             file.sync();
         }
     }
 
-    private List<ChunkFile> living() {
+    private List<ChunkFile> live() {
         lock.lock();
         try {
-            var living = new ArrayList<ChunkFile>(full);
-            living.addAll(retiring);
-            living.addAll(retired);
+            var live = new ArrayList<ChunkFile>(full);
+            live.addAll(retiring);
+            live.addAll(retired);
             if (current != null) {
-                living.add(current);
+                live.add(current);
             }
-            return living;
+            return live;
         } finally {
             lock.unlock();
         }
@@ -246,7 +244,7 @@ public final class MappedChunks implements SealedChunks {
         try {
             named = Set.copyOf(files);
             var needed = new HashSet<>(named);
-            living().forEach(file -> needed.add(file.number()));
+            live().forEach(file -> needed.add(file.number()));
             for (int each : left()) {
                 if (!needed.contains(each)) {
                     Files.deleteIfExists(folder.resolve(String.valueOf(each)));
@@ -293,17 +291,16 @@ public final class MappedChunks implements SealedChunks {
         over.forEach(file -> close(file, !needed.contains(file.number())));
     }
 
-    private static void close(ChunkFile file, boolean forGood) {
+    private static void close(ChunkFile file, boolean delete) {
         try {
-            file.close(forGood);
+            file.close(delete);
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("why", e).log("A file of chunks cannot be closed");
+            LOG.atWarn().addKeyValue("why", e).log("Closing a chunk file failed");
         }
     }
 
-    /// The bytes of chunks that are in files.
     long bytes() {
-        return living().stream().mapToLong(ChunkFile::used).sum();
+        return live().stream().mapToLong(ChunkFile::used).sum();
     }
 
     @Override

@@ -24,10 +24,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// One series of the head: sealed chunks, one that grows, and whatever came late.
+/// One series of the head: sealed chunks, an open chunk and out-of-order samples.
 ///
-/// Readers take what the lock guards, and decode without it: sealed chunks never change, and of the
-/// one that grows they take a copy.
+/// Readers decode outside the lock: sealed chunks are immutable, and the open chunk is copied.
 public final class MemSeries extends SpinLocked implements Series, ChunkedSeries {
     private static final Chunk[] NONE = {};
 
@@ -38,12 +37,12 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
     private Chunk[] sealed = NONE;
     private @Nullable OpenChunk open;
     private @Nullable LateSamples late;
-    private @Nullable Tail tail;
+    private @Nullable RecentSamples recent;
     private long endsAt;
     private boolean gone;
-    volatile boolean isOwn; // written by this member's rules, or of its own metrics
+    volatile boolean isOwn; // written by rules or the self-scrape
 
-    /// All that it holds; not to be kept by who is shown it.
+    /// The mutable contents, valid only while the lock is held.
     record State(
             Chunk[] sealed, @Nullable OpenChunk open, @Nullable LateSamples late, long endsAt) {}
 
@@ -58,7 +57,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         return labels;
     }
 
-    /// The number by which the log knows it.
+    /// The id of the series in the WAL.
     public int id() {
         return id;
     }
@@ -67,8 +66,8 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         return hash;
     }
 
-    /// Adds a float by its bits. One that is there already is no error, however far back: senders
-    /// repeat what they did not hear an answer to.
+    /// Appends a float, given as its bits. An exact duplicate of any age is accepted, because
+    /// senders retry.
     public Verdict append(long timestamp, long bits, Window window) {
         Verdict verdict = appendFloat(timestamp, bits, window);
         return isRejected(verdict) && contents(timestamp - 1, timestamp).holds(timestamp, bits)
@@ -93,8 +92,8 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
             Verdict verdict = judge(timestamp, window);
             return switch (verdict) {
                 case STORED -> {
-                    room(timestamp, window).append(timestamp, bits);
-                    tail = tail != null && tail.add(timestamp, bits) ? tail : null;
+                    appendableChunk(timestamp, window).append(timestamp, bits);
+                    recent = recent != null && recent.add(timestamp, bits) ? recent : null;
                     window.took(timestamp);
                     yield verdict;
                 }
@@ -112,7 +111,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
 
     /// Adds a histogram with integer counts.
     public Verdict append(long timestamp, IntHistogram histogram, Window window) {
-        Verdict verdict = asked(() -> appendLocked(timestamp, histogram, window));
+        Verdict verdict = readLocked(() -> appendLocked(timestamp, histogram, window));
         return isRejected(verdict)
                         && contents(timestamp - 1, timestamp).holds(timestamp, histogram.toFloat())
                 ? Verdict.SAME
@@ -121,7 +120,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
 
     /// Adds a histogram with float counts.
     public Verdict append(long timestamp, FloatHistogram histogram, Window window) {
-        Verdict verdict = asked(() -> appendLocked(timestamp, histogram, window));
+        Verdict verdict = readLocked(() -> appendLocked(timestamp, histogram, window));
         return isRejected(verdict) && contents(timestamp - 1, timestamp).holds(timestamp, histogram)
                 ? Verdict.SAME
                 : verdict;
@@ -193,7 +192,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         if (late == null) {
             late = new LateSamples();
         }
-        tail = null;
+        recent = null;
         window.took(timestamp);
         return late.insert(timestamp, bits, histogram) ? Verdict.STORED_LATE : Verdict.SAME;
     }
@@ -262,14 +261,14 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
             chunks.removeLast();
         }
         sealed = chunks.toArray(NONE);
-        tail = null;
+        recent = null;
         window.took(incoming.minTime());
         window.took(incoming.maxTime());
         return true;
     }
 
     /// The chunk that a float goes into.
-    private OpenXor room(long timestamp, Window window) {
+    private OpenXor appendableChunk(long timestamp, Window window) {
         if (open instanceof OpenXor xor) {
             endsAt = ChunkRules.end(xor, endsAt);
             if (!ChunkRules.isFull(xor, timestamp, endsAt)) {
@@ -299,13 +298,13 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         window.sealed(this, chunk);
     }
 
-    /// Puts a chunk that was moved in the place of what it was, if that is still there.
+    /// Replaces a heap chunk with its mapped copy, if it is still present.
     void replace(Chunk was, Chunk moved) {
         locked(() -> ChunkRun.replace(sealed, was, moved));
     }
 
     private void grow(OpenChunk grown, long timestamp, Window window) {
-        tail = null;
+        recent = null;
         if (grown.count() == 1) {
             begin(grown, timestamp, window);
         } else {
@@ -315,7 +314,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
 
     @Override
     public boolean mayHold(long fromExclusive, long toInclusive) {
-        return asked(() -> SeriesContents.any(sealed, open, late, fromExclusive, toInclusive));
+        return readLocked(() -> SeriesContents.any(sealed, open, late, fromExclusive, toInclusive));
     }
 
     @Override
@@ -328,15 +327,15 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
     public void readAgain(long fromExclusive, long toInclusive, SampleBuffer into)
             throws SourceException {
         long span = toInclusive - fromExclusive;
-        Tail fresh;
+        RecentSamples fresh;
         lock();
         try {
-            if (tail != null && tail.read(fromExclusive, toInclusive, into)) {
+            if (recent != null && recent.read(fromExclusive, toInclusive, into)) {
                 return;
             }
             boolean ends = open instanceof OpenXor end && end.maxTime() <= toInclusive;
-            fresh = ends && late == null ? Tail.awaited(tail, span) : null;
-            tail = fresh == null ? tail : fresh;
+            fresh = ends && late == null ? RecentSamples.awaited(recent, span) : null;
+            recent = fresh == null ? recent : fresh;
         } finally {
             unlock();
         }
@@ -368,7 +367,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         contents(fromExclusive, toInclusive).last(labels, fromExclusive, toInclusive, into);
     }
 
-    /// Forgets late samples that were written elsewhere.
+    /// Drops out-of-order samples that were written to blocks.
     void forget(LateSamples written) {
         locked(() -> late = late == null ? null : late.without(written));
     }
@@ -378,9 +377,9 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         return settled().within(fromExclusive, toInclusive);
     }
 
-    /// Deletes the samples of a range, both ends included.
+    /// Deletes an inclusive range.
     ///
-    /// @return where it had samples in that range
+    /// @return the part of the range that the series spanned
     public Optional<Deletion> delete(Deletion range) {
         lock();
         try {
@@ -393,20 +392,20 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
             sealed = inOpen ? own.from(all.chunks()) : own.from(Arrays.asList(sealed));
             open = inOpen ? null : open;
             late = late == null ? null : late.without(own);
-            tail = null;
+            recent = null;
             return Optional.of(own);
         } finally {
             unlock();
         }
     }
 
-    /// Deletes late samples only.
+    /// Deletes only out-of-order samples.
     public void deleteLate(Deletion range) {
         locked(() -> late = late == null ? null : late.without(range));
     }
 
-    /// Shows what it holds to an image of the head, unless it was dropped.
-    void show(ImageWriter to) {
+    /// Adds the series to a snapshot, unless it was dropped.
+    void show(SnapshotWriter to) {
         lock();
         try {
             if (!gone) {
@@ -417,7 +416,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         }
     }
 
-    /// Goes on from an image of the head.
+    /// Restores the series from a snapshot.
     void resume(State from) {
         sealed = from.sealed();
         open = from.open();
@@ -425,12 +424,12 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         endsAt = from.endsAt();
     }
 
-    /// What it holds at this moment, its last chunk too in no more room than needed.
+    /// Returns an immutable view in which the open chunk is sealed.
     SeriesContents settled() {
-        return asked(() -> SeriesContents.of(sealed, open, late));
+        return readLocked(() -> SeriesContents.of(sealed, open, late));
     }
 
-    /// What it holds in a range at this moment, and chunks that begin or end there.
+    /// Returns an immutable view of the chunks that overlap a range.
     private SeriesContents contents(long fromExclusive, long toInclusive) {
         lock();
         try {
@@ -440,14 +439,14 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         }
     }
 
-    /// Forgets what ended before a time.
+    /// Drops the chunks that end before a time.
     ///
-    /// @return what it holds still, in chunks; 0 when nothing, and then it takes nothing any more
+    /// @return the number of chunks left; at 0, the series accepts no more samples
     int forgetBefore(long timestamp) {
         lock();
         try {
             sealed = ChunkRun.from(sealed, timestamp);
-            tail = null;
+            recent = null;
             if (open != null && open.maxTime() < timestamp) {
                 open = null;
             }

@@ -5,13 +5,12 @@ import org.roaringbitmap.RoaringBitmap;
 
 import java.util.Arrays;
 
-/// The series that have one value of one label. Most values of most labels are borne by a few
-/// series, for which a bitmap would be far too large; it becomes one beyond 32. Guarded by the
-/// index.
+/// The ids of the series with one label value. Most values have few series, so they use an array up
+/// to 32 ids and a bitmap beyond. Guarded by the index lock.
 final class Postings {
-    private static final int MOST_SMALL = 32;
+    private static final int MAX_ARRAY_SIZE = 32;
 
-    /// The value, of which this is the one copy that all series share.
+    /// The interned value.
     final String value;
 
     private int[] few;
@@ -23,25 +22,25 @@ final class Postings {
         this.few = new int[1];
     }
 
-    /// Adds a series; numbers only ever rise.
+    /// Adds an id, which must be higher than all others.
     void add(int id) {
         if (many != null) {
             many.add(id);
             return;
         }
-        if (size == MOST_SMALL) {
+        if (size == MAX_ARRAY_SIZE) {
             many = RoaringBitmap.bitmapOf(few);
             many.add(id);
             few = new int[0];
             return;
         }
         if (size == few.length) {
-            few = Arrays.copyOf(few, Math.max(2, Math.min(MOST_SMALL, 2 * size)));
+            few = Arrays.copyOf(few, Math.max(2, Math.min(MAX_ARRAY_SIZE, 2 * size)));
         }
         few[size++] = id;
     }
 
-    /// Removes series, and says whether any is left.
+    /// Removes series, and returns whether any remain.
     boolean remove(RoaringBitmap gone) {
         if (many != null) {
             many.andNot(gone);

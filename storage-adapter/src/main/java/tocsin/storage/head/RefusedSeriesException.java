@@ -1,10 +1,10 @@
 package tocsin.storage.head;
 
-/// A series that may not be: its labels are not acceptable, or there are too many.
+/// A series was rejected because its labels are invalid or a limit is reached.
 public final class RefusedSeriesException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /// Why, for whoever sent it.
+    /// Creates an exception with a message for the client.
     public RefusedSeriesException(String message) {
         super(message);
     }

@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/// Where the data of chunks is that grow no more.
+/// The storage for full head chunks.
 public interface SealedChunks extends AutoCloseable {
-    /// What stands for memory in place of the number of a file.
+    /// The file number of a chunk on the heap.
     int NO_FILE = -1;
 
-    /// In memory, as they were.
+    /// Leaves chunks on the heap.
     SealedChunks IN_MEMORY =
             new SealedChunks() {
                 @Override
@@ -49,42 +49,37 @@ public interface SealedChunks extends AutoCloseable {
                 public void close() {}
             };
 
-    /// Takes chunks.
+    /// Stores chunks.
     ///
-    /// @return the chunks where they are from now on, in the same order; those given where they
-    ///   cannot be moved
+    /// @return their replacements in the same order, or the originals if they cannot be moved
     List<Chunk> keep(List<Chunk> sealed);
 
-    /// Lets go what ended before a time. Nobody asks for it any more; who reads it still has until
-    /// the next but one `release`.
+    /// Discards the chunks that end before a time. They stay readable until the second `release`
+    /// from now.
     void forgetBefore(long timestamp);
 
     /// The number of the file that holds a chunk, or `NO_FILE`.
     int fileOf(Chunk chunk);
 
-    /// A chunk that an earlier process kept. One thread does this at the start, and calls `verify`
-    /// in the end.
+    /// Restores a chunk that an earlier process stored. One thread does this at start-up, then
+    /// calls `verify`.
     ///
-    /// @param described it without its data
-    /// @throws IOException when it is not there
+    /// @param described the chunk without its data
+    /// @throws IOException if it is missing
     Chunk reopen(Chunk described, int file, int offset, int size) throws IOException;
 
-    /// Ends the reopening.
+    /// Verifies the restored chunks.
     ///
-    /// @throws IOException when a chunk is not what was written
+    /// @throws IOException if a checksum does not match
     void verify() throws IOException;
 
-    /// Makes what was kept survive the machine.
-    ///
-    /// @throws IOException when the disk fails
+    /// Makes the stored chunks durable.
     void sync() throws IOException;
 
-    /// Tells which files the next start needs. Others go when they are used no more.
-    ///
-    /// @throws IOException when the disk fails
+    /// Declares the files that the snapshot references. Others are deleted once they are unused.
     void named(Set<Integer> files) throws IOException;
 
-    /// Gives back room. Call it every minute or so.
+    /// Frees discarded chunks. Call it about once a minute.
     void release();
 
     @Override

@@ -19,11 +19,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 
-/// What a series of the head holds at one moment.
+/// An immutable view of a head series.
 ///
 /// @param chunks in order of time
 record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
-    /// All that a series holds, its last chunk too in no more room than needed.
+    /// Captures a whole series, sealing a copy of its open chunk.
     static SeriesContents of(Chunk[] sealed, @Nullable OpenChunk open, @Nullable LateSamples late) {
         var chunks = new ArrayList<Chunk>(sealed.length + 1);
         chunks.addAll(Arrays.asList(sealed));
@@ -33,7 +33,7 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
         return new SeriesContents(chunks, late == null ? null : late.copy());
     }
 
-    /// What a series holds in a range, and chunks that begin or end there.
+    /// Captures the chunks that overlap a range.
     static SeriesContents of(
             Chunk[] sealed,
             @Nullable OpenChunk open,
@@ -48,7 +48,7 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
         return new SeriesContents(chunks, late == null ? null : late.copy());
     }
 
-    /// Whether a series holds anything in a range, by the ends of its chunks.
+    /// Whether any chunk or out-of-order sample overlaps a range.
     static boolean any(
             Chunk[] sealed,
             @Nullable OpenChunk open,
@@ -95,7 +95,7 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
         return starts;
     }
 
-    /// The chunks of the samples in `[from, to)`: as they are where nothing came late.
+    /// Returns chunks with exactly the samples in `[from, to)`, re-encoded only if necessary.
     List<Chunk> between(Labels labels, long from, long to) throws SourceException {
         var within = new ArrayList<Chunk>();
         boolean plain = late == null || late.before(to).from(from) == null;
@@ -113,7 +113,7 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
         return Recode.chunks(all);
     }
 
-    /// The chunks in a range as they are, and what came late in chunks of its own.
+    /// Returns the chunks that overlap a range, with out-of-order samples in separate chunks.
     List<Chunk> within(long fromExclusive, long toInclusive) {
         var within = new ArrayList<Chunk>();
         for (Chunk chunk : chunks) {
@@ -130,7 +130,6 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
         return within;
     }
 
-    /// The same without the samples of a range.
     SeriesContents without(Deletion deleted) {
         return new SeriesContents(
                 List.of(deleted.from(chunks)), late == null ? null : late.without(deleted));

@@ -3,40 +3,39 @@ package tocsin.storage.head;
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
 
-/// What a series may look like, and how many there may be. Each limit protects memory, which is the
-/// same memory that pages people.
+/// Limits on series. They protect the heap, which notifications need too.
 ///
-/// @param series at most this many at once; about 1 KiB of heap each with two hours of samples
-/// @param labels at most this many labels on one
-/// @param nameLength of a label's name, in characters
-/// @param valueLength of a label's value, in characters
+/// @param series the number of head series; each takes about 1 KiB with two hours of samples
+/// @param labels the number of labels of a series
+/// @param nameLength the characters of a label name
+/// @param valueLength the characters of a label value
 public record SeriesLimits(int series, int labels, int nameLength, int valueLength) {
-    /// Beyond this many, labels are not even looked at.
+    /// The number of labels beyond which a series is not parsed further.
     public static final int MOST_LABELS = 256;
 
-    /// Names and values of a series have at most this many characters together.
+    /// The limit on the total characters of a series' labels.
     public static final int MOST_CHARACTERS = 64 * 1024;
 
-    /// So much of a text is shown.
+    /// The length at which error messages truncate text.
     private static final int SHOWN = 256;
 
     /// Ten million series, of 128 labels with names up to 1024 and values up to 16384 characters.
     public static final SeriesLimits DEFAULT = new SeriesLimits(10_000_000, 128, 1024, 16 * 1024);
 
-    /// Refuses to allow more labels than are looked at.
+    /// Checks `labels` against the parser's limit.
     public SeriesLimits {
         if (labels > MOST_LABELS) {
             throw new IllegalArgumentException(
-                    labels + " labels on a series, of at most " + MOST_LABELS);
+                    labels + " labels per series exceed the maximum of " + MOST_LABELS);
         }
     }
 
-    /// Refuses a new series that may not be.
+    /// Checks a new series.
     ///
-    /// @param there how many there are
-    void check(Labels of, int there) throws RefusedSeriesException {
+    /// @param existing the current number of series
+    void check(Labels of, int existing) throws RefusedSeriesException {
         if (of.isEmpty()) {
-            throw new RefusedSeriesException("a series without labels");
+            throw new RefusedSeriesException("series has no labels");
         }
         if (of.size() > labels) {
             throw refused(of, of.size() + " labels, at most " + labels);
@@ -57,14 +56,14 @@ public record SeriesLimits(int series, int labels, int nameLength, int valueLeng
         if (characters > MOST_CHARACTERS) {
             throw tooLarge(shortened(of));
         }
-        if (there >= series) {
+        if (existing >= series) {
             throw refused(of, "the limit of " + series + " series is reached");
         }
     }
 
-    /// What to throw at a series whose labels are too large together.
+    /// Creates the exception for labels that are too large in total.
     ///
-    /// @param series its labels, as far as they are shown
+    /// @param series the labels as text
     public static RefusedSeriesException tooLarge(String series) {
         return new RefusedSeriesException(
                 "series "
@@ -74,11 +73,11 @@ public record SeriesLimits(int series, int labels, int nameLength, int valueLeng
                         + " characters");
     }
 
-    private static RefusedSeriesException refused(Labels of, String why) {
-        return new RefusedSeriesException("series " + shortened(of) + ": " + why);
+    private static RefusedSeriesException refused(Labels of, String reason) {
+        return new RefusedSeriesException("series " + shortened(of) + ": " + reason);
     }
 
-    /// Cut before it is printed, for it may be long.
+    /// Truncates before formatting, because the labels may be very long.
     private static String shortened(Labels of) {
         String[] first = new String[2 * Math.min(of.size(), SHOWN / 4)];
         for (int i = 0; i < first.length; i += 2) {

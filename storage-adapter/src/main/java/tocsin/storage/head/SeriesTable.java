@@ -12,8 +12,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/// Finds series by their labels. Open addressing in 64 stripes: looking up takes no lock, adding
-/// takes one of them.
+/// A hash table from labels to series, with open addressing in 64 stripes. Lookups take no lock.
 final class SeriesTable {
     private static final int STRIPES = 64;
     private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(MemSeries[].class);
@@ -36,7 +35,6 @@ final class SeriesTable {
         return stripes[(int) (hash >>> 58)];
     }
 
-    /// The series of a label set; null when there is none.
     @Nullable MemSeries find(LabelKey key) {
         return find(stripe(key.hash()).slots, key);
     }
@@ -55,8 +53,8 @@ final class SeriesTable {
         }
     }
 
-    /// The series that has not been dropped: one that has stands here until the table hears of it.
-    private static @Nullable MemSeries findLiving(@Nullable MemSeries[] slots, LabelKey key) {
+    /// Skips series that were dropped but are not yet removed from the table.
+    private static @Nullable MemSeries findLive(@Nullable MemSeries[] slots, LabelKey key) {
         int mask = slots.length - 1;
         for (int at = (int) key.hash() & mask; slots[at] != null; at = (at + 1) & mask) {
             MemSeries series = slots[at];
@@ -70,12 +68,11 @@ final class SeriesTable {
         return null;
     }
 
-    /// The series of a label set, made when there is none.
     MemSeries findOrAdd(LabelKey key, Supplier<MemSeries> make) {
         Stripe stripe = stripe(key.hash());
         stripe.lock.lock();
         try {
-            MemSeries there = findLiving(stripe.slots, key);
+            MemSeries there = findLive(stripe.slots, key);
             if (there != null) {
                 return there;
             }
@@ -140,7 +137,7 @@ final class SeriesTable {
         }
     }
 
-    /// All series there are at about this moment.
+    /// A weakly consistent list of all series.
     List<MemSeries> all() {
         var all = new ArrayList<MemSeries>();
         for (Stripe stripe : stripes) {

@@ -4,13 +4,13 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/// What is locked by itself, and exists up to millions of times. Each is touched for a few dozen
-/// nanoseconds every few seconds, so the lock is one bit that is spun on: nothing blocks under it.
+/// A spin lock in one field, for objects that exist millions of times and are locked only briefly.
+/// Nothing may block while holding it.
 abstract class SpinLocked {
     private static final AtomicIntegerFieldUpdater<SpinLocked> LOCK =
             AtomicIntegerFieldUpdater.newUpdater(SpinLocked.class, "locked");
 
-    @SuppressWarnings("unused") // Through LOCK.
+    @SuppressWarnings("unused") // Accessed through LOCK.
     private volatile int locked;
 
     final void lock() {
@@ -27,7 +27,7 @@ abstract class SpinLocked {
         LOCK.lazySet(this, 0);
     }
 
-    /// For what is rare: others lock by themselves and make no object.
+    /// Allocates a lambda, so hot paths call `lock` directly.
     final void locked(Runnable change) {
         lock();
         try {
@@ -37,8 +37,7 @@ abstract class SpinLocked {
         }
     }
 
-    /// The same for a question.
-    final <T> T asked(Supplier<T> question) {
+    final <T> T readLocked(Supplier<T> question) {
         lock();
         try {
             return question.get();

@@ -1,23 +1,22 @@
 package tocsin.storage.head;
 
-/// What became of one sample.
+/// The result of appending a sample.
 public enum Verdict {
     /// Stored at the end of its series.
     STORED,
-    /// Stored behind the end of its series, inside the out-of-order window.
+    /// Stored out of order.
     STORED_LATE,
     /// The same sample was there already.
     SAME,
     /// Older than the last of its series.
     OUT_OF_ORDER,
-    /// Older than what the head takes.
+    /// Older than the head accepts.
     OUT_OF_BOUNDS,
     /// Older than the out-of-order window.
     TOO_OLD,
-    /// Another value has this time.
+    /// The timestamp already has another value.
     DUPLICATE,
-    /// Not taken, and no fault of the sender's: this member writes the series itself, as both do
-    /// that evaluate the same rules.
+    /// Dropped without an error, because Tocsin's own rules write the same series.
     OVERRULED,
     /// The series was dropped meanwhile: look it up again.
     SERIES_GONE;
@@ -32,7 +31,7 @@ public enum Verdict {
         return isNew() || this == SAME;
     }
 
-    /// In upstream's words, for whoever sent it.
+    /// The message for the client; Prometheus's, where it has one.
     public String message() {
         return switch (this) {
             case STORED, STORED_LATE, SAME -> "stored";
@@ -40,7 +39,7 @@ public enum Verdict {
             case OUT_OF_BOUNDS -> "out of bounds";
             case TOO_OLD -> "too old sample";
             case DUPLICATE -> "duplicate sample for timestamp";
-            case OVERRULED -> "the series is written here";
+            case OVERRULED -> "the series is written by a rule";
             case SERIES_GONE -> "the series was dropped";
         };
     }

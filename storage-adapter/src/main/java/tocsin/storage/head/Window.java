@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The times that one batch may bring. Fixed when the batch begins, so that a sample that runs
-/// ahead does not push its neighbours out. Confined to its batch.
+/// The timestamps that one batch accepts. They are fixed when it begins, so a sample far ahead does
+/// not cause the others to be rejected. Confined to its batch.
 public final class Window {
     private static final long BRIDGED_MILLIS = Duration.ofMinutes(5).toMillis();
 
@@ -16,9 +16,9 @@ public final class Window {
     private final long lateWindowMillis;
     private final boolean isFed;
 
-    /// A series that a member writes itself and that ends after this was written by a clock that
-    /// was ahead. It goes on behind that end, for else it would stand still until then. Up to five
-    /// minutes queries look back, and nothing is gained by samples out of their order.
+    /// If one of the member's own series ends after this, its clock was ahead. New samples are then
+    /// stored out of order, or the series would stall until that time. The lookback period covers
+    /// smaller steps.
     private final long latestEnd;
 
     private boolean open;
@@ -29,7 +29,7 @@ public final class Window {
     private long last = Long.MIN_VALUE;
     private final List<Sealed> sealed = new ArrayList<>();
 
-    /// A chunk that grows no more.
+    /// A chunk that was sealed during the batch.
     record Sealed(MemSeries series, Chunk chunk) {}
 
     private Window(
@@ -42,7 +42,7 @@ public final class Window {
         this.latestEnd = latestEnd;
     }
 
-    /// A window for what comes from outside.
+    /// A window for a client's samples.
     static Window fed(Bounds bounds, long newest, long notBefore, long lateWindowMillis) {
         var window = new Window(bounds, notBefore, lateWindowMillis, true, Long.MAX_VALUE);
         if (newest != Long.MIN_VALUE) {
@@ -51,9 +51,7 @@ public final class Window {
         return window;
     }
 
-    /// A window for what a member writes itself.
-    ///
-    /// @param now by its clock
+    /// A window for the samples that this member produces at `now`.
     static Window own(Bounds bounds, long newest, long notBefore, long lateWindowMillis, long now) {
         long latestEnd = now + BRIDGED_MILLIS;
         var window = new Window(bounds, notBefore, lateWindowMillis, false, latestEnd);
@@ -63,8 +61,8 @@ public final class Window {
         return window;
     }
 
-    /// A window for what was taken before. Where it came from is not known, so the first sender
-    /// after it sets the bound.
+    /// A window for replay. The WAL does not record origins, so the first client afterwards sets
+    /// the bound.
     static Window replay(Bounds bounds, long notBefore, long oldestLate) {
         var window = new Window(bounds, notBefore, Long.MAX_VALUE, false, Long.MAX_VALUE);
         window.oldestLate = oldestLate;
@@ -107,7 +105,7 @@ public final class Window {
         oldestLate = newest - lateWindowMillis;
     }
 
-    /// What a sample is, given the last one of its series.
+    /// Classifies a timestamp, given the last one of its series.
     Verdict judge(long timestamp, long lastOfSeries, boolean hasSamples) {
         if (!open) {
             begin(timestamp);
@@ -138,22 +136,21 @@ public final class Window {
         last = Math.max(last, timestamp);
     }
 
-    /// A chunk of a series was sealed, and waits in memory.
+    /// Queues a sealed chunk to be moved off the heap.
     void sealed(MemSeries series, Chunk chunk) {
         sealed.add(new Sealed(series, chunk));
     }
 
-    /// What was sealed and not moved yet.
     List<Sealed> sealed() {
         return sealed;
     }
 
-    /// Where a chunk that begins at a time ends at the latest.
+    /// The end of the block range that contains a timestamp.
     long rangeEnd(long timestamp) {
         return (Math.floorDiv(timestamp, chunkRangeMillis) + 1) * chunkRangeMillis;
     }
 
-    /// Tells the head what came.
+    /// Extends the head's bounds by the samples stored.
     public void close() {
         if (last != Long.MIN_VALUE) {
             bounds.took(first, last, isFed);

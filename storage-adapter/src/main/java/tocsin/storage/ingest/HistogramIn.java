@@ -11,10 +11,10 @@ import tocsin.storage.codec.ProtoIn;
 
 import java.util.Arrays;
 
-/// A native histogram of a message. Both versions of remote write write it alike.
+/// Decodes a native histogram, which both remote write versions encode alike.
 public final class HistogramIn {
-    /// More than any client sends: what a histogram may claim before it is refused unread.
-    private static final int MOST_SPANS = 10_000;
+    /// A decoding limit far above what clients send.
+    private static final int MAX_SPANS = 10_000;
 
     private static final int RESET = 1;
 
@@ -37,7 +37,7 @@ public final class HistogramIn {
     private final Numbers negativeCounts = new Numbers();
     private final Numbers customValues = new Numbers();
 
-    /// Numbers of a repeated field; floats by their bits.
+    /// The values of a repeated field; floats as their bits.
     private static final class Numbers {
         private long[] values = new long[16];
         private int size;
@@ -104,8 +104,8 @@ public final class HistogramIn {
             in.leave(outer);
             offsets.add(offset);
             lengths.add(length);
-            if (offsets.size > MOST_SPANS || length < 0 || length > 1 << 16) {
-                throw in.wrong("a histogram of too many buckets");
+            if (offsets.size > MAX_SPANS || length < 0 || length > 1 << 16) {
+                throw in.wrong("histogram has too many buckets");
             }
         }
 
@@ -125,7 +125,7 @@ public final class HistogramIn {
         }
     }
 
-    /// Reads the nested message that the input is in.
+    /// Reads the nested message that `in` has entered.
     public static HistogramIn read(ProtoIn in) throws CorruptDataException {
         var histogram = new HistogramIn();
         while (in.next()) {
@@ -160,17 +160,17 @@ public final class HistogramIn {
         }
     }
 
-    /// Its time.
+    /// The sample's timestamp.
     public long timestamp() {
         return timestamp;
     }
 
-    /// When it began to count; 0 when nobody said.
+    /// The start timestamp; 0 if it is absent.
     long start() {
         return start;
     }
 
-    /// Nothing, at the time when it began to count.
+    /// An empty histogram at the start timestamp.
     HistogramIn zeroAtStart() {
         var zero = new HistogramIn();
         zero.floating = floating;
@@ -193,13 +193,13 @@ public final class HistogramIn {
         };
     }
 
-    /// What is wrong with it, in upstream's words; null when nothing is.
+    /// Returns Prometheus's validation error, or null.
     @Nullable String problem() {
         IntHistogram whole = integers();
         return whole != null ? HistogramRules.problem(whole) : HistogramRules.problem(floats());
     }
 
-    /// With integer counts; null when it has float counts.
+    /// Returns the histogram if it has integer counts, otherwise null.
     public @Nullable IntHistogram integers() {
         if (floating) {
             return null;
@@ -218,7 +218,7 @@ public final class HistogramIn {
                 customValues.doubles());
     }
 
-    /// With float counts.
+    /// Returns the histogram with its float counts.
     public FloatHistogram floats() {
         return new FloatHistogram(
                 resetHint(),

@@ -8,7 +8,7 @@ import tocsin.storage.codec.ProtoOut;
 public final class HistogramOut {
     private HistogramOut() {}
 
-    /// The message of a histogram.
+    /// Encodes a histogram.
     public static ProtoOut of(FloatHistogram of, long timestamp) {
         var out = new ProtoOut(256).f64(2, of.count()).f64(3, of.sum()).zigzag(4, of.schema());
         out.f64(5, of.zeroThreshold()).f64(7, of.zeroCount());

@@ -6,13 +6,13 @@ import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.FloatHistogram.Spans;
 import tocsin.storage.chunk.IntHistogram;
 
-/// What a native histogram must be, with upstream's words for what it is not.
+/// Validates native histograms, with Prometheus's error messages.
 public final class HistogramRules {
     private static final int CUSTOM = FloatHistogram.CUSTOM_BUCKETS_SCHEMA;
 
     private HistogramRules() {}
 
-    /// What is wrong with a histogram, in upstream's words; null when nothing is.
+    /// Returns the validation error, or null.
     public static @Nullable String problem(IntHistogram histogram) {
         FloatHistogram floats = histogram.toFloat();
         String shape = problem(floats);
@@ -44,7 +44,7 @@ public final class HistogramRules {
                 : null;
     }
 
-    /// What is wrong with a histogram, in upstream's words; null when nothing is.
+    /// Returns the validation error, or null.
     public static @Nullable String problem(FloatHistogram histogram) {
         String schema = histogram.schema() == CUSTOM ? custom(histogram) : exponential(histogram);
         if (schema != null) {

@@ -4,13 +4,13 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/// The instruments of ingestion, under upstream's names.
+/// The metrics of remote write ingestion.
 public final class IngestMetrics {
     private final Counter invalidLabels;
     private final Counter exemplars;
     private final Histogram lag;
 
-    /// Instruments in a registry.
+    /// Registers the metrics.
     public IngestMetrics(PrometheusRegistry registry) {
         lag =
                 Histogram.builder()
@@ -22,12 +22,12 @@ public final class IngestMetrics {
         invalidLabels =
                 Counter.builder()
                         .name("prometheus_api_remote_write_invalid_labels_samples_total")
-                        .help("Series of remote write left out for their labels.")
+                        .help("Remote write series dropped because their labels are invalid.")
                         .register(registry);
         exemplars =
                 Counter.builder()
                         .name("prometheus_tsdb_exemplar_exemplars_appended_total")
-                        .help("Exemplars taken.")
+                        .help("Exemplars stored.")
                         .register(registry);
     }
 

@@ -14,18 +14,18 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What senders said of metrics. At most 100,000 metrics with five descriptions each, and about 64
-/// MB of all; what is beyond is not kept, for it only decorates.
+/// Metric metadata from senders. It keeps up to 100,000 metrics, five descriptions of each and
+/// about 64 MB, and drops the rest.
 public final class Metadata {
-    private static final int MOST_METRICS = 100_000;
-    private static final int MOST_EACH = 5;
-    private static final long MOST_OF_ALL = 64_000_000;
+    private static final int MAX_METRICS = 100_000;
+    private static final int MAX_DESCRIPTIONS = 5;
+    private static final long MAX_TOTAL_BYTES = 64_000_000;
 
-    /// What a description takes besides its letters.
+    /// The memory overhead of one description.
     private static final long FRAME = 200;
 
-    /// A longer help or unit is cut.
-    private static final int MOST_BYTES = 4 * 1024;
+    /// Longer help texts and units are truncated.
+    private static final int MAX_BYTES = 4 * 1024;
 
     private static final List<String> TYPES =
             List.of(
@@ -48,7 +48,7 @@ public final class Metadata {
         }
     }
 
-    /// The help or the unit that is the field of a message.
+    /// Reads the current field as a help text or unit.
     public static String text(ProtoIn in) throws CorruptDataException {
         int length = in.length();
         int from = in.position();
@@ -56,21 +56,21 @@ public final class Metadata {
         return text(in.bytes(), from, length);
     }
 
-    /// The help or the unit that stands somewhere, cut before it becomes a string: a small message
-    /// can name a large text often.
+    /// Truncates before decoding, because a small request can reference one large symbol many
+    /// times.
     static String text(byte[] bytes, int from, int length) {
-        int kept = Math.min(length, MOST_BYTES);
+        int kept = Math.min(length, MAX_BYTES);
         while (kept > 0 && kept < length && (bytes[from + kept] & 0xc0) == 0x80) {
             kept--; // whole characters only
         }
         return new String(bytes, from, kept, StandardCharsets.UTF_8);
     }
 
-    /// Keeps a description.
+    /// Stores a description.
     ///
-    /// @param type upstream's number of it
+    /// @param type the metric type's number in the remote write protocol
     public void put(String metric, int type, String help, String unit) {
-        if (byMetric.size() >= MOST_METRICS && !byMetric.containsKey(metric)) {
+        if (byMetric.size() >= MAX_METRICS && !byMetric.containsKey(metric)) {
             return;
         }
         String name = type >= 0 && type < TYPES.size() ? TYPES.get(type) : "unknown";
@@ -85,10 +85,10 @@ public final class Metadata {
         }
         var all = known == null ? new LinkedHashSet<Description>() : new LinkedHashSet<>(known);
         long more = description.size() + (known == null ? metric.length() : 0);
-        if (all.size() >= MOST_EACH) {
+        if (all.size() >= MAX_DESCRIPTIONS) {
             more -= all.removeFirst().size();
         }
-        if (size.addAndGet(more) > MOST_OF_ALL) {
+        if (size.addAndGet(more) > MAX_TOTAL_BYTES) {
             size.addAndGet(-more);
             return known;
         }

@@ -10,15 +10,15 @@ import tocsin.storage.head.SeriesLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Labels as they stand in a message. They become strings only when their series is new, so that
-/// the common case allocates nothing. Used again for the next series.
+/// Labels as byte ranges of a request, reused for each series. They are decoded only for a new
+/// series, so the common case allocates nothing.
 final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
     private static final byte[] NAME = Labels.METRIC_NAME.getBytes(StandardCharsets.UTF_8);
 
-    /// More bytes have more characters than a series may, for one takes three at most.
-    private static final int MOST_BYTES = 3 * SeriesLimits.MOST_CHARACTERS;
+    /// A character takes at most three bytes, so more bytes exceed the character limit.
+    private static final int MAX_BYTES = 3 * SeriesLimits.MOST_CHARACTERS;
 
-    /// So many bytes of a text are shown.
+    /// The length at which error messages truncate text.
     private static final int SHOWN = 256;
 
     private final byte[] bytes;
@@ -38,9 +38,9 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
         duplicates = false;
     }
 
-    /// Adds a label by where its name and value stand. One with an empty value is none. Nor is one
-    /// of more than a series may have, for they are put in order one by one. Of what is too large
-    /// for a series no more is read than is shown: a small message can name a large text often.
+    /// Adds a label unless its value is empty. Labels past the count limit are ignored, because
+    /// sorting is quadratic. Those past the size limit are truncated, because a small request can
+    /// reference one large symbol many times.
     void add(int name, int nameLength, int value, int valueLength) {
         if (valueLength == 0 || count > SeriesLimits.MOST_LABELS) {
             return;
@@ -54,7 +54,7 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
     }
 
     private boolean isTooLarge() {
-        return size > MOST_BYTES;
+        return size > MAX_BYTES;
     }
 
     private void insert(int name, int nameLength, int value, int valueLength) {
@@ -79,7 +79,7 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
                 bytes, from, from + spans[4 * index + 1], bytes, name, name + length);
     }
 
-    /// Ends the label set.
+    /// Computes the hash after the last label.
     void seal() {
         long all = LabelHash.SEED;
         for (int i = 0; i < 4 * count; i += 2) {
@@ -100,7 +100,7 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
         return indexOfMetricName() >= 0;
     }
 
-    /// The metric's name, which must be there.
+    /// Requires [#hasMetricName].
     String metricName() {
         int at = 4 * indexOfMetricName();
         return new String(bytes, spans[at + 2], spans[at + 3], StandardCharsets.UTF_8);
@@ -190,14 +190,14 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
 
     private String text(int from, int length) throws RefusedSeriesException {
         String text = new String(bytes, from, length, StandardCharsets.UTF_8);
-        // What is not UTF-8 becomes this character, which may stand there as well.
+        // Invalid UTF-8 decodes to this character, but valid text may contain it too.
         if (text.indexOf('\uFFFD') >= 0 && !sameUtf8(text, from, length)) {
             throw new RefusedSeriesException("invalid UTF-8 in labels");
         }
         return text;
     }
 
-    /// For messages, whatever stands there.
+    /// Formats the labels for error messages, even if they are invalid.
     @Override
     public String toString() {
         var text = new StringBuilder("{");

@@ -3,28 +3,28 @@ package tocsin.storage.ingest;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Why parts of a message were refused: the first few in full, the rest counted.
+/// Collects the first errors of a request, and counts the rest.
 public final class Reasons {
-    private static final int MOST = 25;
+    private static final int MAX_COUNT = 25;
 
     private final List<String> first = new ArrayList<>();
     private long more;
 
     /// Adds a reason.
     public void add(String reason) {
-        if (first.size() < MOST) {
+        if (first.size() < MAX_COUNT) {
             first.add(reason);
         } else {
             more++;
         }
     }
 
-    /// Whether there is none.
+    /// Whether there are no errors.
     public boolean isEmpty() {
         return first.isEmpty();
     }
 
-    /// The first few, and how many more there are.
+    /// Returns the first errors, followed by the count of the others.
     public List<String> toList() {
         var all = new ArrayList<>(first);
         if (more > 0) {

@@ -9,11 +9,10 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 
-/// Takes messages of remote write, already decompressed, of both versions.
+/// Stores decompressed remote write 1.0 and 2.0 requests.
 ///
-/// Each sample stands for itself in both: what can be stored is, and the rest is named. Upstream
-/// rolls a whole message of version 1 back for one bad sample, and so loses the good ones with it,
-/// for a sender does not send it again.
+/// Valid samples are stored even if others are rejected. Prometheus rolls back a whole 1.0 request
+/// instead, which loses the valid samples because the sender does not retry.
 public final class RemoteWriteReceiver {
     private final LocalStore store;
     private final InstantSource clock;
@@ -43,7 +42,8 @@ public final class RemoteWriteReceiver {
         this.metadata = metadata;
     }
 
-    /// The same, which stores a zero where a counter began: `created-timestamp-zero-ingestion`.
+    /// Returns a receiver that stores a zero at each counter's start time, for
+    /// `created-timestamp-zero-ingestion`.
     public RemoteWriteReceiver withZerosAtStarts() {
         return new RemoteWriteReceiver(store, clock, metrics, metadata, true, filters);
     }
@@ -54,36 +54,38 @@ public final class RemoteWriteReceiver {
                 store, clock, metrics, metadata, zerosAtStarts, tracker::filter);
     }
 
-    /// Takes a `prometheus.WriteRequest`. Blocks until it is as safe as the store promises.
+    /// Stores a `prometheus.WriteRequest`, and blocks until it is committed.
     public WriteOutcome writeV1(byte[] message) {
-        return write(tally -> new WriteRequestV1(message, metrics, metadata).into(tally));
+        return write(appender -> new WriteRequestV1(message, metrics, metadata).into(appender));
     }
 
-    /// Takes an `io.prometheus.write.v2.Request`. Blocks until it is as safe as the store promises.
+    /// Stores an `io.prometheus.write.v2.Request`, and blocks until it is committed.
     public WriteOutcome writeV2(byte[] message) {
-        return write(tally -> new WriteRequestV2(message, metrics, metadata).into(tally));
+        return write(appender -> new WriteRequestV2(message, metrics, metadata).into(appender));
     }
 
     @FunctionalInterface
     private interface Message {
-        void into(Tally tally) throws IOException;
+        void into(RequestAppender appender) throws IOException;
     }
 
     private WriteOutcome write(Message message) {
         var batch = store.batch();
-        var tally = new Tally(batch, clock.instant().toEpochMilli(), zerosAtStarts, filters.get());
+        var appender =
+                new RequestAppender(
+                        batch, clock.instant().toEpochMilli(), zerosAtStarts, filters.get());
         try {
             try {
-                message.into(tally);
+                message.into(appender);
             } catch (CorruptDataException e) {
-                tally.reasons.add(String.valueOf(e.getMessage()));
+                appender.reasons.add(String.valueOf(e.getMessage()));
             }
-            if (tally.newest != Long.MIN_VALUE) {
-                metrics.lag(clock.millis() - tally.newest);
+            if (appender.newest != Long.MIN_VALUE) {
+                metrics.lag(clock.millis() - appender.newest);
             }
             batch.commit();
-            metrics.exemplars(tally.exemplars);
-            return tally.outcome();
+            metrics.exemplars(appender.exemplars);
+            return appender.outcome();
         } catch (IOException e) {
             return new WriteOutcome.Failed(String.valueOf(e.getMessage()));
         }

@@ -2,13 +2,13 @@ package tocsin.storage.ingest;
 
 import java.util.List;
 
-/// What became of a remote write.
+/// The result of a remote write request.
 public sealed interface WriteOutcome {
-    /// Everything that could be written was.
+    /// The request was stored.
     record Written(long samples, long histograms, long exemplars) implements WriteOutcome {}
 
-    /// The sender is wrong and must not send it again; the counts are of what was written all the
-    /// same.
+    /// Part of the request is invalid, so it must not be retried. The counts are of what was
+    /// stored.
     record Refused(List<String> reasons, long samples, long histograms, long exemplars)
             implements WriteOutcome {
         /// Copies the reasons.
@@ -17,6 +17,6 @@ public sealed interface WriteOutcome {
         }
     }
 
-    /// The storage is in trouble; the sender may try again.
+    /// The storage failed; the sender may retry.
     record Failed(String reason) implements WriteOutcome {}
 }

@@ -21,17 +21,17 @@ final class WriteRequestV1 {
         this.metadata = metadata;
     }
 
-    void into(Tally tally) throws IOException {
+    void into(RequestAppender appender) throws IOException {
         while (in.next()) {
             switch (in.field()) {
-                case 1 -> series(tally);
+                case 1 -> series(appender);
                 case 3 -> metadata();
                 default -> in.skip();
             }
         }
     }
 
-    private void series(Tally tally) throws IOException {
+    private void series(RequestAppender appender) throws IOException {
         int outer = in.enter();
         int from = in.position();
         int to = in.end();
@@ -40,16 +40,16 @@ final class WriteRequestV1 {
         boolean acceptable = !labels.isEmpty() && !labels.hasDuplicates() && labels.hasMetricName();
         if (!acceptable) {
             metrics.invalidLabels();
-        } else if (tally.on(labels)) {
+        } else if (appender.on(labels)) {
             while (in.next()) {
                 switch (in.field()) {
-                    case 2 -> sample(tally);
-                    case 3 -> exemplar(tally);
+                    case 2 -> sample(appender);
+                    case 3 -> exemplar(appender);
                     case 4 -> {
                         int inner = in.enter();
                         HistogramIn histogram = HistogramIn.read(in);
                         in.leave(inner);
-                        tally.histogram(labels, histogram);
+                        appender.histogram(labels, histogram);
                     }
                     default -> in.skip();
                 }
@@ -96,7 +96,7 @@ final class WriteRequestV1 {
         labels.add(name, nameLength, value, valueLength);
     }
 
-    private void sample(Tally tally) throws IOException {
+    private void sample(RequestAppender appender) throws IOException {
         double value = 0;
         long timestamp = 0;
         int outer = in.enter();
@@ -114,11 +114,11 @@ final class WriteRequestV1 {
             }
         }
         in.leave(outer);
-        tally.sample(labels, timestamp, value);
+        appender.sample(labels, timestamp, value);
     }
 
-    /// What is wrong with an exemplar never fails a message of this version.
-    private void exemplar(Tally tally) throws CorruptDataException {
+    /// In this version, an invalid exemplar does not fail the request.
+    private void exemplar(RequestAppender appender) throws CorruptDataException {
         var own = new LabelsBuilder();
         double value = 0;
         long timestamp = 0;
@@ -132,7 +132,7 @@ final class WriteRequestV1 {
             }
         }
         in.leave(outer);
-        String _ = tally.exemplar(new Exemplar(own.build(), value, timestamp));
+        String _ = appender.exemplar(new Exemplar(own.build(), value, timestamp));
     }
 
     private void exemplarLabel(LabelsBuilder into) throws CorruptDataException {

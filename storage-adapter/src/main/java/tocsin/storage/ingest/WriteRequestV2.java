@@ -34,19 +34,19 @@ final class WriteRequestV2 {
         this.metadata = metadata;
     }
 
-    void into(Tally tally) throws IOException {
+    void into(RequestAppender appender) throws IOException {
         readSymbols();
         in.range(0, message.length);
         while (in.next()) {
             if (in.field() == 5) {
-                series(tally);
+                series(appender);
             } else {
                 in.skip();
             }
         }
     }
 
-    /// Symbols may stand anywhere in the message, so they are gathered first.
+    /// Symbols may appear anywhere in the message, so they are read first.
     private void readSymbols() throws CorruptDataException {
         while (in.next()) {
             if (in.field() != 4) {
@@ -67,7 +67,7 @@ final class WriteRequestV2 {
         }
     }
 
-    private void series(Tally tally) throws IOException {
+    private void series(RequestAppender appender) throws IOException {
         int outer = in.enter();
         int from = in.position();
         int to = in.end();
@@ -76,9 +76,9 @@ final class WriteRequestV2 {
         String problem = problem();
         if (problem != null) {
             metrics.invalidLabels();
-            tally.reasons.add(problem);
+            appender.reasons.add(problem);
         } else {
-            contents(tally, to);
+            contents(appender, to);
         }
         in.range(to, to);
         in.leave(outer);
@@ -98,7 +98,7 @@ final class WriteRequestV2 {
         return labels.hasMetricName() ? null : "invalid metric name or labels, got " + labels;
     }
 
-    private void contents(Tally tally, int to) throws IOException {
+    private void contents(RequestAppender appender, int to) throws IOException {
         int from = in.position();
         boolean any = false;
         while (in.next()) {
@@ -107,25 +107,25 @@ final class WriteRequestV2 {
         }
         in.range(from, to);
         if (!any) {
-            tally.reasons.add(
+            appender.reasons.add(
                     "TimeSeries must contain at least one sample or histogram for series "
                             + labels);
             return;
         }
-        if (!tally.on(labels)) {
+        if (!appender.on(labels)) {
             return;
         }
         while (in.next()) {
             switch (in.field()) {
-                case 2 -> sample(tally);
+                case 2 -> sample(appender);
                 case 3 -> {
                     int inner = in.enter();
                     HistogramIn histogram = HistogramIn.read(in);
                     in.leave(inner);
-                    tally.histogram(labels, histogram);
+                    appender.histogram(labels, histogram);
                 }
-                case 4 -> exemplar(tally);
-                case 5 -> metadata(tally);
+                case 4 -> exemplar(appender);
+                case 5 -> metadata(appender);
                 default -> in.skip();
             }
         }
@@ -170,7 +170,7 @@ final class WriteRequestV2 {
         return ref < 0 || ref >= symbolCount;
     }
 
-    private void sample(Tally tally) throws IOException {
+    private void sample(RequestAppender appender) throws IOException {
         double value = 0;
         long timestamp = 0;
         long start = 0;
@@ -190,10 +190,10 @@ final class WriteRequestV2 {
             }
         }
         in.leave(outer);
-        tally.sample(labels, start, timestamp, value);
+        appender.sample(labels, start, timestamp, value);
     }
 
-    private void exemplar(Tally tally) throws CorruptDataException {
+    private void exemplar(RequestAppender appender) throws CorruptDataException {
         var own = new LabelsBuilder();
         double value = 0;
         long timestamp = 0;
@@ -209,7 +209,7 @@ final class WriteRequestV2 {
         }
         in.leave(outer);
         if (pairs.size() % 2 != 0 || pairs.stream().anyMatch(this::isUnknown)) {
-            tally.reasons.add("parsing labels for exemplar of series " + labels);
+            appender.reasons.add("parsing labels for exemplar of series " + labels);
             return;
         }
         int bytes = 0;
@@ -217,9 +217,9 @@ final class WriteRequestV2 {
             own.set(text(pairs.get(i)), text(pairs.get(i + 1)));
             bytes += symbols[2 * pairs.get(i) + 1] + symbols[2 * pairs.get(i + 1) + 1];
         }
-        String problem = tally.exemplar(new Exemplar(own.build(), value, timestamp));
+        String problem = appender.exemplar(new Exemplar(own.build(), value, timestamp));
         if (!problem.isEmpty()) {
-            tally.reasons.add(problem + " for series " + labels);
+            appender.reasons.add(problem + " for series " + labels);
         }
     }
 
@@ -235,7 +235,7 @@ final class WriteRequestV2 {
         in.leave(outer);
     }
 
-    private void metadata(Tally tally) throws CorruptDataException {
+    private void metadata(RequestAppender appender) throws CorruptDataException {
         int type = 0;
         int help = 0;
         int unit = 0;
@@ -250,13 +250,13 @@ final class WriteRequestV2 {
         }
         in.leave(outer);
         if (isUnknown(help) || isUnknown(unit)) {
-            tally.reasons.add("parsing metadata for series " + labels + ": unknown symbol");
+            appender.reasons.add("parsing metadata for series " + labels + ": unknown symbol");
         } else if (type != 0 || help != 0 || unit != 0) {
             metadata.put(labels.metricName(), type, text(help), text(unit));
         }
     }
 
-    /// A symbol, whose beginning is enough: no label of an exemplar may be longer either.
+    /// Decodes a symbol, truncated to a length that no valid exemplar label exceeds.
     private String text(int symbol) {
         return Metadata.text(message, symbols[2 * symbol], symbols[2 * symbol + 1]);
     }

@@ -1,4 +1,4 @@
-/// Samples from outside: remote write, and what it is made of.
+/// Remote write ingestion.
 @NullMarked
 package tocsin.storage.ingest;
 

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/// The blocks of a store. Readers take the list as it is; one keeper changes it.
+/// The blocks of a store, as an immutable list that one thread at a time replaces.
 final class Blocks {
     private static final Logger LOG = LoggerFactory.getLogger(Blocks.class);
     private static final int STEPS = 10;
@@ -34,7 +34,7 @@ final class Blocks {
     private final Path folder;
     private final AtomicReference<List<Block>> current = new AtomicReference<>(List.of());
     private final Set<String> unreadable = new HashSet<>();
-    private final Set<Path> doomed = new LinkedHashSet<>();
+    private final Set<Path> obsolete = new LinkedHashSet<>();
     private final Counter compactions;
     private final Counter failedCompactions;
     private final Counter timeDeletions;
@@ -48,7 +48,10 @@ final class Blocks {
                         "prometheus_tsdb_compactions_total",
                         "Blocks written and merged.");
         failedCompactions =
-                counter(registry, "prometheus_tsdb_compactions_failed_total", "Those that failed.");
+                counter(
+                        registry,
+                        "prometheus_tsdb_compactions_failed_total",
+                        "Compactions that failed.");
         timeDeletions =
                 counter(
                         registry,
@@ -58,9 +61,13 @@ final class Blocks {
                 counter(
                         registry,
                         "prometheus_tsdb_size_retentions_total",
-                        "Blocks deleted because all together are too large.");
+                        "Blocks deleted because the retention size was exceeded.");
         gauge(registry, "prometheus_tsdb_blocks_loaded", "Blocks.", () -> current.get().size());
-        gauge(registry, "prometheus_tsdb_storage_blocks_bytes", "Bytes of blocks.", this::bytes);
+        gauge(
+                registry,
+                "prometheus_tsdb_storage_blocks_bytes",
+                "Total size of all blocks.",
+                this::bytes);
     }
 
     private static Counter counter(PrometheusRegistry registry, String name, String help) {
@@ -80,20 +87,20 @@ final class Blocks {
         return current.get().stream().mapToLong(Block::bytes).sum();
     }
 
-    /// Opens what stands in the folder. A block that is not whole is left alone, and told.
+    /// Opens the blocks in the directory. A damaged block is logged, skipped and left on disk.
     void load() throws IOException {
         var blocks = new ArrayList<Block>();
         for (Path each : BlockFolders.list(folder)) {
             try {
                 blocks.add(Block.open(each));
             } catch (IOException e) {
-                LOG.atError().addKeyValue("block", each).log("A block cannot be read", e);
+                LOG.atError().addKeyValue("block", each).log("Skipping an unreadable block", e);
             }
         }
         put(withoutParents(blocks));
     }
 
-    /// Blocks that another replaced, and that could not be deleted then.
+    /// Removes blocks that were compacted but not yet deleted.
     private List<Block> withoutParents(List<Block> blocks) {
         var replaced = new HashSet<String>();
         for (Block block : blocks) {
@@ -102,7 +109,7 @@ final class Blocks {
         var left = new ArrayList<Block>();
         for (Block block : blocks) {
             if (replaced.contains(block.meta().ulid())) {
-                doomed.add(block.folder());
+                obsolete.add(block.folder());
             } else {
                 left.add(block);
             }
@@ -110,14 +117,13 @@ final class Blocks {
         return left;
     }
 
-    /// Deletes the folders of blocks that are no longer read. What cannot be deleted is tried again
-    /// with the next call.
-    void deleteDoomed() throws IOException {
-        for (Path each : List.copyOf(doomed)) {
+    /// Deletes the directories of obsolete blocks. The next call retries failures.
+    void deleteObsolete() throws IOException {
+        for (Path each : List.copyOf(obsolete)) {
             if (Files.exists(each)) {
                 BlockFolders.delete(each);
             }
-            doomed.remove(each);
+            obsolete.remove(each);
         }
     }
 
@@ -143,7 +149,7 @@ final class Blocks {
                         .toList();
     }
 
-    /// Beyond the newest sample of all blocks; the smallest number when there is none.
+    /// The exclusive end of the newest block; `Long.MIN_VALUE` if there is none.
     long end() {
         return current.get().stream()
                 .mapToLong(block -> block.meta().maxTime())
@@ -158,7 +164,7 @@ final class Blocks {
         put(blocks);
     }
 
-    /// Merges what there is to merge, a few at most; the rest waits for the next call.
+    /// Runs a limited number of compactions, leaving the rest for the next call.
     void compact(long blockRangeMillis, long largestMillis, Supplier<String> names)
             throws IOException {
         var ranges = new ArrayList<Long>();
@@ -177,10 +183,12 @@ final class Blocks {
             try {
                 replace(group, Compaction.merge(folder, names.get(), group));
             } catch (CorruptDataException e) {
-                // Not again: the same blocks would fail for ever, and hold up all others.
+                // A retry would fail for ever and block all other compactions.
                 failedCompactions.inc();
                 group.forEach(block -> unreadable.add(block.meta().ulid()));
-                LOG.atError().addKeyValue("blocks", group.size()).log("Blocks cannot be merged", e);
+                LOG.atError()
+                        .addKeyValue("blocks", group.size())
+                        .log("Compaction failed; the damaged blocks will not be compacted", e);
             } catch (IOException e) {
                 failedCompactions.inc();
                 throw e;
@@ -197,7 +205,7 @@ final class Blocks {
         return count;
     }
 
-    /// Writes the blocks anew of which something was deleted.
+    /// Rewrites the blocks that have tombstones.
     void cleanTombstones(Supplier<String> names) throws IOException {
         for (Block block : current.get()) {
             if (block.hasTombstones()) {
@@ -214,19 +222,19 @@ final class Blocks {
         }
         put(blocks);
         compactions.inc();
-        LOG.atInfo().addKeyValue("blocks", group.size()).log("Blocks merged");
-        group.forEach(block -> doomed.add(block.folder()));
-        deleteDoomed();
+        LOG.atInfo().addKeyValue("blocks", group.size()).log("Blocks compacted");
+        group.forEach(block -> obsolete.add(block.folder()));
+        deleteObsolete();
     }
 
-    /// Deletes what is older than the retention, then the oldest while there is too much.
-    void retain(long oldestMillis, long mostBytes) throws IOException {
+    /// Applies time retention, then size retention.
+    void retain(long oldestMillis, long maxBytes) throws IOException {
         var kept = new ArrayList<Block>();
         long bytes = 0;
         boolean full = false;
         for (Block block : current.get().reversed()) {
             bytes += block.bytes();
-            full |= mostBytes > 0 && bytes > mostBytes;
+            full |= maxBytes > 0 && bytes > maxBytes;
             boolean old = block.meta().maxTime() <= oldestMillis;
             if (!old && !full) {
                 kept.add(block);
@@ -235,7 +243,7 @@ final class Blocks {
             (old ? timeDeletions : sizeDeletions).inc();
             LOG.atInfo()
                     .addKeyValue("block", block.meta().ulid())
-                    .addKeyValue("why", old ? "older than the retention" : "too many bytes")
+                    .addKeyValue("why", old ? "retention time exceeded" : "retention size exceeded")
                     .log("Block deleted");
         }
         List<Block> before = current.get();
@@ -243,10 +251,10 @@ final class Blocks {
             put(kept);
             for (Block block : before) {
                 if (!kept.contains(block)) {
-                    doomed.add(block.folder());
+                    obsolete.add(block.folder());
                 }
             }
-            deleteDoomed();
+            deleteObsolete();
         }
     }
 }

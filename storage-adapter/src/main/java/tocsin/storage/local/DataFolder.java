@@ -18,8 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// The data folder of a Prometheus, or of a store of ours, as it is at this moment: blocks and log.
-/// Nothing is written to it, so it may belong to a process that runs. For replaying rules.
+/// A read-only view of a Prometheus or Tocsin data directory at the time it is opened. The
+/// directory may belong to a running process.
 public final class DataFolder implements SeriesSource {
     private final Head head;
     private final Blocks blocks;
@@ -29,12 +29,12 @@ public final class DataFolder implements SeriesSource {
         this.blocks = blocks;
     }
 
-    /// Opens a folder and reads its log.
+    /// Opens the blocks and replays the WAL.
     ///
-    /// @throws IOException when it is no folder, or cannot be read
+    /// @throws IOException if the directory is missing or unreadable
     public static DataFolder open(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw new IOException(folder + ": no folder");
+            throw new IOException(folder + ": not a directory");
         }
         var registry = new PrometheusRegistry();
         var blocks = new Blocks(folder, registry);

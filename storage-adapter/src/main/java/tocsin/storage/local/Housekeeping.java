@@ -10,18 +10,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executor;
 
-/// Calls a store's `sync` each second and its `maintain` each minute, never two at once. Work that
-/// fails is told once, and tried again at its next time.
+/// Calls a store's `sync` every second and its `maintain` every minute, never concurrently. A
+/// failure is logged once and retried.
 ///
-/// A clock that has run ahead is not believed for an hour: by it blocks may be too old to keep, and
-/// samples too old to take, which nobody can undo once it is set right.
+/// After the clock jumps forward, maintenance pauses for an hour. A wrong clock would otherwise
+/// expire blocks irreversibly.
 ///
-/// Start it after the store was opened, and close it before the store.
+/// Start it after opening the store, and close it before the store.
 public final class Housekeeping implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
     private static final Duration SYNC = Duration.ofSeconds(1);
     private static final Duration MAINTAIN = Duration.ofMinutes(1);
-    private static final Duration DISTRUST = Duration.ofHours(1);
+    private static final Duration PAUSE_AFTER_JUMP = Duration.ofHours(1);
     private static final Duration JUMP = Duration.ofMinutes(10);
 
     private final LocalStore store;
@@ -29,16 +29,16 @@ public final class Housekeeping implements AutoCloseable {
     private final Executor io;
     private long maintained;
 
-    /// The wall clock less the steady one, when it was last believed.
+    /// Wall time minus monotonic time, when the clock was last trusted.
     private Duration offset;
 
-    private long doubtedSince;
-    private boolean doubted;
+    private long jumpedAt;
+    private boolean clockJumped;
     private boolean closed;
-    private String told = "";
+    private String lastError = "";
 
-    /// Why `maintain` failed the last time. Belongs to whoever works, one after the other.
-    private String neglected = "";
+    /// The last error of `maintain`. Only one task at a time accesses it.
+    private String maintenanceError = "";
 
     private Housekeeping(LocalStore store, EventLoop loop, Executor io) {
         this.store = store;
@@ -48,24 +48,24 @@ public final class Housekeeping implements AutoCloseable {
         this.offset = offset();
     }
 
-    /// Starts.
+    /// Starts the periodic tasks.
     ///
-    /// @param io runs what may block
+    /// @param io runs the blocking work
     public static Housekeeping start(LocalStore store, EventLoop loop, Executor io) {
         var housekeeping = new Housekeeping(store, loop, io);
-        loop.after(SYNC, housekeeping::beat);
+        loop.after(SYNC, housekeeping::tick);
         return housekeeping;
     }
 
-    private void beat() {
+    private void tick() {
         if (closed) {
             return;
         }
         Instant now = loop.now();
-        long steady = loop.monotonicNanos();
-        boolean due = steady - maintained >= MAINTAIN.toNanos() && isBelieved(steady);
+        long monotonic = loop.monotonicNanos();
+        boolean due = monotonic - maintained >= MAINTAIN.toNanos() && isClockTrusted(monotonic);
         if (due) {
-            maintained = steady;
+            maintained = monotonic;
         }
         io.execute(() -> {
             String failure = work(due, now);
@@ -79,26 +79,26 @@ public final class Housekeeping implements AutoCloseable {
                 .minusNanos(loop.monotonicNanos());
     }
 
-    private boolean isBelieved(long steady) {
+    private boolean isClockTrusted(long monotonic) {
         Duration offsetNow = offset();
         boolean ahead = offsetNow.minus(offset).compareTo(JUMP) > 0;
-        if (ahead && !doubted) {
-            doubtedSince = steady;
+        if (ahead && !clockJumped) {
+            jumpedAt = monotonic;
         }
-        doubted = ahead && steady - doubtedSince < DISTRUST.toNanos();
-        if (!doubted) {
+        clockJumped = ahead && monotonic - jumpedAt < PAUSE_AFTER_JUMP.toNanos();
+        if (!clockJumped) {
             offset = offsetNow;
         }
-        return !doubted;
+        return !clockJumped;
     }
 
     private String work(boolean maintain, Instant now) {
         try {
             store.sync();
             if (maintain) {
-                neglected = maintained(now);
+                maintenanceError = maintained(now);
             }
-            return neglected;
+            return maintenanceError;
         } catch (IOException | RuntimeException e) {
             return String.valueOf(e);
         }
@@ -114,20 +114,20 @@ public final class Housekeeping implements AutoCloseable {
     }
 
     private void done(String failure) {
-        if (!failure.equals(told)) {
-            told = failure;
+        if (!failure.equals(lastError)) {
+            lastError = failure;
             if (failure.isEmpty()) {
-                LOG.info("The store can be kept in order again");
+                LOG.info("TSDB maintenance has recovered");
             } else {
-                LOG.atError().addKeyValue("why", failure).log("The store cannot be kept in order");
+                LOG.atError().addKeyValue("why", failure).log("TSDB maintenance failed");
             }
         }
         if (!closed) {
-            loop.after(SYNC, this::beat);
+            loop.after(SYNC, this::tick);
         }
     }
 
-    /// Begins nothing any more.
+    /// Stops scheduling tasks.
     @Override
     public void close() {
         loop.execute(() -> closed = true);

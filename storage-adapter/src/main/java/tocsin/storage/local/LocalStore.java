@@ -40,34 +40,34 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// The embedded time-series store. Open it with `open`, hand it to rules as both source and sink,
-/// to remote write through `batch`, call `sync` every second or so and `maintain` every minute, and
-/// close it last.
+/// The embedded time series store. Rules use it as a source and a sink, and remote write uses
+/// `batch`. Call `sync` about every second and `maintain` every minute.
 ///
-/// What was answered with success survives the death of the process at any moment.
+/// An acknowledged write survives a process crash.
 public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalStore.class);
 
     private final Logs logs;
     private final Head head;
     private final Blocks blocks;
-    private final Keeper keeper;
+    private final Compactor compactor;
 
     private final StoreReplica replica;
 
-    private LocalStore(Logs logs, Head head, Blocks blocks, Keeper keeper, StoreReplica replica) {
+    private LocalStore(
+            Logs logs, Head head, Blocks blocks, Compactor compactor, StoreReplica replica) {
         this.replica = replica;
         this.logs = logs;
         this.head = head;
         this.blocks = blocks;
-        this.keeper = keeper;
+        this.compactor = compactor;
     }
 
-    /// Opens the store of a folder and reads its log.
+    /// Opens a store and replays its WAL.
     ///
-    /// @param random names blocks
+    /// @param random generates block names
     /// @throws tocsin.durable.NewerFormatException if a file has a newer format
-    /// @throws IOException when the folder cannot be read or written
+    /// @throws IOException if the directory cannot be read or written
     public static LocalStore open(
             StoreSettings settings, PrometheusRegistry registry, RandomGenerator random)
             throws IOException {
@@ -87,18 +87,19 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         BlockFolders.sweep(settings.folder());
         blocks.load();
         bounds.refuseBefore(blocks.end());
-        var images = new Images(settings.folder(), head, logs);
+        var snapshots = new HeadSnapshots(settings.folder(), head, logs);
         try {
-            replay(settings.folder(), images, head);
+            replay(settings.folder(), snapshots, head);
         } catch (IOException e) {
             try (logs;
                     SealedChunks _ = head.sealed()) {
                 throw e;
             }
         }
-        var keeper = new Keeper(settings, head, blocks, logs, images, random);
-        var replica = new StoreReplica(settings, head.replica(), blocks, keeper, images.exists());
-        return new LocalStore(logs, head, blocks, keeper, replica);
+        var compactor = new Compactor(settings, head, blocks, logs, snapshots, random);
+        var replica =
+                new StoreReplica(settings, head.replica(), blocks, compactor, snapshots.exists());
+        return new LocalStore(logs, head, blocks, compactor, replica);
     }
 
     /// Returns the operations that replication needs.
@@ -116,18 +117,17 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         Logs.checkFormat(folder, new HeadImage(folder).checkFormat());
     }
 
-    private static void replay(Path folder, Images images, Head head) throws IOException {
-        Replay replay = images.read();
+    private static void replay(Path folder, HeadSnapshots snapshots, Head head) throws IOException {
+        Replay replay = snapshots.read();
         LOG.atInfo()
                 .addKeyValue("folder", folder)
                 .addKeyValue("series", head.seriesCount())
                 .addKeyValue("samples", replay.samplesRead())
                 .addKeyValue("samplesOfUnknownSeries", replay.unknown())
-                .log("Log read");
+                .log("WAL replay completed");
     }
 
-    /// Begins a batch of samples from outside, for one thread. What is committed without an
-    /// exception is kept.
+    /// Begins a batch of a client's samples, for one thread.
     public Batch batch() {
         return head.batch();
     }
@@ -160,7 +160,7 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         return Optional.of(values);
     }
 
-    /// How many series there are now.
+    /// The number of series in the head.
     public int seriesCount() {
         return head.seriesCount();
     }
@@ -170,8 +170,7 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         return new StoreSelector(head.select(matchers), blocks, matchers);
     }
 
-    /// The sink of what a member writes itself, at this moment: it moves no bound for what comes
-    /// from outside.
+    /// The sink for rule results. They do not move the bound for clients' samples.
     public SampleSink own(InstantSource clock) {
         return samples ->
                 append(head.ownBatch(clock.millis(), originOfRuleOutput(samples)), samples);
@@ -232,45 +231,39 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         };
     }
 
-    /// Makes what was written survive the machine too. Call it every second or so.
-    ///
-    /// @throws IOException when the disk fails
+    /// Syncs the WAL to disk. Call it about every second.
     public void sync() throws IOException {
         logs.sync();
     }
 
-    /// Writes complete ranges of the head to blocks, shortens the log, merges blocks, and deletes
-    /// what is older than the retention. Call it every minute or so, from one thread; it may take
-    /// long.
+    /// Writes complete ranges to blocks, truncates the WAL, compacts blocks and applies retention.
+    /// Call it about every minute, from one thread; it may take long.
     ///
-    /// @throws IOException when the disk fails; it is tried again with the next call
+    /// @throws IOException if the disk fails; the next call retries
     public void maintain(Instant now) throws IOException {
-        keeper.maintain(now);
+        compactor.maintain(now);
     }
 
-    /// Deletes the samples of a range, both ends included, of the series that match. Safe when this
-    /// returns; the room is given back when their blocks are written anew.
+    /// Durably deletes an inclusive range from the matching series, on this member only. Space is
+    /// freed when their blocks are rewritten.
     ///
-    /// @return of how many series of the head and of blocks something was deleted
-    /// @throws IOException when the disk fails; some of it is deleted then
+    /// @return the number of head and block series affected
+    /// @throws IOException if the disk fails; the deletion may be partial
     public int delete(List<Matcher> matchers, long from, long to) throws IOException {
-        return keeper.delete(matchers, new Deletion(from, to));
+        return compactor.delete(matchers, new Deletion(from, to));
     }
 
-    /// Writes all blocks anew of which something was deleted.
-    ///
-    /// @throws IOException when the disk fails
+    /// Rewrites all blocks that have tombstones.
     public void cleanTombstones(Instant now) throws IOException {
-        keeper.cleanTombstones(now);
+        compactor.cleanTombstones(now);
     }
 
-    /// Puts all blocks, and the head as blocks, into a folder of its own below `snapshots`.
+    /// Creates a snapshot of the blocks in a new directory under `snapshots`.
     ///
-    /// @param withHead whether samples count that are in no block yet
-    /// @return the name of the folder
-    /// @throws IOException when the disk fails
+    /// @param withHead whether to include the head, as blocks
+    /// @return the name of the directory
     public String snapshot(boolean withHead, Instant now) throws IOException {
-        return keeper.snapshot(withHead, now);
+        return compactor.snapshot(withHead, now);
     }
 
     /// The newest exemplars.
@@ -278,21 +271,19 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         return head.exemplars();
     }
 
-    /// What the blocks say of themselves, the oldest first.
+    /// The metadata of all blocks, oldest first.
     public List<BlockMeta> blocks() {
         return blocks.all().stream().map(Block::meta).toList();
     }
 
-    /// Makes the next start short.
-    void saveImage() {
-        keeper.saveImage();
+    void saveSnapshot() {
+        compactor.saveSnapshot();
     }
 
-    /// Writes what waits, makes the next start short and closes the log. Nothing may be appended
-    /// any more.
+    /// Writes a head snapshot and closes the WAL. Nothing may be appended afterwards.
     @Override
     public void close() throws IOException {
-        saveImage();
+        saveSnapshot();
         try (SealedChunks _ = head.sealed()) {
             logs.close();
         }

@@ -15,8 +15,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 
-/// The two logs of a store, as upstream has them: `wal` for what comes in order, and `wbl` for what
-/// comes late, where it is kept until its own blocks are written.
+/// The two logs of a store, as in Prometheus: `wal`, and `wbl` for out-of-order samples.
 final class Logs implements AutoCloseable {
     private static final int SEGMENT = 128 << 20;
 
@@ -51,8 +50,8 @@ final class Logs implements AutoCloseable {
             wal.sync();
         }
 
-        void shorten(int segment, LongPredicate living, long from) throws IOException {
-            new Checkpoint(folder, metrics).write(segment, living, from);
+        void shorten(int segment, LongPredicate live, long from) throws IOException {
+            new Checkpoint(folder, metrics).write(segment, live, from);
         }
     }
 
@@ -77,14 +76,14 @@ final class Logs implements AutoCloseable {
         return new Head.Logs(main.wal(), late.wal());
     }
 
-    /// Reads all, or what is behind an image of the head.
+    /// Replays both logs, from the end of a snapshot if there is one.
     void replay(Replay into, Optional<Ends> from) throws IOException {
         main.replay(into, from.map(Ends::main));
         late.replay(into.late(), from.map(Ends::late));
     }
 
-    /// Whether nothing is missing behind these ends.
-    boolean goOnFrom(Ends ends) {
+    /// Whether all segments from these on exist.
+    boolean continueFrom(Ends ends) {
         try {
             return main.reader().goesOnFrom(ends.main()) && late.reader().goesOnFrom(ends.late());
         } catch (IOException e) {
@@ -92,27 +91,26 @@ final class Logs implements AutoCloseable {
         }
     }
 
-    /// The bytes written to both behind these ends.
+    /// The total size of the segments from these on.
     long bytesFrom(Ends ends) throws IOException {
         return main.bytesFrom(ends.main()) + late.bytesFrom(ends.late());
     }
 
-    /// Ends the segments, so that what is in them can be dropped later.
+    /// Starts new segments, so that the current ones can be checkpointed.
     Ends endSegments() throws IOException {
         return new Ends(main.wal().endSegment(), late.wal().endSegment());
     }
 
-    /// Drops what was written elsewhere.
+    /// Replaces the segments before `ends` with checkpoints.
     ///
-    /// @param ends up to where
-    /// @param living whether a series is to be kept
+    /// @param live tests whether to keep a series
     /// @param from the oldest sample to keep
-    void shorten(Ends ends, LongPredicate living, long from) throws IOException {
-        main.shorten(ends.main(), living, from);
-        late.shorten(ends.late(), living, from);
+    void shorten(Ends ends, LongPredicate live, long from) throws IOException {
+        main.shorten(ends.main(), live, from);
+        late.shorten(ends.late(), live, from);
     }
 
-    /// Makes everything that was appended survive the machine.
+    /// Flushes and syncs both logs.
     void settle() throws IOException {
         main.settle();
         late.settle();

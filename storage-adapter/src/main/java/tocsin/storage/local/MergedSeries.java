@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// One series whose samples stand in several places: blocks, the oldest first, and the head.
+/// A series whose samples are spread over blocks, oldest first, and the head.
 final class MergedSeries implements Series, ChunkedSeries {
     private final Labels labels;
     private volatile List<Series> parts = List.of();

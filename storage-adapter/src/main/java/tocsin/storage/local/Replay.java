@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Fills the head from the log.
+/// Replays WAL records into the head.
 final class Replay implements WalVisitor {
     private static final int DENSE = 1 << 26;
 
@@ -28,7 +28,7 @@ final class Replay implements WalVisitor {
     private @Nullable MemSeries[] dense = new MemSeries[1024];
     private final Map<Long, MemSeries> sparse = new HashMap<>();
 
-    /// Up to where an image of the head has the samples of a series, by its number.
+    /// By series id, the last timestamp that the snapshot restored.
     private long[] held = {};
 
     private long seriesRead;
@@ -48,7 +48,7 @@ final class Replay implements WalVisitor {
         know(ref, head.restore(ref, labels));
     }
 
-    /// A series that an image of the head had: what the log repeats of it is passed over.
+    /// Registers a series from the snapshot, so that its samples in the WAL are not added twice.
     void resumed(MemSeries series, long end) {
         know(series.id(), series);
         if (series.id() < DENSE) {
@@ -81,7 +81,7 @@ final class Replay implements WalVisitor {
         return series;
     }
 
-    /// The series of a sample; null when there is none, or when it has the sample.
+    /// Returns the sample's series, or null if it is unknown or already has the sample.
     private @Nullable MemSeries lacking(long ref, long timestamp) {
         samplesRead++;
         boolean isHeld =
@@ -123,7 +123,7 @@ final class Replay implements WalVisitor {
             return;
         }
         if (ref >= 0 && ref < held.length) {
-            // Samples deleted may have been sent anew.
+            // Deleted samples may have been sent again.
             held[(int) ref] = Long.MIN_VALUE;
         }
         var deletion = new Deletion(minTime, maxTime);
@@ -142,13 +142,13 @@ final class Replay implements WalVisitor {
         }
     }
 
-    /// Goes on with the log of late samples.
+    /// Switches to the out-of-order log.
     Replay late() {
         window = late;
         return this;
     }
 
-    /// Ends the reading, and tells the head what it holds.
+    /// Finishes the replay and updates the head's bounds.
     void done() {
         for (Window each : List.of(inOrder, late)) {
             each.close();
@@ -164,7 +164,7 @@ final class Replay implements WalVisitor {
         return samplesRead;
     }
 
-    /// Samples of series that no record explains.
+    /// The number of samples without a series record.
     long unknown() {
         return unknown;
     }

@@ -13,19 +13,19 @@ public final class StoreReplica {
     private final StoreSettings settings;
     private final HeadReplica head;
     private final Blocks blocks;
-    private final Keeper keeper;
+    private final Compactor compactor;
     private final boolean startedFromSnapshot;
 
     StoreReplica(
             StoreSettings settings,
             HeadReplica head,
             Blocks blocks,
-            Keeper keeper,
+            Compactor compactor,
             boolean startedFromSnapshot) {
         this.settings = settings;
         this.head = head;
         this.blocks = blocks;
-        this.keeper = keeper;
+        this.compactor = compactor;
         this.startedFromSnapshot = startedFromSnapshot;
     }
 
@@ -46,18 +46,18 @@ public final class StoreReplica {
 
     /// Moves all samples before `end` from the head to blocks.
     public void flushHead(long end, Instant now) throws IOException {
-        keeper.flushHead(end, now);
+        compactor.flushHead(end, now);
     }
 
     /// Moves a downloaded block into the store. It must end no later than [HeadReplica#start],
     /// because a restart skips the WAL up to the end of the newest block.
     public void install(Path downloaded) throws IOException {
-        keeper.install(downloaded);
+        compactor.install(downloaded);
     }
 
     /// Tries to persist what [HeadReplica#merge] added, and returns whether that succeeded.
     public boolean snapshotHead() {
-        return keeper.tryWriteImage();
+        return compactor.tryWriteSnapshot();
     }
 
     /// If false, the head lacks what an earlier process added with [HeadReplica#merge].

@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// A standing selection in the head and the blocks. As long as the head knows no other series and
-/// the range touches the same blocks, the same selection comes back.
+/// A cached selection over the head and the blocks. It returns the same instance while the matching
+/// head series and the overlapping blocks are unchanged.
 final class StoreSelector implements Selector {
-    /// What a series of the selection is worth, in samples read.
+    /// The cost of one selected series, in samples read.
     private static final long SERIES = 30;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -55,26 +55,26 @@ final class StoreSelector implements Selector {
         lock.lock();
         try {
             List<Block> touched = blocks.overlapping(fromExclusive, toInclusive);
-            List<MemSeries> living = head.series(patience);
-            return touched.isEmpty() ? headOnly(living) : merged(living, touched, patience);
+            List<MemSeries> live = head.series(patience);
+            return touched.isEmpty() ? headOnly(live) : merged(live, touched, patience);
         } finally {
             lock.unlock();
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // The head gives the same list while it holds.
-    private Selection headOnly(List<MemSeries> living) {
-        if (living != headOnly) {
-            headOnly = living;
-            headSelection = new Selection(Collections.unmodifiableList(living), List.of());
+    @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same list.
+    private Selection headOnly(List<MemSeries> live) {
+        if (live != headOnly) {
+            headOnly = live;
+            headSelection = new Selection(Collections.unmodifiableList(live), List.of());
         }
         return headSelection;
     }
 
-    @SuppressWarnings("ReferenceEquality") // The head gives the same list while it holds.
-    private Selection merged(List<MemSeries> living, List<Block> touched, Patience patience)
+    @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same list.
+    private Selection merged(List<MemSeries> live, List<Block> touched, Patience patience)
             throws SourceException {
-        if (living == mergedHead && touched.equals(mergedBlocks)) {
+        if (live == mergedHead && touched.equals(mergedBlocks)) {
             return mergedSelection;
         }
         var searched = new HashMap<Block, List<BlockSeries>>();
@@ -85,24 +85,24 @@ final class StoreSelector implements Selector {
             searched.put(block, of);
             places.add(of);
         }
-        places.add(living);
-        List<ByLabels.Joined> joined = ByLabels.join(places, patience);
+        places.add(live);
+        List<SeriesJoin.Joined> joined = SeriesJoin.join(places, patience);
         var series = new ArrayList<MergedSeries>(joined.size());
         Map<Labels, MergedSeries> next = HashMap.newHashMap(joined.size());
-        for (ByLabels.Joined one : joined) {
+        for (SeriesJoin.Joined one : joined) {
             patience.spend(SERIES);
             MergedSeries before = known.get(one.labels());
             MergedSeries same = before == null ? new MergedSeries(one.labels()) : before;
             next.put(one.labels(), same);
             series.add(same);
         }
-        // From here on nothing can fail: the series that are known already change.
+        // Existing series are modified only now, when nothing can fail any more.
         for (int i = 0; i < joined.size(); i++) {
             series.get(i).parts(joined.get(i).parts());
         }
         known = next;
         found = searched;
-        mergedHead = living;
+        mergedHead = live;
         mergedBlocks = touched;
         mergedSelection = new Selection(Collections.unmodifiableList(series), List.of());
         return mergedSelection;

@@ -5,16 +5,16 @@ import tocsin.storage.head.SeriesLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// How the embedded store behaves.
+/// The settings of the embedded store.
 ///
-/// @param folder where everything stands; made when it is not there
+/// @param folder the data directory, created if missing
 /// @param retention how long samples are kept
-/// @param retentionBytes how large all blocks together may be; 0 for no limit
-/// @param blockRange how much time a block of the smallest kind covers; upstream's 2 h
-/// @param lateWindow how far behind the newest sample of all a sample of a series may come late
-/// @param syncBeforeAnswer whether an answer waits for fsync; see `WalSettings`
-/// @param mostExemplars kept in memory; 0 for none
-/// @param limits what series may be and how many
+/// @param retentionBytes the limit on the total size of blocks; 0 for none
+/// @param blockRange the duration of the smallest blocks
+/// @param lateWindow the out-of-order window
+/// @param syncBeforeAnswer whether a write waits for fsync; see `WalSettings`
+/// @param mostExemplars the number of exemplars kept in memory
+/// @param limits the limits on series
 public record StoreSettings(
         Path folder,
         Duration retention,
@@ -26,7 +26,7 @@ public record StoreSettings(
         SeriesLimits limits) {
     private static final int EXEMPLARS = 100_000;
 
-    /// Upstream's defaults: 15 days, blocks of two hours, nothing late.
+    /// Prometheus's defaults: 15 days, two-hour blocks and no out-of-order window.
     public static StoreSettings of(Path folder) {
         return new StoreSettings(
                 folder,
@@ -39,21 +39,25 @@ public record StoreSettings(
                 SeriesLimits.DEFAULT);
     }
 
-    /// Refuses what cannot work.
+    /// Validates the settings.
     public StoreSettings {
         if (blockRange.toMillis() < 60_000) {
-            throw new IllegalArgumentException("blocks of " + blockRange + ", at least a minute");
+            throw new IllegalArgumentException(
+                    "invalid block range " + blockRange + ", expected at least a minute");
         }
         if (mostExemplars < 0) {
             throw new IllegalArgumentException(mostExemplars + " exemplars");
         }
         if (lateWindow.isNegative() || retention.isNegative() || retention.isZero()) {
             throw new IllegalArgumentException(
-                    "retention " + retention + " and late window " + lateWindow);
+                    "retention "
+                            + retention
+                            + " must be positive, and the out-of-order window must not be negative: "
+                            + lateWindow);
         }
     }
 
-    /// With another retention.
+    /// Returns a copy with another retention time and size.
     public StoreSettings withRetention(Duration time, long bytes) {
         return new StoreSettings(
                 folder,
@@ -66,12 +70,12 @@ public record StoreSettings(
                 limits);
     }
 
-    /// With another retention by time.
+    /// Returns a copy with another retention time.
     public StoreSettings withRetention(Duration other) {
         return withRetention(other, retentionBytes);
     }
 
-    /// With another window for late samples.
+    /// Returns a copy with another out-of-order window.
     public StoreSettings withLateWindow(Duration other) {
         return new StoreSettings(
                 folder,
@@ -84,8 +88,8 @@ public record StoreSettings(
                 limits);
     }
 
-    /// With room for another number of exemplars.
-    public StoreSettings withExemplars(int most) {
+    /// Returns a copy with another exemplar capacity.
+    public StoreSettings withExemplars(int limit) {
         return new StoreSettings(
                 folder,
                 retention,
@@ -93,11 +97,11 @@ public record StoreSettings(
                 blockRange,
                 lateWindow,
                 syncBeforeAnswer,
-                most,
+                limit,
                 limits);
     }
 
-    /// With other limits.
+    /// Returns a copy with other limits.
     public StoreSettings withLimits(SeriesLimits other) {
         return new StoreSettings(
                 folder,

@@ -1,4 +1,4 @@
-/// The embedded store: one folder, opened once.
+/// The embedded store, which combines the head, the WAL and the blocks.
 @NullMarked
 package tocsin.storage.local;
 

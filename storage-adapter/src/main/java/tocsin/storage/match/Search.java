@@ -8,12 +8,12 @@ import tocsin.promql.source.Patience;
 import java.util.Comparator;
 import java.util.List;
 
-/// Finds the series that pass all tests: sets of those that demand a label are intersected, then
-/// what the others exclude is taken away.
+/// Evaluates matchers on an index. It intersects the postings of matchers that require their label,
+/// then subtracts what the others exclude.
 public final class Search {
     private Search() {}
 
-    /// The series that pass all tests, in a bitmap of the caller's.
+    /// Returns a new bitmap of the matching series.
     public static RoaringBitmap matching(
             SearchableIndex index, List<ValueTest> tests, Patience patience) {
         RoaringBitmap result = null;
@@ -43,7 +43,7 @@ public final class Search {
         return left;
     }
 
-    /// Those that name their values come before those that have to ask each value.
+    /// Puts matchers with literal values before those that must scan all values.
     private static List<ValueTest> bestFirst(List<ValueTest> tests) {
         return tests.stream().sorted(Comparator.comparing(test -> test.words() == null)).toList();
     }

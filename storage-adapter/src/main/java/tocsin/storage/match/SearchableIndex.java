@@ -4,7 +4,7 @@ import org.roaringbitmap.RoaringBitmap;
 
 import tocsin.promql.source.Patience;
 
-/// An index of series by number, as far as a search needs one. Bitmaps it gives are not written to.
+/// The index operations that a search needs. Returned bitmaps must not be modified.
 public interface SearchableIndex {
     /// All series.
     RoaringBitmap all();
@@ -12,18 +12,16 @@ public interface SearchableIndex {
     /// The series that have a label, whatever its value.
     RoaringBitmap having(String name);
 
-    /// How many values a label has that would have to be tested; 0 when the labels of a series are
-    /// not at hand, so that testing values is all there is.
+    /// The number of values of a label; 0 if [#value] is not supported.
     default int valuesToTest(String name) {
         return 0;
     }
 
-    /// The value that a series has of a label, empty for none. Asked only where `valuesToTest` is
-    /// not 0.
+    /// Returns a series' value for a label, or the empty string.
     default String value(int series, String name) {
-        throw new UnsupportedOperationException("the labels of series are not at hand");
+        throw new UnsupportedOperationException("this index cannot look up a series' labels");
     }
 
-    /// Adds the series whose value of the label the positive form of the test names.
+    /// Adds the series that match the test, ignoring its negation.
     void addNamed(ValueTest test, RoaringBitmap into, Patience patience);
 }

@@ -10,10 +10,10 @@ import tocsin.labels.RegexShape;
 import java.util.List;
 import java.util.Set;
 
-/// A matcher made ready to be asked of many values: it knows the values it can name, and runs its
-/// expression only where nothing cheaper decides.
+/// A matcher prepared for testing many values. It runs its regular expression only if literals and
+/// prefixes do not decide.
 public final class ValueTest {
-    /// What testing a value is worth, in samples read.
+    /// The cost of testing one value, in samples read.
     public static final long WORK = 50;
 
     private final Matcher matcher;
@@ -31,7 +31,7 @@ public final class ValueTest {
         matchesAbsent = matcher.matches("");
     }
 
-    /// Tests of all matchers.
+    /// Prepares several matchers.
     public static List<ValueTest> of(List<Matcher> matchers) {
         return matchers.stream().map(ValueTest::new).toList();
     }
@@ -46,7 +46,7 @@ public final class ValueTest {
         return true;
     }
 
-    /// The label it looks at.
+    /// The label name.
     public String name() {
         return matcher.name();
     }
@@ -61,12 +61,12 @@ public final class ValueTest {
         return matchesAbsent;
     }
 
-    /// The values that its positive form names, when they can be listed.
+    /// The literal values that match, ignoring negation; null if they cannot be listed.
     public @Nullable Set<String> words() {
         return shape.words();
     }
 
-    /// Whether its positive form passes every value that is not empty.
+    /// Whether every non-empty value matches, ignoring negation.
     public boolean namesEverything() {
         return regex
                 && shape.words() == null
@@ -74,7 +74,7 @@ public final class ValueTest {
                 && shape.rest() != RegexShape.Rest.EXPRESSION;
     }
 
-    /// Whether its positive form passes a value.
+    /// Whether a value matches, ignoring negation.
     public boolean names(String value) {
         Set<String> words = shape.words();
         if (words != null) {
@@ -90,7 +90,7 @@ public final class ValueTest {
         };
     }
 
-    /// Whether it passes a value; give the empty string for none.
+    /// Whether a value matches. A missing label is the empty string.
     public boolean passes(String value) {
         return names(value) != negative;
     }

@@ -1,4 +1,4 @@
-/// What a matcher asks of an index: the values it names, or a test on each value.
+/// Evaluates label matchers on an inverted index.
 @NullMarked
 package tocsin.storage.match;
 

@@ -2,11 +2,11 @@ package tocsin.storage.openmetrics;
 
 import java.io.IOException;
 
-/// Text that is no OpenMetrics, with the line where it is not.
+/// A syntax error in OpenMetrics text.
 public final class OpenMetricsException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /// What is wrong, and where.
+    /// Creates an error for a line.
     public OpenMetricsException(long line, String message) {
         super("line " + line + ": " + message);
     }

@@ -20,19 +20,18 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// Makes blocks of the samples in an OpenMetrics file, each with its own timestamp, in any order.
-/// The file is read once to see what is in it, and then once for every few million samples, so that
-/// memory does not grow with it.
+/// Writes the timestamped samples of an OpenMetrics file to blocks; they may be in any order. To
+/// bound memory, it scans the file once and then rereads it for every few million samples.
 public final class OpenMetricsImport {
     /// Samples held at once: about 100 MB.
-    private static final long MOST_SAMPLES = 5_000_000;
+    private static final long MAX_SAMPLES = 5_000_000;
 
     private final Path file;
     private final Path folder;
     private final long rangeMillis;
     private final Labels added;
 
-    /// Samples of one series as they come.
+    /// The samples of one series, in file order.
     private static final class Column implements SeriesBlock.Samples {
         private long[] timestamps = new long[8];
         private double[] values = new double[8];
@@ -68,10 +67,10 @@ public final class OpenMetricsImport {
         }
     }
 
-    /// An import.
+    /// Prepares an import.
     ///
-    /// @param rangeMillis that a block covers
-    /// @param added labels that every series gets
+    /// @param rangeMillis the duration of each block
+    /// @param added labels to add to every series
     public OpenMetricsImport(Path file, Path folder, long rangeMillis, Labels added) {
         this.file = file;
         this.folder = folder;
@@ -81,10 +80,10 @@ public final class OpenMetricsImport {
 
     /// Writes the blocks.
     ///
-    /// @param now and `random` name them
-    /// @param written told of each block when it is whole
-    /// @return how many samples there were
-    /// @throws OpenMetricsException when the file is no OpenMetrics; nothing was written then
+    /// @param now used with `random` to name them
+    /// @param written called for each finished block
+    /// @return the number of samples
+    /// @throws OpenMetricsException if the file is invalid; nothing is written then
     public long run(Instant now, RandomGenerator random, Consumer<BlockMeta> written)
             throws IOException {
         NavigableMap<Long, Long> counts = new TreeMap<>();
@@ -96,7 +95,7 @@ public final class OpenMetricsImport {
             long end = first;
             long held = 0;
             while (!counts.isEmpty()
-                    && (held == 0 || held + counts.firstEntry().getValue() <= MOST_SAMPLES)) {
+                    && (held == 0 || held + counts.firstEntry().getValue() <= MAX_SAMPLES)) {
                 var next = counts.pollFirstEntry();
                 held += next.getValue();
                 end = next.getKey() + rangeMillis;
@@ -113,24 +112,24 @@ public final class OpenMetricsImport {
         return Math.floorDiv(timestamp, rangeMillis) * rangeMillis;
     }
 
-    /// Takes a sample.
+    /// Receives parsed samples.
     private interface Taker {
         void take(Sample sample);
     }
 
-    private void each(Taker taker) throws IOException {
+    private void each(Taker consumer) throws IOException {
         try (BufferedReader in = Files.newBufferedReader(file)) {
             boolean ended = false;
             long number = 0;
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 number++;
                 if (ended) {
-                    throw new OpenMetricsException(number, "something stands behind # EOF");
+                    throw new OpenMetricsException(number, "unexpected data after # EOF");
                 }
                 if (line.startsWith("#")) {
                     ended = line.equals("# EOF");
                 } else if (!line.isBlank()) {
-                    taker.take(SampleLine.read(line, number));
+                    consumer.take(SampleLine.read(line, number));
                 }
             }
             if (!ended) {

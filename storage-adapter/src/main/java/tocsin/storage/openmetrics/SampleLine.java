@@ -8,8 +8,8 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/// One line with a sample: `name{label="value"} 1.5 1700000000.123 # {trace="x"} 1`. What stands
-/// behind the `#` is an exemplar, which blocks have no place for.
+/// Parses a line such as `name{label="value"} 1.5 1700000000.123 # {trace="x"} 1`. The exemplar
+/// after `#` is ignored, because blocks cannot store it.
 final class SampleLine {
     private final String text;
     private final long line;
@@ -20,10 +20,9 @@ final class SampleLine {
         this.line = line;
     }
 
-    /// What a line says.
+    /// A parsed sample.
     record Sample(Labels labels, long timestampMillis, double value) {}
 
-    /// Reads a line.
     static Sample read(String text, long line) throws OpenMetricsException {
         return new SampleLine(text, line).sample();
     }
@@ -53,7 +52,7 @@ final class SampleLine {
         }
         String rest = word();
         if (!rest.isEmpty() && !rest.equals("#")) {
-            throw wrong("\"" + rest + "\" behind the timestamp");
+            throw wrong("\"" + rest + "\" after the timestamp");
         }
         return new Sample(all, millis(timestamp), number(value));
     }
@@ -163,7 +162,7 @@ final class SampleLine {
                 try {
                     yield Double.parseDouble(plain);
                 } catch (NumberFormatException _) {
-                    throw wrong("\"" + word + "\" is no number");
+                    throw wrong("\"" + word + "\" is not a number");
                 }
             }
         };
@@ -176,7 +175,7 @@ final class SampleLine {
                     .setScale(0, RoundingMode.DOWN)
                     .longValueExact();
         } catch (ArithmeticException | NumberFormatException _) {
-            throw wrong("\"" + word + "\" is no timestamp in seconds");
+            throw wrong("\"" + word + "\" is not a timestamp in seconds");
         }
     }
 

@@ -1,4 +1,4 @@
-/// OpenMetrics text, made into blocks.
+/// Backfills blocks from OpenMetrics text.
 @NullMarked
 package tocsin.storage.openmetrics;
 

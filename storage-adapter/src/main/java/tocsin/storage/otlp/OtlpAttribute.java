@@ -9,11 +9,11 @@ import java.util.Base64;
 import java.util.List;
 import java.util.TreeMap;
 
-/// A name with a value, which is text here whatever it was.
+/// An attribute whose value is converted to text.
 record OtlpAttribute(String name, String text) {
-    private static final int DEEPEST = 16;
+    private static final int MAX_DEPTH = 16;
 
-    /// Reads the nested message that the input is in.
+    /// Reads the nested message that `in` has entered.
     static OtlpAttribute read(ProtoIn in) throws CorruptDataException {
         String name = "";
         String text = "";
@@ -36,8 +36,8 @@ record OtlpAttribute(String name, String text) {
 
     private static String nested(ProtoIn in, boolean inJson, int depth)
             throws CorruptDataException {
-        if (depth > DEEPEST) {
-            throw in.wrong("an attribute nested deeper than " + DEEPEST);
+        if (depth > MAX_DEPTH) {
+            throw in.wrong("an attribute nested deeper than " + MAX_DEPTH);
         }
         String text = inJson ? "null" : "";
         int outer = in.enter();
@@ -105,7 +105,7 @@ record OtlpAttribute(String name, String text) {
         return inJson ? quoted(text) : text;
     }
 
-    /// As JavaScript writes it.
+    /// Formats a number as JavaScript does.
     static String number(double value) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             return Double.isNaN(value) ? "NaN" : value > 0 ? "+Inf" : "-Inf";
@@ -120,7 +120,7 @@ record OtlpAttribute(String name, String text) {
         return plain(value);
     }
 
-    /// All digits and no exponent.
+    /// Formats a number without an exponent.
     static String plain(double value) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             return number(value);
@@ -131,7 +131,7 @@ record OtlpAttribute(String name, String text) {
         return new BigDecimal(Double.toString(value)).stripTrailingZeros().toPlainString();
     }
 
-    /// A string of JSON, with what HTML would take for its own escaped.
+    /// Quotes a JSON string, escaping HTML's special characters too.
     private static String quoted(String text) {
         var out = new StringBuilder(text.length() + 2).append('"');
         for (int i = 0; i < text.length(); i++) {

@@ -8,17 +8,16 @@ import tocsin.storage.chunk.IntHistogram;
 
 import java.util.Arrays;
 
-/// Makes native histograms of OpenTelemetry's.
+/// Converts OpenTelemetry histograms to native histograms.
 ///
-/// Bucket 0 there reaches from 1 to the base, here from the inverse of the base to 1: so indexes
-/// are one apart. A scale is what is called a schema here; one that is finer than any schema is
-/// made coarser, and each step merges two neighbours.
+/// OpenTelemetry's bucket 0 starts at 1 and Prometheus's ends there, so indexes differ by one. A
+/// scale above the highest schema is reduced by merging adjacent buckets.
 final class OtlpBuckets {
     private static final int FINEST = 8;
     private static final int COARSEST = -4;
     private static final double ZERO_THRESHOLD = 1e-128;
 
-    /// Empty buckets up to this many are written down; a longer run is a gap.
+    /// A longer run of empty buckets starts a new span.
     private static final int LONGEST_FILLED = 2;
 
     private int[] offsets = new int[8];
@@ -83,7 +82,7 @@ final class OtlpBuckets {
         var buckets = new OtlpBuckets();
         long[] counts = of.counts();
         if ((long) of.offset() + counts.length >= Integer.MAX_VALUE) {
-            throw new RefusedPointException("buckets from " + of.offset() + " on");
+            throw new RefusedPointException("bucket indexes overflow from " + of.offset() + " on");
         }
         for (int i = 0; i < counts.length; ) {
             int index = (of.offset() + i) >> down;
@@ -96,7 +95,7 @@ final class OtlpBuckets {
         return buckets;
     }
 
-    /// Adds a bucket behind all others.
+    /// Appends a bucket.
     private void add(long index, long count) {
         if (count == 0) {
             return;

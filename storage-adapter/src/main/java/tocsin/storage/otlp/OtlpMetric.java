@@ -4,10 +4,10 @@ import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.ingest.Metadata;
 
-/// A metric of a message: what it is called and what it is; its points are read in place.
+/// The description of a metric in a request. Its points are read in place.
 ///
-/// @param from where the message of its kind begins
-/// @param to where that ends
+/// @param from the start of its data message
+/// @param to the end of that message
 record OtlpMetric(
         String name,
         String description,
@@ -41,7 +41,7 @@ record OtlpMetric(
         };
     }
 
-    /// Reads the nested message that the input is in.
+    /// Reads the nested message that `in` has entered.
     static OtlpMetric read(ProtoIn in) throws CorruptDataException {
         String name = "";
         String description = "";
@@ -66,11 +66,12 @@ record OtlpMetric(
                 default -> in.skip();
             }
         }
-        return new OtlpMetric(name, description, unit, kind, false, 0, from, to).withNature(in);
+        return new OtlpMetric(name, description, unit, kind, false, 0, from, to)
+                .withTemporality(in);
     }
 
-    /// What stands behind the points, mostly, and must be known before them.
-    private OtlpMetric withNature(ProtoIn in) throws CorruptDataException {
+    /// Reads temporality and monotonicity, which usually follow the points but are needed first.
+    private OtlpMetric withTemporality(ProtoIn in) throws CorruptDataException {
         int position = in.position();
         int end = in.end();
         int temporal = 0;
@@ -97,7 +98,7 @@ record OtlpMetric(
         return kind == Kind.GAUGE && unit.equals("1");
     }
 
-    /// Upstream's number of its type.
+    /// The metric type's number in the remote write protocol.
     int type() {
         return switch (kind) {
             case GAUGE -> 2;
@@ -108,13 +109,13 @@ record OtlpMetric(
         };
     }
 
-    /// Refuses what cannot be kept as series.
+    /// Rejects a metric that cannot be stored as series.
     void check() throws RefusedPointException {
         boolean hasTemporality =
                 switch (kind) {
                     case SUM, HISTOGRAM, EXPONENTIAL -> true;
                     case GAUGE, SUMMARY -> false;
-                    case UNKNOWN -> throw new RefusedPointException("a kind that is not known");
+                    case UNKNOWN -> throw new RefusedPointException("unknown metric type");
                 };
         if (hasTemporality && temporality != CUMULATIVE) {
             throw new RefusedPointException(

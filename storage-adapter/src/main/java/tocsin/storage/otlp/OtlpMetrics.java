@@ -3,15 +3,15 @@ package tocsin.storage.otlp;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/// The instruments of OTLP.
+/// The metrics of OTLP ingestion.
 public final class OtlpMetrics {
     private final Counter stored;
     private final Counter rejected;
 
-    /// Instruments in a registry.
+    /// Registers the metrics.
     public OtlpMetrics(PrometheusRegistry registry) {
-        stored = counter(registry, "stored", "Data points of OTLP that were stored.");
-        rejected = counter(registry, "rejected", "Data points of OTLP that were refused.");
+        stored = counter(registry, "stored", "OTLP data points stored.");
+        rejected = counter(registry, "rejected", "OTLP data points rejected.");
     }
 
     private static Counter counter(PrometheusRegistry registry, String what, String help) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Names of metrics, units and labels, made from OpenTelemetry's as upstream makes them.
+/// Translates OpenTelemetry metric, unit and attribute names as Prometheus does.
 final class OtlpNames {
     private static final Map<String, String> UNITS =
             Map.ofEntries(
@@ -46,7 +46,7 @@ final class OtlpNames {
 
     private final OtlpTranslation rules;
 
-    /// A unit as words: what is measured, and what it is divided by, with `per_` before it.
+    /// A unit's numerator, and its denominator with the prefix `per_`.
     private record Unit(String main, String per) {
         static Unit of(String unit) {
             int slash = unit.indexOf('/');
@@ -56,7 +56,7 @@ final class OtlpNames {
             return new Unit(isWord(main) ? UNITS.getOrDefault(main, main) : "", time);
         }
 
-        /// Annotations in braces are for people.
+        /// Annotations in braces are not part of the unit.
         private static boolean isWord(String text) {
             return !text.isEmpty() && text.indexOf('{') < 0 && text.indexOf('}') < 0;
         }
@@ -76,7 +76,7 @@ final class OtlpNames {
         this.rules = rules;
     }
 
-    /// The name of a metric, without what its parts (buckets, sum, count) have at their ends.
+    /// The metric name, without a `_bucket`, `_sum` or `_count` suffix.
     String metric(OtlpMetric metric) throws RefusedPointException {
         String name = metric.name();
         if (!rules.escapesNames()) {
@@ -93,12 +93,12 @@ final class OtlpNames {
         String made = String.join("_", words);
         String legal = startsWithDigit(made) ? "_" + made : made;
         if (legal.isEmpty() || (!legal.equals(name) && legal.chars().allMatch(c -> c == '_'))) {
-            throw new RefusedPointException("no name is left of it in letters and digits");
+            throw new RefusedPointException("the name has no letters or digits");
         }
         return legal;
     }
 
-    /// The unit of a metric, as metadata tells it.
+    /// The unit for the metric's metadata.
     String unit(OtlpMetric metric) {
         Unit plain = Unit.of(metric.unit());
         Unit unit = rules.escapesNames() ? plain.escaped() : plain;
@@ -141,7 +141,7 @@ final class OtlpNames {
         words.add(word);
     }
 
-    /// With all characters kept, endings that are there already are not put twice.
+    /// Adds the missing suffixes to an unescaped name.
     private static String suffixed(OtlpMetric metric) {
         String name = metric.name();
         Unit unit = Unit.of(metric.unit());
@@ -163,7 +163,7 @@ final class OtlpNames {
                 + (metric.isRatio() ? "_ratio" : "");
     }
 
-    /// A word at the end goes with the character before it.
+    /// Removes a suffix and its separator.
     private static String withoutWord(String name, String word) {
         return name.endsWith(word) && name.length() > word.length() + 1
                 ? name.substring(0, name.length() - word.length() - 1)
@@ -192,7 +192,7 @@ final class OtlpNames {
         }
         if (!legal.equals(attribute) && legal.chars().allMatch(c -> c == '_')) {
             throw new RefusedPointException(
-                    "attribute \"" + attribute + "\": no name is left of it in letters and digits");
+                    "attribute \"" + attribute + "\": the name has no letters or digits");
         }
         boolean single = legal.startsWith("_") && !legal.startsWith("__");
         return single && rules.prefixesUnderscore() ? "key" + legal : legal;

@@ -2,20 +2,20 @@ package tocsin.storage.otlp;
 
 import tocsin.storage.codec.ProtoOut;
 
-/// What became of a request.
+/// The result of an OTLP request.
 public sealed interface OtlpOutcome {
     /// The code of a `google.rpc.Status` for a request that cannot be read.
     int INVALID_ARGUMENT = 3;
 
-    /// The code of a `google.rpc.Status` for trouble that passes.
+    /// The code of a `google.rpc.Status` for a temporary failure.
     int UNAVAILABLE = 14;
 
-    /// It was read.
+    /// The request was decoded.
     ///
-    /// @param rejected data points that were not stored, which must not be sent again
-    /// @param why empty when none was
+    /// @param rejected the number of points not stored, which must not be retried
+    /// @param why the reasons; empty if all were stored
     record Read(long rejected, String why) implements OtlpOutcome {
-        /// The answer: an `ExportMetricsServiceResponse`, empty when all is well.
+        /// Encodes the `ExportMetricsServiceResponse`, which is empty on full success.
         public byte[] answer() {
             var answer = new ProtoOut(64 + why.length());
             if (rejected > 0) {
@@ -26,13 +26,13 @@ public sealed interface OtlpOutcome {
         }
     }
 
-    /// It cannot be read, at least from some place on; what stood before it is stored.
+    /// The request is malformed. Points before the fault were stored.
     record Unreadable(String why) implements OtlpOutcome {}
 
-    /// The storage is in trouble; the sender may try again.
+    /// The storage failed; the sender may retry.
     record Failed(String why) implements OtlpOutcome {}
 
-    /// How OTLP tells an error: a `google.rpc.Status`.
+    /// Encodes an error as a `google.rpc.Status`.
     static byte[] status(int code, String message) {
         return new ProtoOut(32 + message.length()).varint(1, code).text(2, message).toBytes();
     }

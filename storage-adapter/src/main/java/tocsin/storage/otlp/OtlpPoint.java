@@ -5,26 +5,25 @@ import tocsin.storage.head.Exemplars.Exemplar;
 import java.util.List;
 import java.util.OptionalDouble;
 
-/// A data point, of one kind.
+/// A decoded data point.
 sealed interface OtlpPoint {
-    /// What all kinds have.
     Basis basis();
 
-    /// What all kinds have.
+    /// The fields common to all points.
     ///
-    /// @param nanos its time; 0 when it has none
-    /// @param isEnd whether it says that there is no value any more
+    /// @param nanos the timestamp; 0 if it is absent
+    /// @param isEnd whether the "no recorded value" flag is set
     record Basis(
             List<OtlpAttribute> attributes, long nanos, boolean isEnd, List<Exemplar> exemplars) {}
 
-    /// Of a gauge or a sum.
+    /// A gauge or sum point.
     record Single(Basis basis, OptionalDouble value) implements OtlpPoint {}
 
-    /// With explicit bounds: a count more than there are bounds.
+    /// A histogram with explicit bounds, and one more count than bounds.
     record Histogram(Basis basis, long count, OptionalDouble sum, long[] counts, double[] bounds)
             implements OtlpPoint {}
 
-    /// With bounds that grow by a factor.
+    /// An exponential histogram.
     record Exponential(
             Basis basis,
             long count,
@@ -36,14 +35,12 @@ sealed interface OtlpPoint {
             Buckets negative)
             implements OtlpPoint {}
 
-    /// Counts of buckets in a row.
-    ///
-    /// @param offset of the first
+    /// The counts of consecutive buckets, starting at index `offset`.
     record Buckets(int offset, long[] counts) {
         static final Buckets NONE = new Buckets(0, new long[0]);
     }
 
-    /// With quantiles.
+    /// A summary.
     record Summary(Basis basis, long count, double sum, double[] quantiles, double[] values)
             implements OtlpPoint {}
 }

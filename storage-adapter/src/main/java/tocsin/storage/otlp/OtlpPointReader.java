@@ -13,14 +13,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalDouble;
 
-/// Reads the data points of a message, one after the other. Points of the four kinds number the
-/// same fields differently; this keeps the numbers.
+/// Decodes data points. The four point types use different numbers for their common fields.
 final class OtlpPointReader {
     private static final int NO_RECORDED_VALUE = 1;
-    private static final int MOST_EXEMPLAR_CHARACTERS = 128;
+    private static final int MAX_EXEMPLAR_CHARACTERS = 128;
 
-    /// More than any exporter makes: what a point may have before it is refused.
-    private static final int MOST_BUCKETS = 10_000;
+    /// A decoding limit far above what exporters send.
+    private static final int MAX_BUCKETS = 10_000;
 
     private final ProtoIn in;
     private final List<OtlpAttribute> attributes = new ArrayList<>();
@@ -33,7 +32,7 @@ final class OtlpPointReader {
         this.in = in;
     }
 
-    /// Reads the nested message that the input is in.
+    /// Reads the nested message that `in` has entered.
     OtlpPoint read(OtlpMetric.Kind kind) throws CorruptDataException, RefusedPointException {
         OtlpPoint point =
                 switch (kind) {
@@ -41,10 +40,10 @@ final class OtlpPointReader {
                     case HISTOGRAM -> histogram();
                     case EXPONENTIAL -> exponential();
                     case SUMMARY -> summary();
-                    case UNKNOWN -> throw new RefusedPointException("a kind that is not known");
+                    case UNKNOWN -> throw new RefusedPointException("unknown metric type");
                 };
         if (tooMany) {
-            throw new RefusedPointException("more than " + MOST_BUCKETS + " buckets");
+            throw new RefusedPointException("more than " + MAX_BUCKETS + " buckets");
         }
         return point;
     }
@@ -197,7 +196,7 @@ final class OtlpPointReader {
             characters += each.name().codePointCount(0, each.name().length());
             characters += each.text().codePointCount(0, each.text().length());
         }
-        if (characters <= MOST_EXEMPLAR_CHARACTERS) {
+        if (characters <= MAX_EXEMPLAR_CHARACTERS) {
             filtered.forEach(each -> labels.set(each.name(), each.text()));
         }
         exemplars.add(new Exemplar(labels.build(), value, millis(at)));
@@ -207,13 +206,13 @@ final class OtlpPointReader {
         return Long.divideUnsigned(nanos, 1_000_000);
     }
 
-    /// Numbers of a repeated field; floats by their bits.
+    /// The values of a repeated field; floats as their bits.
     private final class Longs {
         private long[] values = new long[16];
         private int size;
 
         void add(long value) {
-            if (size == MOST_BUCKETS) {
+            if (size == MAX_BUCKETS) {
                 tooMany = true;
                 return;
             }

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Stores data points as samples of series. A point that cannot be stored whole is refused, for its
-/// first reason; what of it could be stored is.
+/// Stores data points as samples. If only part of a point can be stored, that part is kept and the
+/// first error is reported.
 final class OtlpPointWriter {
     private static final long FUTURE_MILLIS = 10 * 60_000L;
 
@@ -36,8 +36,8 @@ final class OtlpPointWriter {
 
     /// Stores a point.
     ///
-    /// @param name of the metric, translated
-    /// @return its time
+    /// @param name the translated metric name
+    /// @return the point's timestamp
     long write(String name, OtlpResource resource, OtlpPoint point)
             throws RefusedPointException, IOException {
         OtlpPoint.Basis basis = point.basis();
@@ -188,7 +188,7 @@ final class OtlpPointWriter {
         exemplars(series, exemplars);
     }
 
-    /// Exemplars only decorate: one that cannot be kept is left out.
+    /// An exemplar that cannot be stored is dropped without an error.
     private void exemplars(Labels series, List<Exemplar> exemplars) throws IOException {
         if (exemplars.isEmpty() || !problem.isEmpty()) {
             return;
@@ -217,10 +217,11 @@ final class OtlpPointWriter {
         problem = problem.isEmpty() ? what : problem;
     }
 
-    /// Stores `target_info` over a span of time. It is made here and not sent, so that what of it
-    /// cannot be stored, or is there already, is nobody's fault.
-    void targetInfo(Labels series, long from, long to, long interval, int most) throws IOException {
-        long first = Math.max(from, to - interval * (most - 1));
+    /// Stores `target_info` for a time span. The series is generated here, so its errors are not
+    /// reported to the client.
+    void targetInfo(Labels series, long from, long to, long interval, int limit)
+            throws IOException {
+        long first = Math.max(from, to - interval * (limit - 1));
         for (long at = first; at < to; at += interval) {
             put(series, at, 1);
         }

@@ -10,9 +10,9 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 
-/// Takes requests of OTLP, already decompressed. Each data point stands for itself: what can be
-/// stored is, and the rest is named. Upstream refuses a whole request for one point that is out of
-/// order, and drops what has delta temporality with nothing but a line in its own log.
+/// Stores decompressed OTLP requests. Valid points are stored, and rejected ones are reported.
+/// Prometheus instead rejects a whole request for one out-of-order point, and only logs that it
+/// drops delta metrics.
 public final class OtlpReceiver {
     private final LocalStore store;
     private final InstantSource clock;
@@ -21,9 +21,9 @@ public final class OtlpReceiver {
     private final Metadata metadata;
     private final Supplier<ReplicaFilter> filters;
 
-    /// Writes into a store.
+    /// Creates a receiver for a store.
     ///
-    /// @param rules those in force
+    /// @param rules supplies the current translation settings
     public OtlpReceiver(
             LocalStore store,
             InstantSource clock,
@@ -53,7 +53,7 @@ public final class OtlpReceiver {
         return new OtlpReceiver(store, clock, rules, metrics, metadata, tracker::filter);
     }
 
-    /// Takes an `ExportMetricsServiceRequest`. Blocks until it is as safe as the store promises.
+    /// Stores an `ExportMetricsServiceRequest`, and blocks until it is committed.
     public OtlpOutcome write(byte[] message) {
         OtlpTranslation now = rules.get();
         var batch = store.batch();

@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Goes through an `ExportMetricsServiceRequest`: resources, their scopes, metrics, and points.
-/// Fields may come in any order, so each message is read twice: for what describes it, and for what
-/// it contains.
+/// Walks the resources, scopes, metrics and points of an `ExportMetricsServiceRequest`. Fields may
+/// come in any order, so each message is read twice: first its attributes, then its children.
 final class OtlpRequestReader {
-    /// `target_info` of a longer span is written for its end only.
-    private static final int MOST_TARGET_INFO = 300;
+    /// For a longer span, only the newest `target_info` samples are written.
+    private static final int MAX_TARGET_INFO = 300;
 
     private static final int GAUGE = 2;
 
@@ -54,17 +53,15 @@ final class OtlpRequestReader {
         }
     }
 
-    /// Data points that were stored.
     long stored() {
         return stored;
     }
 
-    /// Data points that were not.
     long rejected() {
         return rejected;
     }
 
-    /// Why the first of them were not.
+    /// The errors of the first rejected points.
     List<String> reasons() {
         return reasons.toList();
     }
@@ -98,7 +95,7 @@ final class OtlpRequestReader {
         }
     }
 
-    /// The attributes of the nested message of the field, which are its field `number`.
+    /// Enters the current field, and reads the attributes in its field `number`.
     private void attributes(int number, List<OtlpAttribute> into) throws CorruptDataException {
         int outer = in.enter();
         while (in.next()) {
@@ -116,7 +113,7 @@ final class OtlpRequestReader {
             Optional<Labels> series = resource.targetInfo();
             if (series.isPresent()) {
                 long interval = rules.lookback().toMillis() / 2;
-                writer.targetInfo(series.get(), earliest, newest, interval, MOST_TARGET_INFO);
+                writer.targetInfo(series.get(), earliest, newest, interval, MAX_TARGET_INFO);
                 metadata.put("target_info", GAUGE, "Target metadata", "");
             }
         } catch (RefusedPointException e) {

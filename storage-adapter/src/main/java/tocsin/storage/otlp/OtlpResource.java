@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Who a message speaks of, and by which part of it: what all series of its points bear.
+/// The labels that all points of a resource and scope share.
 ///
-/// @param attributes of the resource
-/// @param scope labels of the part, made; empty when they are not wanted
+/// @param attributes the resource attributes
+/// @param scope the translated scope labels; empty unless they are promoted
 record OtlpResource(
         List<OtlpAttribute> attributes, Map<String, String> scope, OtlpTranslation rules) {
     private static final String NAME = "service.name";
     private static final String NAMESPACE = "service.namespace";
     private static final String INSTANCE = "service.instance.id";
 
-    /// The part of a program that measures.
+    /// An instrumentation scope.
     record Scope(String name, String version, String schema, List<OtlpAttribute> attributes) {}
 
     OtlpResource {
@@ -32,7 +32,7 @@ record OtlpResource(
         return new OtlpNames(rules);
     }
 
-    /// The same, for the points of a part.
+    /// Returns a copy for the points of a scope.
     OtlpResource of(Scope part) throws RefusedPointException {
         if (!rules.promotesScope() || part.name().isEmpty()) {
             return this;
@@ -47,8 +47,8 @@ record OtlpResource(
         return new OtlpResource(attributes, labels, rules);
     }
 
-    /// The labels of a point, without its metric's name. Attributes whose names become the same are
-    /// joined.
+    /// The labels of a point, without the metric name. Values of attributes with colliding names
+    /// are joined.
     Map<String, String> labels(List<OtlpAttribute> own) throws RefusedPointException {
         Map<String, String> labels = joined(own);
         for (OtlpAttribute each : sorted(attributes)) {
@@ -62,7 +62,7 @@ record OtlpResource(
         return labels;
     }
 
-    /// Before they are looked up: what a resource says once is said of each of its points.
+    /// Checked before hashing, because a resource's attributes are repeated for each of its points.
     private static void refuseTooLarge(Map<String, String> labels) throws RefusedPointException {
         long characters = 0;
         for (var label : labels.entrySet()) {
@@ -107,9 +107,9 @@ record OtlpResource(
                 .findFirst();
     }
 
-    /// The labels of `target_info`, if there is anything to tell and a target to tell it of.
+    /// The labels of `target_info`, if the resource identifies a target and has further attributes.
     Optional<Labels> targetInfo() throws RefusedPointException {
-        var told = new ArrayList<OtlpAttribute>();
+        var included = new ArrayList<OtlpAttribute>();
         boolean any = false;
         for (OtlpAttribute each : attributes) {
             boolean identifies =
@@ -118,10 +118,10 @@ record OtlpResource(
                             || each.name().equals(INSTANCE);
             any |= !identifies;
             if (!identifies || rules.keepsIdentifying()) {
-                told.add(each);
+                included.add(each);
             }
         }
-        Map<String, String> labels = joined(told);
+        Map<String, String> labels = joined(included);
         identify(labels);
         boolean known = labels.containsKey("job") || labels.containsKey("instance");
         return any && known ? Optional.of(named("target_info", labels)) : Optional.empty();

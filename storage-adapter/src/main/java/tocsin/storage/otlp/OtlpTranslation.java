@@ -3,18 +3,19 @@ package tocsin.storage.otlp;
 import java.time.Duration;
 import java.util.Set;
 
-/// How OpenTelemetry's metrics become series: upstream's `otlp` block.
+/// The settings of Prometheus's `otlp` block.
 ///
-/// @param escapesNames whether names keep letters, digits and underscores only
-/// @param addsSuffixes whether units and `total` stand at the end of metric names
-/// @param promotesAll whether all attributes of a resource become labels of its series
-/// @param attributes of a resource that become labels; those that do not, with `promotesAll`
-/// @param keepsIdentifying whether `target_info` bears what `job` and `instance` are made of, too
+/// @param escapesNames whether names keep only letters, digits and underscores
+/// @param addsSuffixes whether units and `total` are appended to metric names
+/// @param promotesAll whether all resource attributes become labels
+/// @param attributes the resource attributes to promote; with `promotesAll`, those to ignore
+/// @param keepsIdentifying whether `target_info` keeps the attributes that form `job` and
+///   `instance`
 /// @param customBuckets whether classic histograms become native ones with custom buckets
-/// @param promotesScope whether name, version and attributes of the scope become labels
-/// @param prefixesUnderscore whether a label that begins with one underscore gets `key` before it
-/// @param keepsUnderscores whether several underscores in a row stay several
-/// @param lookback of queries: `target_info` is written twice as often
+/// @param promotesScope whether the scope's name, version and attributes become labels
+/// @param prefixesUnderscore whether a label that starts with one underscore gets the prefix `key`
+/// @param keepsUnderscores whether repeated underscores are preserved
+/// @param lookback the query lookback; `target_info` is written twice in each
 public record OtlpTranslation(
         boolean escapesNames,
         boolean addsSuffixes,

@@ -1,4 +1,4 @@
-/// Metrics of OpenTelemetry, as its exporters send them by OTLP over HTTP.
+/// OTLP metrics ingestion over HTTP.
 @NullMarked
 package tocsin.storage.otlp;
 

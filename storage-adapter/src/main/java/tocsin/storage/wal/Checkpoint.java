@@ -12,24 +12,23 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.function.LongPredicate;
 
-/// What of old segments still matters, written anew, so that the segments can go. A checkpoint is a
-/// folder of segments itself, moved to its name when it is whole.
+/// Rewrites the records of old segments that are still needed, so that the segments can be deleted.
+/// A checkpoint is a directory of segments, renamed into place when complete.
 public final class Checkpoint {
     private final Path folder;
     private final WalMetrics metrics;
 
-    /// Checkpoints of the log of a folder.
+    /// Prepares checkpoints for the WAL in a directory.
     public Checkpoint(Path folder, WalMetrics metrics) {
         this.folder = folder;
         this.metrics = metrics;
     }
 
-    /// Replaces all segments before one.
+    /// Replaces all segments before `current`.
     ///
-    /// @param current the segment that is written now
-    /// @param living whether a series is to be kept
+    /// @param live tests whether to keep a series
     /// @param from the oldest sample to keep
-    public void write(int current, LongPredicate living, long from) throws IOException {
+    public void write(int current, LongPredicate live, long from) throws IOException {
         int upTo = current - 1;
         if (upTo < 0) {
             return;
@@ -38,12 +37,12 @@ public final class Checkpoint {
         WalReplay.removeFolder(draft);
         var quiet = new WalMetrics(new PrometheusRegistry());
         try (Wal into = Wal.open(WalSettings.of(draft), quiet)) {
-            var filter = new Filter(into, living, from);
+            var filter = new Filter(into, live, from);
             new WalReplay(folder, metrics).readBefore(current, filter);
             filter.flush();
             into.endSegment();
         } catch (UncheckedIOException e) {
-            throw new IOException("the log could not be shortened: " + e.getMessage(), e);
+            throw new IOException("writing the WAL checkpoint failed: " + e.getMessage(), e);
         }
         Path place = WalFormat.checkpoint(folder, upTo);
         WalReplay.removeFolder(place);
@@ -52,12 +51,12 @@ public final class Checkpoint {
         metrics.truncated();
     }
 
-    /// Writes what is to be kept.
+    /// Copies the records that are still needed.
     private static final class Filter implements WalVisitor {
-        private static final int MOST = 4096;
+        private static final int MAX_COUNT = 4096;
 
         private final LogSink into;
-        private final LongPredicate living;
+        private final LongPredicate live;
         private final long from;
         private final ByteOut record = new ByteOut(1 << 16);
         private final ByteOut single = new ByteOut(1024);
@@ -65,14 +64,14 @@ public final class Checkpoint {
         private long baseTime;
         private int samples;
 
-        Filter(LogSink into, LongPredicate living, long from) {
+        Filter(LogSink into, LongPredicate live, long from) {
             this.into = into;
-            this.living = living;
+            this.live = live;
             this.from = from;
         }
 
         private boolean keeps(long ref, long timestamp) {
-            return timestamp >= from && living.test(ref);
+            return timestamp >= from && live.test(ref);
         }
 
         private void add(ByteOut bytes) {
@@ -92,7 +91,7 @@ public final class Checkpoint {
 
         @Override
         public void series(long ref, Labels labels) {
-            if (living.test(ref)) {
+            if (live.test(ref)) {
                 flush();
                 WalRecords.beginSeries(single);
                 WalRecords.series(single, ref, labels);
@@ -111,7 +110,7 @@ public final class Checkpoint {
                 WalRecords.beginSamples(record, ref, timestamp);
             }
             WalRecords.sample(record, ref - baseRef, timestamp - baseTime, bits);
-            if (++samples == MOST) {
+            if (++samples == MAX_COUNT) {
                 flush();
             }
         }

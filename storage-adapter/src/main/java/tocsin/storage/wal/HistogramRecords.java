@@ -8,7 +8,7 @@ import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 
-/// Histograms inside records of the log.
+/// Encodes and decodes histograms in WAL records.
 public final class HistogramRecords {
     private HistogramRecords() {}
 

@@ -4,7 +4,7 @@ import tocsin.storage.codec.ByteOut;
 
 import java.io.IOException;
 
-/// Where the head writes what must outlive the process.
+/// The write-ahead log, as the head uses it.
 public interface LogSink {
     /// A log that keeps nothing, for stores in memory only.
     LogSink NONE =
@@ -23,17 +23,17 @@ public interface LogSink {
                 public void await(long position) {}
             };
 
-    /// Adds a record. It is ordered after all that were added before, and not safe yet.
+    /// Buffers a record after all earlier ones.
     ///
-    /// @return what to await
-    /// @throws IOException when so much waits for a disk that does not take it that no more is kept
+    /// @return the position to pass to `await`
+    /// @throws IOException if the buffer is full because the disk is failing
     long append(ByteOut record) throws IOException;
 
-    /// What to await for everything that was added so far.
+    /// The position of the last record appended.
     long last();
 
-    /// Blocks until everything up to a position is as safe as the log promises.
+    /// Blocks until all records up to a position are written.
     ///
-    /// @throws IOException when the disk does not take it; what was added stays first in line
+    /// @throws IOException if the write fails; the records stay buffered
     void await(long position) throws IOException;
 }

@@ -4,9 +4,9 @@ import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
 
 import tocsin.storage.codec.ByteOut;
 
-/// Lays records into pages, in memory: what waits to be written. Confined to its lock.
+/// Buffers records as WAL pages. Not thread-safe.
 final class Pages {
-    private static final int LEAST_COMPRESSED = 128;
+    private static final int MIN_COMPRESSED_BYTES = 128;
 
     private final SnappyJavaCompressor snappy = new SnappyJavaCompressor();
     private final int segmentBytes;
@@ -18,7 +18,7 @@ final class Pages {
         this.segmentBytes = segmentBytes;
     }
 
-    /// The bytes that wait.
+    /// The number of buffered bytes.
     int waiting() {
         return waiting.size();
     }
@@ -28,27 +28,26 @@ final class Pages {
         return position;
     }
 
-    /// What waits, given away.
+    /// Returns the buffer and replaces it with `empty`.
     ByteOut take(ByteOut empty) {
         ByteOut taken = waiting;
         waiting = empty.clear();
         return taken;
     }
 
-    /// Begins with the first page of a segment.
     void newSegment() {
         position = 0;
     }
 
-    /// Adds a record, unless the segment has no room for it.
+    /// Adds a record, and returns false if it does not fit into the segment.
     boolean add(byte[] record, int length) {
         byte[] bytes = record;
         int size = length;
         int flag = 0;
-        if (length >= LEAST_COMPRESSED) {
-            int most = snappy.maxCompressedLength(length);
-            if (packed.length < most) {
-                packed = new byte[most + (most >> 1)];
+        if (length >= MIN_COMPRESSED_BYTES) {
+            int limit = snappy.maxCompressedLength(length);
+            if (packed.length < limit) {
+                packed = new byte[limit + (limit >> 1)];
             }
             int compressed = snappy.compress(record, 0, length, packed, 0, packed.length);
             if (compressed < length) {
@@ -72,7 +71,7 @@ final class Pages {
 
     private void fragments(byte[] bytes, int size, int flag) {
         int at = 0;
-        boolean first = true; // the first fragment may be empty, where a page ends with its head
+        boolean first = true; // the first fragment is empty if only its header fits
         do {
             int inPage = (int) (WalFormat.PAGE - position % WalFormat.PAGE) - WalFormat.HEADER;
             int part = Math.min(size - at, inPage);

@@ -14,34 +14,32 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// The log being written. Whoever awaits first writes for all who wait behind it; a disk that takes
-/// nothing fails those who wait, and what they added stays first in line at the same place, so that
-/// a record is never written after one that it explains.
+/// Writes the WAL with group commit: the first waiter writes for all. After a failure the records
+/// stay buffered and are retried at the same offset, so samples never precede their series record.
 public final class Wal implements LogSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Wal.class);
-    private static final int MOST_WAITING = 64 << 20;
+    private static final int MAX_BUFFERED_BYTES = 64 << 20;
 
     private final WalSettings settings;
     private final WalMetrics metrics;
 
-    /// Guards what waits.
+    /// Guards the buffer.
     private final ReentrantLock adding = new ReentrantLock();
 
     private final Pages pages;
     private long added;
 
-    /// Guards the file. Taken before `adding` where both are.
+    /// Guards the file. Acquired before `adding`.
     private final ReentrantLock writing = new ReentrantLock();
 
-    /// No channel: one closes for good when a thread is interrupted that writes to it, and those
-    /// who write are interrupted when their time is up.
+    /// Not a channel, which would close permanently when a writer is interrupted by its timeout.
     private RandomAccessFile file;
 
     private int number;
     private long offset;
     private boolean unsynced;
     private ByteOut inFlight = new ByteOut(1 << 16);
-    private int flown;
+    private int flushed;
     private volatile long written;
 
     private Wal(WalSettings settings, WalMetrics metrics, int number) throws IOException {
@@ -52,9 +50,9 @@ public final class Wal implements LogSink, AutoCloseable {
         this.file = open(number);
     }
 
-    /// Begins a segment behind those of the folder.
+    /// Starts a segment after the existing ones.
     ///
-    /// @throws IOException when the folder cannot be written
+    /// @throws IOException if the directory cannot be written
     public static Wal open(WalSettings settings, WalMetrics metrics) throws IOException {
         Files.createDirectories(settings.folder());
         List<Integer> segments = WalFormat.segments(settings.folder());
@@ -66,8 +64,7 @@ public final class Wal implements LogSink, AutoCloseable {
         return new Wal(settings, metrics, next);
     }
 
-    /// A segment in which nothing was written is used by the next start: who starts over and over
-    /// would use up the files that a disk can have.
+    /// Reuses an empty segment, so that a crash loop does not exhaust the inodes.
     private static int afterOrIn(WalSettings settings, int last) throws IOException {
         return Files.size(WalFormat.segment(settings.folder(), last)) == 0 ? last : last + 1;
     }
@@ -101,11 +98,11 @@ public final class Wal implements LogSink, AutoCloseable {
         while (true) {
             adding.lock();
             try {
-                if (pages.waiting() > MOST_WAITING) {
+                if (pages.waiting() > MAX_BUFFERED_BYTES) {
                     throw new IOException(
-                            "the log in "
+                            "the WAL in "
                                     + settings.folder()
-                                    + " cannot be written, and 64 MiB wait for it");
+                                    + " cannot be written, and its 64 MiB buffer is full");
                 }
                 if (pages.add(record.array(), record.size())) {
                     return ++added;
@@ -120,7 +117,7 @@ public final class Wal implements LogSink, AutoCloseable {
     /// Ends the segment, unless another thread did meanwhile.
     private void nextSegment(int recordBytes) throws IOException {
         if (recordBytes > settings.segmentBytes() / 2) {
-            throw new IOException("a record of " + recordBytes + " bytes");
+            throw new IOException("oversized WAL record of " + recordBytes + " bytes");
         }
         writing.lock();
         try {
@@ -138,7 +135,7 @@ public final class Wal implements LogSink, AutoCloseable {
         }
     }
 
-    /// With both locks, and nothing waiting.
+    /// Requires both locks and an empty buffer.
     private void cut() throws IOException {
         RandomAccessFile next = open(number + 1);
         sync();
@@ -149,9 +146,9 @@ public final class Wal implements LogSink, AutoCloseable {
         pages.newSegment();
     }
 
-    /// Ends the segment, so that all before can be replaced by a checkpoint.
+    /// Ends the segment, so that it can be checkpointed.
     ///
-    /// @return the segment that is written now
+    /// @return the number of the new segment
     public int endSegment() throws IOException {
         writing.lock();
         try {
@@ -170,7 +167,7 @@ public final class Wal implements LogSink, AutoCloseable {
         }
     }
 
-    /// The bytes in the segments from one on.
+    /// The total size of the segments from `segment` on.
     public long bytesFrom(int segment) throws IOException {
         long bytes = 0;
         for (int each : WalFormat.segments(settings.folder())) {
@@ -207,14 +204,14 @@ public final class Wal implements LogSink, AutoCloseable {
         }
     }
 
-    /// Writes what waits, with the lock of the file.
+    /// Writes the buffer. Requires the file lock.
     private void drain() throws IOException {
         long upTo;
-        if (flown == inFlight.size()) {
+        if (flushed == inFlight.size()) {
             adding.lock();
             try {
                 inFlight = pages.take(inFlight);
-                flown = 0;
+                flushed = 0;
                 upTo = added;
             } finally {
                 adding.unlock();
@@ -222,7 +219,7 @@ public final class Wal implements LogSink, AutoCloseable {
             write();
             written = upTo;
         } else {
-            // What failed before comes first, and what was added since right after.
+            // Retry the failed write first.
             write();
             drain();
         }
@@ -230,25 +227,25 @@ public final class Wal implements LogSink, AutoCloseable {
 
     private void write() throws IOException {
         try {
-            int count = inFlight.size() - flown;
+            int count = inFlight.size() - flushed;
             long before = offset / WalFormat.PAGE;
             if (count > 0) {
-                // What a full disk took a part of is written again, to the same place.
+                // A partial write is repeated at the same offset.
                 unsynced = true;
                 file.seek(offset);
-                file.write(inFlight.array(), flown, count);
+                file.write(inFlight.array(), flushed, count);
                 offset += count;
-                flown += count;
+                flushed += count;
             }
             metrics.flushed(offset / WalFormat.PAGE - before);
         } catch (IOException e) {
             metrics.failed();
             throw new IOException(
-                    "the log in " + settings.folder() + " cannot be written: " + e.getMessage(), e);
+                    "the WAL in " + settings.folder() + " cannot be written: " + e.getMessage(), e);
         }
     }
 
-    /// Makes what was written survive the machine.
+    /// Syncs the written records to disk.
     public void sync() throws IOException {
         writing.lock();
         try {
@@ -263,7 +260,7 @@ public final class Wal implements LogSink, AutoCloseable {
         }
     }
 
-    /// Writes and syncs what waits.
+    /// Flushes, syncs and closes the log.
     @Override
     public void close() throws IOException {
         writing.lock();
@@ -271,7 +268,7 @@ public final class Wal implements LogSink, AutoCloseable {
             drain();
             sync();
         } catch (IOException e) {
-            LOG.warn("What waited for the log could not be written", e);
+            LOG.warn("Flushing the WAL failed", e);
             throw e;
         } finally {
             file.close();

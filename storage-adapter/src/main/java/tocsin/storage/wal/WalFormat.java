@@ -22,7 +22,7 @@ final class WalFormat {
     static final int SNAPPY = 0x08;
     static final int ZSTD = 0x10;
 
-    /// Records beyond this are corrupt: upstream writes none near it.
+    /// A larger record is corrupt; Prometheus's are far smaller.
     static final int LARGEST_RECORD = 128 << 20;
 
     static final String CHECKPOINT = "checkpoint.";

@@ -5,7 +5,7 @@ import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Summary;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/// The instruments of the log, under upstream's names.
+/// The metrics of a WAL, under Prometheus's names.
 public final class WalMetrics {
     private final Summary sync;
     private final Counter completed;
@@ -18,12 +18,12 @@ public final class WalMetrics {
     private static final String MAIN = "prometheus_tsdb_wal_";
     private static final String LATE = "prometheus_tsdb_out_of_order_wbl_";
 
-    /// Instruments of the main log.
+    /// Registers the metrics of the main log.
     public WalMetrics(PrometheusRegistry registry) {
         this(registry, MAIN);
     }
 
-    /// Instruments of the log of late samples.
+    /// Registers the metrics of the out-of-order log.
     public static WalMetrics late(PrometheusRegistry registry) {
         return new WalMetrics(registry, LATE);
     }
@@ -32,27 +32,21 @@ public final class WalMetrics {
         sync =
                 Summary.builder()
                         .name(prefix + "fsync_duration_seconds")
-                        .help("How long fsync of the log takes.")
+                        .help("Duration of WAL fsyncs.")
                         .quantile(0.5)
                         .quantile(0.9)
                         .quantile(0.99)
                         .register(registry);
-        completed =
-                counter(
-                        registry,
-                        prefix + "completed_pages_total",
-                        "Pages of the log written full.");
-        failed =
-                counter(registry, prefix + "writes_failed_total", "Writes to the log that failed.");
-        flushes =
-                counter(registry, prefix + "page_flushes_total", "Writes of the log to the disk.");
-        truncations = counter(registry, prefix + "truncations_total", "Truncations of the log.");
+        completed = counter(registry, prefix + "completed_pages_total", "WAL pages completed.");
+        failed = counter(registry, prefix + "writes_failed_total", "WAL writes that failed.");
+        flushes = counter(registry, prefix + "page_flushes_total", "WAL flushes.");
+        truncations = counter(registry, prefix + "truncations_total", "WAL truncations.");
         corruptions =
-                counter(registry, prefix + "corruptions_total", "Corrupt parts met in the log.");
+                counter(registry, prefix + "corruptions_total", "Corrupt WAL segments found.");
         segment =
                 Gauge.builder()
                         .name(prefix + "segment_current")
-                        .help("The segment of the log that is written.")
+                        .help("Number of the current WAL segment.")
                         .register(registry);
     }
 

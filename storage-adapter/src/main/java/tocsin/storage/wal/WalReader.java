@@ -18,7 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// Reads one segment, page by page, and stops at the first thing that is not whole.
+/// Reads one segment, and stops at the first corruption.
 final class WalReader {
     private static final int LARGEST_UNPACKED = 256 << 20;
 
@@ -33,28 +33,28 @@ final class WalReader {
         this.channel = channel;
     }
 
-    /// Takes records.
+    /// Receives records.
     @FunctionalInterface
     interface Taker {
         void take(ByteIn record) throws CorruptDataException;
     }
 
-    /// What is wrong with a segment, and how much of it is whole.
+    /// The length of a corrupt segment's valid prefix, and the error.
     record Torn(long wholeBytes, String why) {}
 
-    /// Reads a segment, and says what is wrong with it, if anything.
-    static Optional<Torn> read(Path segment, Taker taker) throws IOException {
-        return read(segment, Long.MAX_VALUE, taker);
+    /// Reads a segment, and returns its corruption, if any.
+    static Optional<Torn> read(Path segment, Taker consumer) throws IOException {
+        return read(segment, Long.MAX_VALUE, consumer);
     }
 
     /// Reads the pages that start within the first `maxBytes` of a segment.
     ///
-    /// @throws NewerFormatException if `taker` throws [NewerVersionException]
-    static Optional<Torn> read(Path segment, long maxBytes, Taker taker) throws IOException {
+    /// @throws NewerFormatException if `consumer` throws [NewerVersionException]
+    static Optional<Torn> read(Path segment, long maxBytes, Taker consumer) throws IOException {
         try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.READ)) {
             var reader = new WalReader(channel);
             try {
-                reader.pages(maxBytes, taker);
+                reader.pages(maxBytes, consumer);
                 return Optional.empty();
             } catch (NewerVersionException e) {
                 throw new NewerFormatException(segment, e);
@@ -64,7 +64,7 @@ final class WalReader {
         }
     }
 
-    private void pages(long maxBytes, Taker taker) throws IOException {
+    private void pages(long maxBytes, Taker consumer) throws IOException {
         int held = 0;
         boolean open = false;
         while (nextPage()) {
@@ -83,21 +83,21 @@ final class WalReader {
                 held = hold(held, length);
                 int kind = type & WalFormat.TYPE_MASK;
                 boolean begins = kind == WalFormat.FULL || kind == WalFormat.FIRST;
-                // Logs written before this was mended begin twice where a page ended with a head.
+                // Some older logs have two first fragments where only a header fitted into a page.
                 if (begins == open && !(begins && nothingYet)) {
                     throw new CorruptDataException(
                             "fragments out of order in page at " + pageStart);
                 }
                 open = kind == WalFormat.FIRST || kind == WalFormat.MIDDLE;
                 if (!open) {
-                    taker.take(unpack(type, held));
+                    consumer.take(unpack(type, held));
                     held = 0;
                     whole = pageStart + page.position();
                 }
             }
         }
         if (open) {
-            throw new CorruptDataException("the last record has no end");
+            throw new CorruptDataException("the last record is truncated");
         }
     }
 
@@ -114,7 +114,7 @@ final class WalReader {
     private void padding() throws CorruptDataException {
         while (page.hasRemaining()) {
             if (page.get() != 0) {
-                throw new CorruptDataException("something stands in the padding of a page");
+                throw new CorruptDataException("non-zero byte in page padding");
             }
         }
     }
@@ -122,7 +122,7 @@ final class WalReader {
     /// Checks a fragment, and leaves the page at its first byte.
     private int header(int type) throws CorruptDataException {
         if (page.remaining() < WalFormat.HEADER - 1) {
-            throw new CorruptDataException("a page ends inside the head of a record");
+            throw new CorruptDataException("a page ends inside a record header");
         }
         int length = page.getShort() & 0xffff;
         int crc = page.getInt();

@@ -7,7 +7,7 @@ import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 
-/// The records of a log, as bytes.
+/// Encodes and decodes WAL records.
 public final class WalRecords {
     private static final int SERIES = 1;
     private static final int SAMPLES = 2;
@@ -20,7 +20,7 @@ public final class WalRecords {
     private static final int CUSTOM_FLOAT_HISTOGRAMS = 10;
     private static final int SAMPLES_V2 = 11;
 
-    /// Upstream is far from it; a byte beyond is no type that will ever be added.
+    /// A higher type indicates corruption, not a newer version.
     private static final int LARGEST_TYPE = 31;
 
     private WalRecords() {}
@@ -45,8 +45,8 @@ public final class WalRecords {
 
     /// Adds a float to a record.
     ///
-    /// @param refChange its series, less that of the record
-    /// @param timeChange its time, less that of the record
+    /// @param refChange the series id, relative to the record's base
+    /// @param timeChange the timestamp, relative to the record's base
     public static void sample(ByteOut out, long refChange, long timeChange, long bits) {
         out.varint(refChange).varint(timeChange).u64(bits);
     }
@@ -101,7 +101,7 @@ public final class WalRecords {
         return in.u8();
     }
 
-    /// Reads a record. One of a kind that is not known is passed over.
+    /// Reads a record, skipping unknown types.
     public static void read(ByteIn in, WalVisitor visitor) throws CorruptDataException {
         read(readType(in), in, visitor);
     }

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads a log from its newest checkpoint on. What is not whole is copied aside, cut off and told;
-/// the segments behind it are read all the same, for each begins anew.
+/// Replays a WAL from its newest checkpoint. The corrupt end of a segment is moved to a separate
+/// file and logged. Later segments are still read, because no record spans two.
 public final class WalReplay {
     private static final Logger LOG = LoggerFactory.getLogger(WalReplay.class);
     private static final long CHECKED_BYTES_IF_COVERED = 1 << 20;
@@ -26,7 +26,7 @@ public final class WalReplay {
     private final WalMetrics metrics;
     private final boolean readOnly;
 
-    /// The log of a folder.
+    /// Prepares to replay the WAL in a directory.
     public WalReplay(Path folder, WalMetrics metrics) {
         this(folder, metrics, false);
     }
@@ -37,7 +37,7 @@ public final class WalReplay {
         this.readOnly = readOnly;
     }
 
-    /// The log of a folder that belongs to another process: what is not whole is passed over.
+    /// Prepares to replay another process's WAL. Corrupt parts are skipped and left unchanged.
     public static WalReplay readOnly(Path folder, WalMetrics metrics) {
         return new WalReplay(folder, metrics, true);
     }
@@ -49,7 +49,7 @@ public final class WalReplay {
         readBefore(Integer.MAX_VALUE, visitor);
     }
 
-    /// Reads the segments from one on.
+    /// Reads the segments from `first` on.
     public void readFrom(int first, WalVisitor visitor) throws IOException {
         var files = new ArrayList<Path>();
         for (int number : WalFormat.segments(folder)) {
@@ -60,7 +60,7 @@ public final class WalReplay {
         read(files, visitor);
     }
 
-    /// Whether all that was written from the beginning of a segment on is in segments still.
+    /// Whether all segments from `first` on exist and are not checkpointed.
     public boolean goesOnFrom(int first) throws IOException {
         List<Integer> behind =
                 WalFormat.segments(folder).stream().filter(number -> number >= first).toList();
@@ -85,14 +85,14 @@ public final class WalReplay {
                 LOG.atWarn()
                         .addKeyValue("file", file)
                         .addKeyValue("why", torn.get().why())
-                        .log("The end of a log was passed over");
+                        .log("Skipped the corrupt end of a WAL segment");
             } else if (torn.isPresent()) {
                 setAside(file, torn.get());
             }
             LOG.atInfo()
                     .addKeyValue("segment", i + 1)
                     .addKeyValue("of", files.size())
-                    .log("Log segment read");
+                    .log("WAL segment loaded");
         }
     }
 
@@ -164,10 +164,12 @@ public final class WalReplay {
                 .addKeyValue("why", torn.why())
                 .addKeyValue("bytes", size - torn.wholeBytes())
                 .addKeyValue("aside", aside)
-                .log("A part of the log is not whole; it was set aside, the rest is kept");
+                .log(
+                        "Repaired a corrupt WAL segment; the unreadable part was moved to a"
+                                + " separate file");
     }
 
-    /// Removes the segments that a checkpoint stands for, and older checkpoints.
+    /// Removes the segments that a checkpoint replaces, and older checkpoints.
     static void removeBefore(Path folder, int checkpoint) throws IOException {
         for (int number : WalFormat.segments(folder)) {
             if (number <= checkpoint) {

@@ -4,9 +4,9 @@ import tocsin.labels.Labels;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.storage.chunk.IntHistogram;
 
-/// Takes what a log holds, in order.
+/// Receives the contents of a WAL in order.
 public interface WalVisitor {
-    /// A series and its number.
+    /// A series and its id.
     default void series(long ref, Labels labels) {}
 
     /// A float.
@@ -24,6 +24,6 @@ public interface WalVisitor {
     /// An exemplar.
     default void exemplar(long ref, long timestamp, double value, Labels labels) {}
 
-    /// What is known of the metric of a series, by upstream's number of its type.
+    /// The metadata of a series' metric, with the type's number in Prometheus.
     default void metadata(long ref, int type, String unit, String help) {}
 }

@@ -1,4 +1,4 @@
-/// The log of the head, in Prometheus's format: segments of pages of checked record fragments.
+/// The write-ahead log, in Prometheus's format: segments, pages and checksummed record fragments.
 @NullMarked
 package tocsin.storage.wal;
 

@@ -158,11 +158,11 @@ class MappedChunksTest {
     void readersSeeAPrefixWhileChunksAreMoved() throws Exception {
         var series = new MemSeries(1, Labels.EMPTY, 0);
         var appended = new AtomicLong();
-        int most = 40_000;
+        int limit = 40_000;
         Callable<Integer> reader =
                 () -> {
                     int reads = 0;
-                    for (; appended.get() < most; reads++) {
+                    for (; appended.get() < limit; reads++) {
                         checkPrefix(series, appended.get());
                     }
                     return reads;
@@ -174,7 +174,7 @@ class MappedChunksTest {
             var metrics = new HeadMetrics(new PrometheusRegistry());
             var head = new Head(bounds, SeriesLimits.DEFAULT, Head.Logs.NONE, 0, chunks, metrics);
             Window window = bounds.replay();
-            for (int i = 0; i < most; i++) {
+            for (int i = 0; i < limit; i++) {
                 long bits = Double.doubleToRawLongBits(value(i));
                 assertThat(series.append(i * 1000L, bits, window)).isEqualTo(Verdict.STORED);
                 head.moveAll(window);
@@ -183,8 +183,8 @@ class MappedChunksTest {
             for (Future<Integer> each : readers) {
                 assertThat(each.get()).isPositive();
             }
-            assertThat(chunks.bytes()).isGreaterThan(most);
-            checkPrefix(series, most);
+            assertThat(chunks.bytes()).isGreaterThan(limit);
+            checkPrefix(series, limit);
         }
     }
 

@@ -144,19 +144,19 @@ class BlocksTest {
     }
 
     /// Selects until a number of units of work is spent, and tells what was spent.
-    private static long select(SeriesSource.Selector selector, long most) throws SourceException {
+    private static long select(SeriesSource.Selector selector, long limit) throws SourceException {
         var spent = new AtomicLong();
         try {
             selector.select(
                     0,
                     Long.MAX_VALUE,
                     work -> {
-                        if (spent.addAndGet(work) > most) {
+                        if (spent.addAndGet(work) > limit) {
                             throw new Over();
                         }
                     });
         } catch (Over _) {
-            assertThat(spent.get()).isGreaterThan(most);
+            assertThat(spent.get()).isGreaterThan(limit);
         }
         return spent.get();
     }
@@ -173,17 +173,17 @@ class BlocksTest {
             whole = select(selector, Long.MAX_VALUE);
         }
         assertThat(whole).isGreaterThan(40 * 200L);
-        for (long most = 0; most < whole; most += 1 + whole / 100) {
+        for (long limit = 0; limit < whole; limit += 1 + whole / 100) {
             try (var selector = store.prepare(List.of(ALL))) {
-                assertThat(select(selector, most)).isGreaterThan(most);
+                assertThat(select(selector, limit)).isGreaterThan(limit);
                 assertThat(contents(selector)).isEqualTo(before);
             }
         }
         try (var standing = store.prepare(List.of(ALL))) {
             var series = standing.select(START + Duration.ofHours(9).toMillis(), Long.MAX_VALUE);
             assertThat(series.series()).isNotEmpty();
-            for (long most = 0; most < whole; most += 1 + whole / 20) {
-                select(standing, most);
+            for (long limit = 0; limit < whole; limit += 1 + whole / 20) {
+                select(standing, limit);
             }
             assertThat(contents(standing)).isEqualTo(before);
         }

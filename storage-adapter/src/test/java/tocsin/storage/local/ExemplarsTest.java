@@ -24,9 +24,9 @@ class ExemplarsTest {
 
     @TempDir Path folder;
 
-    private LocalStore open(int most) throws IOException {
+    private LocalStore open(int limit) throws IOException {
         return LocalStore.open(
-                StoreSettings.of(folder).withExemplars(most),
+                StoreSettings.of(folder).withExemplars(limit),
                 new PrometheusRegistry(),
                 new Random(1));
     }

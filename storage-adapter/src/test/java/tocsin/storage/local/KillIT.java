@@ -44,7 +44,7 @@ class KillIT {
                 }
                 System.out.println(step);
                 if (step % 40 == 0) {
-                    store.saveImage();
+                    store.saveSnapshot();
                 }
             }
         }

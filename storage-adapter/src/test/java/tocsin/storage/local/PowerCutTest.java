@@ -98,7 +98,7 @@ class PowerCutTest {
     private void step(Random random) throws IOException {
         switch (random.nextInt(24)) {
             case 0, 1 -> store.maintain(Instant.ofEpochMilli(now));
-            case 2 -> store.saveImage();
+            case 2 -> store.saveSnapshot();
             case 3 -> store.sync();
             default -> append(random);
         }

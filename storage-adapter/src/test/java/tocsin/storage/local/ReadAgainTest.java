@@ -106,14 +106,14 @@ class ReadAgainTest {
             for (int tick = 0; tick < TICKS; tick++) {
                 long at = START + tick * INTERVAL;
                 happen(store, random, at);
-                long asked = at + random.nextInt(3) * 50 - 20;
+                long readLocked = at + random.nextInt(3) * 50 - 20;
                 boolean sleeps = tick % 350 > 250;
                 for (long span : spans) {
-                    for (Series each : selector.select(asked - span, asked).series()) {
+                    for (Series each : selector.select(readLocked - span, readLocked).series()) {
                         if (!sleeps) {
-                            assertThat(read(each, asked - span, asked, true))
+                            assertThat(read(each, readLocked - span, readLocked, true))
                                     .as("seed %d, tick %d, %d ms", seed, tick, span)
-                                    .isEqualTo(read(each, asked - span, asked, false));
+                                    .isEqualTo(read(each, readLocked - span, readLocked, false));
                         }
                     }
                 }

@@ -47,7 +47,7 @@ class RemoteReadTest {
     @TempDir Path folder;
     private LocalStore store;
     private final List<Integer> statuses = new ArrayList<>();
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> readLocked = new ArrayList<>();
     private String lastMessage = "";
 
     @BeforeEach
@@ -109,7 +109,7 @@ class RemoteReadTest {
 
     private Answer post(URI target, Map<String, String> headers, byte[] body, Duration timeout)
             throws IOException {
-        asked.add(target.getHost());
+        readLocked.add(target.getHost());
         int status = statuses.isEmpty() ? 200 : statuses.removeFirst();
         if (status == 0) {
             throw new IOException("connection refused");
@@ -137,13 +137,13 @@ class RemoteReadTest {
         }
     }
 
-    private RemoteReadSource source(boolean chunks, long most) {
+    private RemoteReadSource source(boolean chunks, long limit) {
         return new RemoteReadSource(
                 new RemoteReadSource.Settings(
                         List.of(URI.create("http://a/read"), URI.create("http://b/read?key=s")),
                         Duration.ofSeconds(9),
                         chunks,
-                        most),
+                        limit),
                 this::post,
                 InstantSource.system());
     }
@@ -183,14 +183,14 @@ class RemoteReadTest {
 
     @Test
     void aReadThatNobodyWaitsForIsGivenUp() throws Exception {
-        var asked = new CountDownLatch(1);
+        var readLocked = new CountDownLatch(1);
         var givenUp = new CountDownLatch(1);
         var slow =
                 new RemoteReadSource(
                         new RemoteReadSource.Settings(
                                 List.of(URI.create("http://a/read")), Duration.ofHours(1), true, 1),
                         (_, _, _, _) -> {
-                            asked.countDown();
+                            readLocked.countDown();
                             try {
                                 new CountDownLatch(1).await();
                             } catch (InterruptedException e) {
@@ -206,7 +206,7 @@ class RemoteReadTest {
                                     0,
                                     1,
                                     _ -> {
-                                        if (asked.getCount() == 0) {
+                                        if (readLocked.getCount() == 0) {
                                             throw over;
                                         }
                                     }))
@@ -219,17 +219,17 @@ class RemoteReadTest {
     void theNextServerIsAskedAndAFailureIsNeverNoData() throws Exception {
         statuses.addAll(List.of(0));
         assertThat(Contents.of(source(true, 1_000_000))).isNotEmpty();
-        assertThat(asked).containsExactly("a", "b");
+        assertThat(readLocked).containsExactly("a", "b");
         statuses.addAll(List.of(503, 500));
         assertThatThrownBy(() -> Contents.of(source(true, 1_000_000)))
                 .isInstanceOf(SourceException.class)
                 .hasMessage(
                         "no server answered the remote read: a: status 503: no; b: status 500: no");
-        asked.clear();
+        readLocked.clear();
         statuses.add(400);
         assertThatThrownBy(() -> Contents.of(source(true, 1_000_000)))
                 .hasMessage("remote read: a: status 400: no");
-        assertThat(asked).containsExactly("a");
+        assertThat(readLocked).containsExactly("a");
         assertThatThrownBy(() -> Contents.of(source(true, 100)))
                 .hasMessageContaining("more than 100 samples");
     }

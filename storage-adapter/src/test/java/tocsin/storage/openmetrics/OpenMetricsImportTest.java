@@ -91,12 +91,12 @@ class OpenMetricsImportTest {
     void whatIsWrongIsToldWithItsLine() {
         refuses("a 1 2\n", "line 1: data does not end with # EOF");
         refuses("a 1 2\na 1\n# EOF\n", "line 2: expected timestamp for series {__name__=\"a\"}");
-        refuses("a x 2\n# EOF\n", "line 1: \"x\" is no number");
+        refuses("a x 2\n# EOF\n", "line 1: \"x\" is not a number");
         refuses("a{b=\"c} 1 2\n# EOF\n", "line 1: the line ends inside the labels");
         refuses("a{b=\"c\" d=\"e\"} 1 2\n# EOF\n", "line 1: expected \",\" or \"}\"");
         refuses("{b=\"c\"} 1 2\n# EOF\n", "line 1: a sample without a metric name");
-        refuses("a 1 2\n# EOF\nb 1 2\n", "line 3: something stands behind # EOF");
+        refuses("a 1 2\n# EOF\nb 1 2\n", "line 3: unexpected data after # EOF");
         refuses("a 1 2\na 2 2\n# EOF\n", "has two samples at 2000 ms");
-        refuses("a 1 2 3\n# EOF\n", "line 1: \"3\" behind the timestamp");
+        refuses("a 1 2 3\n# EOF\n", "line 1: \"3\" after the timestamp");
     }
 }

@@ -94,7 +94,7 @@ class OtlpNamesTest {
     @Test
     void whatLeavesNoNameIsRefused() {
         assertThatThrownBy(() -> names(true, true, true).metric(metric("...", "", "GAUGE")))
-                .hasMessage("no name is left of it in letters and digits");
+                .hasMessage("the name has no letters or digits");
         assertThatThrownBy(() -> names(true, true, true).label("é")).hasMessageContaining("\"é\"");
     }
 

@@ -290,7 +290,7 @@ class OtlpReceiverTest {
                 .containsExactly(
                         "7: metric \"d\": delta temporality, only cumulative can be stored: set the"
                                 + " exporter's temporality preference to cumulative",
-                        "metric \"...\": no name is left of it in letters and digits",
+                        "metric \"...\": the name has no letters or digits",
                         "metric \"v\": a data point without a value",
                         "metric \"z\": a data point without a time",
                         "metric \"p\": out of bounds: timestamp is too far in the future",

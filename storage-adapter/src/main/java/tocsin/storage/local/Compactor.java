@@ -39,12 +39,11 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 
-/// Moves what is complete from the head to blocks, and keeps the blocks in order.
+/// Writes complete ranges of the head to blocks, compacts blocks and applies retention.
 ///
-/// A range is closed one call before it is written, so that batches that began before the closing
-/// have long ended by then.
-final class Keeper {
-    private static final Logger LOG = LoggerFactory.getLogger(Keeper.class);
+/// A range is closed one call before it is written, so that running batches can finish in order.
+final class Compactor {
+    private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final Duration LARGEST_BLOCK = Duration.ofDays(31);
     private static final DateTimeFormatter SNAPSHOT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT)
@@ -54,11 +53,11 @@ final class Keeper {
     private final Head head;
     private final Blocks blocks;
     private final Logs logs;
-    private final Images images;
+    private final HeadSnapshots snapshots;
     private final RandomGenerator random;
 
-    /// Held by whoever changes blocks.
-    private final ReentrantLock upkeep = new ReentrantLock();
+    /// Held while blocks are changed.
+    private final ReentrantLock maintenance = new ReentrantLock();
 
     private OptionalLong closing = OptionalLong.empty();
     private @Nullable HeadCut cut;
@@ -66,34 +65,34 @@ final class Keeper {
     private final Map<Long, String> names = new HashMap<>();
     private final Set<Long> written = new HashSet<>();
 
-    Keeper(
+    Compactor(
             StoreSettings settings,
             Head head,
             Blocks blocks,
             Logs logs,
-            Images images,
+            HeadSnapshots snapshots,
             RandomGenerator random) {
         this.settings = settings;
         this.head = head;
         this.blocks = blocks;
         this.logs = logs;
-        this.images = images;
+        this.snapshots = snapshots;
         this.random = random;
     }
 
     void maintain(Instant now) throws IOException {
-        upkeep.lock();
+        maintenance.lock();
         try {
             maintainLocked(now);
         } finally {
-            upkeep.unlock();
+            maintenance.unlock();
         }
     }
 
     private void maintainLocked(Instant now) throws IOException {
         head.sealed().release();
-        // What makes room comes first: on a full disk nothing else succeeds.
-        blocks.deleteDoomed();
+        // Free space first, because nothing else succeeds on a full disk.
+        blocks.deleteObsolete();
         long oldest = now.minus(settings.retention()).toEpochMilli();
         blocks.retain(oldest, settings.retentionBytes());
         writeClosed(now);
@@ -105,7 +104,7 @@ final class Keeper {
         if (head.bounds().oldest() < oldest && head.bounds().newest() < oldest) {
             head.forgetBefore(oldest);
         }
-        images.renewIfLong();
+        snapshots.renewIfLong();
     }
 
     private void writeClosed(Instant now) throws IOException {
@@ -121,7 +120,7 @@ final class Keeper {
         if (end <= bounds.notBefore() && end <= bounds.oldest()) {
             return;
         }
-        upkeep.lock();
+        maintenance.lock();
         try {
             writeClosed(now);
             bounds.refuseBefore(end);
@@ -130,59 +129,58 @@ final class Keeper {
                 writeClosed(now);
             }
         } finally {
-            upkeep.unlock();
+            maintenance.unlock();
         }
     }
 
     /// Moves a complete block into the store.
     void install(Path downloaded) throws IOException {
-        upkeep.lock();
+        maintenance.lock();
         try {
             blocks.add(BlockFolders.install(downloaded, settings.folder()));
         } finally {
-            upkeep.unlock();
+            maintenance.unlock();
         }
     }
 
     /// Writes a head snapshot unless maintenance is running, and returns whether it did.
-    boolean tryWriteImage() {
-        if (!upkeep.tryLock()) {
+    boolean tryWriteSnapshot() {
+        if (!maintenance.tryLock()) {
             return false;
         }
         try {
-            return images.renew();
+            return snapshots.renew();
         } finally {
-            upkeep.unlock();
+            maintenance.unlock();
         }
     }
 
-    /// Makes the next start short.
-    void saveImage() {
-        upkeep.lock();
+    void saveSnapshot() {
+        maintenance.lock();
         try {
-            images.renewIfOld();
+            snapshots.renewIfOld();
         } finally {
-            upkeep.unlock();
+            maintenance.unlock();
         }
     }
 
     int delete(List<Matcher> matchers, Deletion range) throws IOException {
         List<ValueTest> tests = ValueTest.of(matchers);
-        upkeep.lock();
+        maintenance.lock();
         try {
             cut = cut == null ? null : cut.without(tests, range);
             return head.delete(matchers, range) + blocks.delete(tests, range.from(), range.to());
         } finally {
-            upkeep.unlock();
+            maintenance.unlock();
         }
     }
 
     void cleanTombstones(Instant now) throws IOException {
-        upkeep.lock();
+        maintenance.lock();
         try {
             blocks.cleanTombstones(() -> BlockNames.next(now, random));
         } finally {
-            upkeep.unlock();
+            maintenance.unlock();
         }
     }
 
@@ -190,7 +188,7 @@ final class Keeper {
         String name = SNAPSHOT.format(now) + "-" + HexFormat.of().toHexDigits(random.nextLong());
         Path all = settings.folder().resolve("snapshots");
         Path draft = Files.createDirectories(all.resolve(name + BlockWriter.DRAFT));
-        upkeep.lock();
+        maintenance.lock();
         try {
             for (Block block : blocks.all()) {
                 BlockFolders.link(block.folder(), draft.resolve(block.meta().ulid()));
@@ -203,14 +201,14 @@ final class Keeper {
             BlockFolders.remove(draft);
             throw e;
         } finally {
-            upkeep.unlock();
+            maintenance.unlock();
         }
         LOG.atInfo().addKeyValue("name", name).log("Snapshot taken");
         return name;
     }
 
-    /// A block says where it ends, and nothing older is taken after that: so it ends with its last
-    /// sample.
+    /// The last block ends at its newest sample, because a restored store rejects samples before a
+    /// block's end.
     private void snapshotHead(Path into, Instant now) throws IOException {
         HeadCut all = head.cut(Long.MAX_VALUE);
         Collection<String> symbols = all.symbols();
@@ -221,7 +219,7 @@ final class Keeper {
         }
     }
 
-    /// The end of what is complete: aligned, and half a range behind where the head stands.
+    /// The aligned end of the ranges that are at least half a range behind the head's current time.
     private OptionalLong complete(long now) {
         Bounds bounds = head.bounds();
         long range = settings.blockRange().toMillis();
@@ -237,9 +235,9 @@ final class Keeper {
         return end > first ? OptionalLong.of(end) : OptionalLong.empty();
     }
 
-    /// After a failure the next call goes on where this one stopped, with the same picture.
+    /// After a failure, the next call resumes with the same view of the head.
     private void write(long end, Instant now) throws IOException {
-        // Before the picture: what a log holds by then is in it.
+        // Cut the segments first, so that the view includes everything in them.
         Ends upTo = ends == null ? logs.endSegments() : ends;
         ends = upTo;
         HeadCut all = cut == null ? head.cut(end) : cut;
@@ -252,8 +250,8 @@ final class Keeper {
             }
         }
         head.forget(all);
-        // Before the log goes that the image before this one goes on with.
-        images.renew();
+        // The previous snapshot needs segments that are about to be deleted.
+        snapshots.renew();
         cut = null;
         written.clear();
         names.clear();

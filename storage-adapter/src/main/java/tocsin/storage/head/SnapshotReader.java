@@ -17,30 +17,30 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Reads an image of the head into an empty one.
-final class ImageReader {
+/// Loads a snapshot into an empty head.
+final class SnapshotReader {
     private final Head head;
-    private final HeadImage.Taker taker;
+    private final HeadImage.Taker consumer;
     private final Window window;
     private final List<String> words = new ArrayList<>();
     private final Set<Integer> files = new HashSet<>();
 
-    ImageReader(Head head, HeadImage.Taker taker) {
+    SnapshotReader(Head head, HeadImage.Taker consumer) {
         this.head = head;
-        this.taker = taker;
+        this.consumer = consumer;
         this.window = head.bounds().replay();
     }
 
-    /// The files that hold chunks of what was read.
+    /// The chunk files that the snapshot references.
     Set<Integer> files() {
         return files;
     }
 
-    void readAll(ImageSections sections) throws IOException {
+    void readAll(SnapshotSections sections) throws IOException {
         while (true) {
             ByteIn in = sections.next();
             if (in == null) {
-                throw new CorruptDataException("it has no end");
+                throw new CorruptDataException("the end marker is missing");
             }
             int type = in.u8();
             if (type > HeadImage.END) {
@@ -53,7 +53,7 @@ final class ImageReader {
                     window.close();
                     return;
                 }
-                default -> throw new CorruptDataException("a section of an unknown kind");
+                default -> throw new CorruptDataException("unknown section type");
             }
         }
     }
@@ -81,10 +81,10 @@ final class ImageReader {
         Labels labels = Labels.ofSorted(pairs);
         MemSeries series = head.restore(id, labels, LabelKey.of(labels, hash));
         series.resume(state);
-        taker.take(series, took(state));
+        consumer.take(series, took(state));
     }
 
-    /// Tells the window what times came, and says which is the last in order.
+    /// Extends the window by a series' samples, and returns its last in-order timestamp.
     private long took(MemSeries.State state) {
         long end = Long.MIN_VALUE;
         for (Chunk chunk : state.sealed()) {
@@ -107,12 +107,12 @@ final class ImageReader {
 
     private String word(int number) throws CorruptDataException {
         if (number >= words.size()) {
-            throw new CorruptDataException("the word " + number + " of " + words.size());
+            throw new CorruptDataException("invalid symbol " + number + " of " + words.size());
         }
         return words.get(number);
     }
 
-    /// Without what was written to blocks since.
+    /// Skips chunks that have since been written to blocks.
     private Chunk[] sealed(ByteIn in) throws IOException {
         int count = in.count(6);
         var chunks = new ArrayList<Chunk>(count);

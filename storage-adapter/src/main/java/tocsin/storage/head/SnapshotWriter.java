@@ -13,11 +13,11 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 
-/// Writes series to an image of the head, in sections that are checked each by itself.
+/// Writes the checksummed sections of a head snapshot.
 ///
-/// Strings of labels are written once and then called by their number: series share them, so that
-/// identity finds them.
-final class ImageWriter {
+/// Each label string is written once and then referenced by number. The strings are interned, so
+/// lookup is by identity.
+final class SnapshotWriter {
     private static final int SECTION = 1 << 20;
 
     private final FileChannel channel;
@@ -30,12 +30,12 @@ final class ImageWriter {
     private int newWords;
     private int series;
 
-    ImageWriter(FileChannel channel, SealedChunks chunks) {
+    SnapshotWriter(FileChannel channel, SealedChunks chunks) {
         this.channel = channel;
         this.chunks = chunks;
     }
 
-    /// The files that hold chunks of what was written.
+    /// The chunk files that the snapshot references.
     Set<Integer> files() {
         return files;
     }
@@ -86,18 +86,17 @@ final class ImageWriter {
         try {
             body.uvarint(0).uvarint(chunk.size()).raw(chunk.data());
         } catch (CorruptDataException e) {
-            throw new IllegalStateException("a chunk that is held was let go", e);
+            throw new IllegalStateException("a chunk of the head was unmapped", e);
         }
     }
 
-    /// Writes what was added, once it is enough for a section.
+    /// Flushes if a full section is buffered.
     void flushMany() throws IOException {
         if (body.size() >= SECTION) {
             flush();
         }
     }
 
-    /// Writes what was added.
     void flush() throws IOException {
         section.clear().u8(HeadImage.SERIES).uvarint(newWords).uvarint(series);
         section.raw(words.array(), 0, words.size()).raw(body.array(), 0, body.size());
@@ -118,7 +117,7 @@ final class ImageWriter {
         write(section);
     }
 
-    /// Writes a section behind its length and checksum.
+    /// Writes a section, preceded by its length and checksum.
     void write(ByteOut payload) throws IOException {
         var head = new ByteOut(8).u32(payload.size());
         head.u32(ByteOut.crc(payload.array(), 0, payload.size()));

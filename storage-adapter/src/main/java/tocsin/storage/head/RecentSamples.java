@@ -4,17 +4,16 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.promql.value.SampleBuffer;
 
-/// The newest floats of a series as they are, for those who ask for the last few minutes again and
-/// again: of what a rule reads at a tick one sample is new, and the others need not be decoded
-/// anew. Gone when nobody has asked for a while. Confined to the owner of its series.
-final class Tail {
-    /// With more samples than this, what is saved is not worth the room.
-    private static final int MOST = 128;
+/// Caches the newest decoded floats of a series for rules, which read almost the same range at
+/// every evaluation. It is discarded when unused. Guarded by the series' lock.
+final class RecentSamples {
+    /// Longer ranges are not worth the memory.
+    private static final int MAX_COUNT = 128;
 
-    /// Samples that come without anybody asking, after which it is not kept any more.
+    /// The number of appends without a read after which the cache is discarded.
     private static final int UNREAD = 60;
 
-    private static final long NOWHERE = Long.MAX_VALUE;
+    private static final long UNSET = Long.MAX_VALUE;
     private static final int LONGEST = Integer.MAX_VALUE / 2;
     private static final int[] NO_TIMES = {};
     private static final double[] NO_VALUES = {};
@@ -25,33 +24,32 @@ final class Tail {
     private boolean awaited = true;
     private long span;
 
-    /// All samples later than this are here, their times counted from it.
-    private long after = NOWHERE;
+    /// All samples after this time are cached, with timestamps relative to it.
+    private long after = UNSET;
 
     private int[] times = NO_TIMES;
     private double[] values = NO_VALUES;
     private int size;
     private int unread;
 
-    private Tail(long tooLong) {
+    private RecentSamples(long tooLong) {
         this.tooLong = tooLong;
     }
 
-    /// One that waits to be filled with what its maker reads meanwhile; null when that is known to
-    /// be too much.
+    /// Returns an empty cache for the caller to fill, or null if the span is known to be too long.
     ///
-    /// @param before what does not reach back far enough
-    /// @param span how far back its maker looks
-    static @Nullable Tail awaited(@Nullable Tail before, long span) {
+    /// @param before the previous cache, which was too short
+    /// @param span how far the caller looks back
+    static @Nullable RecentSamples awaited(@Nullable RecentSamples before, long span) {
         long tooLong = before == null ? LONGEST : before.tooLong;
-        return span > 0 && span < tooLong ? new Tail(tooLong) : null;
+        return span > 0 && span < tooLong ? new RecentSamples(tooLong) : null;
     }
 
-    /// Takes all samples after a time, which were read into a buffer from a place on.
+    /// Caches the samples of `read` from index `from` on.
     void fill(long fromExclusive, long wanted, SampleBuffer read, int from) {
         awaited = false;
         int count = read.size() - from;
-        if (count > MOST || read.hasHistograms()) {
+        if (count > MAX_COUNT || read.hasHistograms()) {
             tooLong = wanted;
             return;
         }
@@ -70,14 +68,14 @@ final class Tail {
         return size + (size >> 2) + 2;
     }
 
-    /// Takes the next sample of the series.
+    /// Appends a sample.
     ///
-    /// @return whether to go on with it
+    /// @return whether the cache is still worth keeping
     boolean add(long timestamp, long bits) {
         if (awaited || ++unread > UNREAD) {
             return false;
         }
-        if (after == NOWHERE) {
+        if (after == UNSET) {
             return true;
         }
         if (timestamp - after > LONGEST) {
@@ -91,7 +89,7 @@ final class Tail {
         return true;
     }
 
-    /// Lets go what is older than anybody looks.
+    /// Evicts samples that are older than the longest span read.
     private void makeRoom(long oldest) {
         int shift = (int) Math.max(0, oldest - after);
         int first = 0;
@@ -114,7 +112,7 @@ final class Tail {
 
     /// Appends the samples in a range to a buffer.
     ///
-    /// @return false, and nothing appended, when some of them may not be here
+    /// @return false, with nothing appended, if the cache does not cover the range
     boolean read(long fromExclusive, long toInclusive, SampleBuffer into) {
         if (fromExclusive < after) {
             return false;

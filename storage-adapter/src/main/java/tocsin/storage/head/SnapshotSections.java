@@ -11,13 +11,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /// Reads the sections of a head snapshot and verifies their checksums.
-final class ImageSections {
+final class SnapshotSections {
     private static final int LARGEST_SECTION = 512 << 20;
 
     private final FileChannel channel;
     private byte[] section = new byte[1 << 21];
 
-    ImageSections(FileChannel channel) {
+    SnapshotSections(FileChannel channel) {
         this.channel = channel;
     }
 

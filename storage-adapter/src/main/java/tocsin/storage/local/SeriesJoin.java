@@ -8,17 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/// Joins lists of series, each in order of labels, to one in which a series stands once.
-final class ByLabels {
-    /// What comparing two sets of labels is worth, in samples read.
+/// Merges lists of series that are sorted by labels, grouping equal label sets.
+final class SeriesJoin {
+    /// The cost of comparing two label sets, in samples read.
     private static final long COMPARISON = 10;
 
-    private ByLabels() {}
+    private SeriesJoin() {}
 
-    /// One series and the places where it has samples, in the order of the lists.
+    /// One series, with its parts in the order of the lists.
     record Joined(Labels labels, List<Series> parts) {}
 
-    /// How far one list is read.
+    /// A position in one list.
     private static final class Reading {
         private final List<? extends Series> list;
         private final int place;

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 
 /// A start from an image of the head and the log behind it gives what a start from all of the log
 /// gives, and an image that is of no use does no harm.
-class ImagesTest {
+class HeadSnapshotsTest {
     private static final long START = 1_767_225_600_000L;
     private static final int SERIES = 60;
 
@@ -137,7 +137,7 @@ class ImagesTest {
     @Test
     void theLogBeforeAnImageIsNotNeeded() throws Exception {
         write(300);
-        store.saveImage();
+        store.saveSnapshot();
         write(3);
         SortedMap<String, String> before = all();
         die();
@@ -178,7 +178,7 @@ class ImagesTest {
     @ValueSource(strings = {"head_image", "head_chunks"})
     void whatIsDamagedIsReadFromTheLog(String what) throws Exception {
         write(300);
-        store.saveImage();
+        store.saveSnapshot();
         write(20);
         SortedMap<String, String> before = all();
         for (int i = 0; i < 12; i++) {
@@ -186,7 +186,7 @@ class ImagesTest {
             damage(folder().resolve(what));
             open();
             assertThat(all()).isEqualTo(before);
-            store.saveImage();
+            store.saveSnapshot();
         }
     }
 
@@ -212,7 +212,7 @@ class ImagesTest {
     @Test
     void deletionsBehindAnImageHold() throws Exception {
         write(100);
-        store.saveImage();
+        store.saveSnapshot();
         store.delete(List.of(Matcher.equal("__name__", "m2")), now - 600_000, now);
         write(10);
         store.delete(List.of(Matcher.equal("__name__", "m3")), now - 60_000, now);

@@ -12,14 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Renews the image of the head: when the log behind it is a quarter as long as the image, so that
-/// the end of the log that a start reads is short, and at an orderly end.
+/// Writes a head snapshot at shutdown, and whenever the WAL after the last one reaches a quarter of
+/// its size.
 ///
-/// Whatever goes wrong is told and costs time at the next start, nothing else. Called by one thread
-/// at a time, and by none while something is deleted.
-final class Images {
-    private static final Logger LOG = LoggerFactory.getLogger(Images.class);
-    private static final long LEAST_LOG = 32 << 20;
+/// A failure is logged and only slows the next start. Calls must not overlap each other or a
+/// deletion.
+final class HeadSnapshots {
+    private static final Logger LOG = LoggerFactory.getLogger(HeadSnapshots.class);
+    private static final long MIN_WAL_BYTES = 32 << 20;
     private static final long FIRST_IMAGE = 64 << 20;
 
     private final Path folder;
@@ -29,51 +29,50 @@ final class Images {
     private Optional<Ends> newest = Optional.empty();
     private boolean failed;
 
-    Images(Path folder, Head head, Logs logs) {
+    HeadSnapshots(Path folder, Head head, Logs logs) {
         this.folder = folder;
         this.head = head;
         this.logs = logs;
         this.image = new HeadImage(folder);
     }
 
-    /// Fills an empty head from the image, if there is one, and the log behind it.
+    /// Restores an empty head from the snapshot, if any, and the WAL.
     ///
-    /// @return what was read of the log
+    /// @return the finished replay
     Replay read() throws IOException {
         var behind = new Replay(head);
-        newest = image.read(head, logs::goOnFrom, behind::resumed);
+        newest = image.read(head, logs::continueFrom, behind::resumed);
         newest.ifPresent(ends ->
                 LOG.atInfo()
                         .addKeyValue("series", head.seriesCount())
                         .addKeyValue("goesOnWithSegment", ends.main())
-                        .log("Image of the head read"));
-        // What an image that broke off told of series holds no more.
+                        .log("Head snapshot loaded"));
+        // Discard the series ids from a snapshot that failed to load.
         Replay replay = newest.isPresent() ? behind : new Replay(head);
         logs.replay(replay, newest);
         replay.done();
         return replay;
     }
 
-    /// Renews it when it is worth it.
     void renewIfLong() {
         try {
             long behind = newest.isPresent() ? logs.bytesFrom(newest.get()) : Long.MAX_VALUE;
-            if (behind >= Math.max(LEAST_LOG, image.size() / 4)) {
+            if (behind >= Math.max(MIN_WAL_BYTES, image.size() / 4)) {
                 renew();
             }
         } catch (IOException e) {
-            tell(e);
+            logFailure(e);
         }
     }
 
-    /// Renews it, unless nothing was written since.
+    /// Writes a snapshot unless the WAL is unchanged since the last one.
     void renewIfOld() {
         try {
             if (newest.isEmpty() || logs.bytesFrom(newest.get()) > 0) {
                 renew();
             }
         } catch (IOException e) {
-            tell(e);
+            logFailure(e);
         }
     }
 
@@ -85,29 +84,28 @@ final class Images {
     /// Writes a snapshot, and returns whether that succeeded.
     boolean renew() {
         try {
-            long room = 2 * Math.max(FIRST_IMAGE, image.size());
-            if (Files.getFileStore(folder).getUsableSpace() < room) {
-                throw new IOException("less than " + (room >> 20) + " MiB are free");
+            long requiredBytes = 2 * Math.max(FIRST_IMAGE, image.size());
+            if (Files.getFileStore(folder).getUsableSpace() < requiredBytes) {
+                throw new IOException("less than " + (requiredBytes >> 20) + " MiB are free");
             }
             Ends ends = logs.endSegments();
             image.write(head, ends, logs::settle);
             newest = Optional.of(ends);
             failed = false;
         } catch (IOException e) {
-            tell(e);
+            logFailure(e);
         }
         return !failed;
     }
 
-    private void tell(IOException why) {
+    private void logFailure(IOException cause) {
         if (!failed) {
             failed = true;
             LOG.atWarn()
                     .addKeyValue("folder", folder)
-                    .addKeyValue("why", why)
+                    .addKeyValue("why", cause)
                     .log(
-                            "The image of the head is not renewed; the next start reads more of the"
-                                    + " log");
+                            "Writing the head snapshot failed; the next start will replay more of the WAL");
         }
     }
 }

@@ -10,8 +10,8 @@ import tocsin.storage.head.Verdict;
 
 import java.io.IOException;
 
-/// One message on its way into the store: what was written so far, and why the rest was not.
-final class Tally {
+/// Appends the samples of one request, and collects counts and errors.
+final class RequestAppender {
     private static final long FUTURE_MILLIS = 10 * 60_000L;
 
     final Reasons reasons = new Reasons();
@@ -29,15 +29,14 @@ final class Tally {
     /// because a remote write 2.0 sender treats a lower count as an error.
     private boolean standby;
 
-    /// @param zerosAtStarts whether a zero is stored where a counter began
-    Tally(Batch batch, long nowMillis, boolean zerosAtStarts, ReplicaFilter replicas) {
+    RequestAppender(Batch batch, long nowMillis, boolean zerosAtStarts, ReplicaFilter replicas) {
         this.replicas = replicas;
         this.batch = batch;
         this.zerosAtStarts = zerosAtStarts;
         this.latest = nowMillis + FUTURE_MILLIS;
     }
 
-    /// Turns to a series, if it may be.
+    /// Selects a series, and returns false if it is rejected.
     boolean on(RawLabels labels) throws IOException {
         try {
             standby = !replicas.accept(labels);
@@ -55,7 +54,7 @@ final class Tally {
         sample(labels, 0, timestamp, value);
     }
 
-    /// @param start when the counter began; 0 when nobody said
+    /// Appends a sample; `start` is the counter's start timestamp, or 0.
     void sample(RawLabels labels, long start, long timestamp, double value) throws IOException {
         if (standby) {
             samples++;
@@ -120,9 +119,9 @@ final class Tally {
         return zerosAtStarts && start < timestamp && batch.takesStart(start);
     }
 
-    /// Takes an exemplar of the current series.
+    /// Appends an exemplar to the selected series.
     ///
-    /// @return what is wrong with it, in upstream's words; empty when nothing is
+    /// @return the error message, or the empty string
     String exemplar(Exemplar exemplar) {
         if (standby) {
             exemplars++;
