@@ -4,9 +4,8 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Random;
 
-/// Damaged copies of good bytes, for whoever reads what others wrote: cut off, flipped, grown by
-/// what is large, put together from two places. `-Dtocsin.fuzz=N` makes N of each, and
-/// `-Dtocsin.fuzz.seed=N` others.
+/// Mutates valid input for fuzzing decoders: truncation, bit flips, large values and splicing.
+/// `-Dtocsin.fuzz=N` sets the number of mutants, and `-Dtocsin.fuzz.seed=N` the seed.
 public final class Mutants {
     private static final int COUNT = Integer.getInteger("tocsin.fuzz", 3_000);
     private static final byte[][] LARGE = {
@@ -15,17 +14,15 @@ public final class Mutants {
 
     private Mutants() {}
 
-    /// Reads bytes, and throws what a reader may throw.
+    /// The decoder under test.
     @FunctionalInterface
     public interface Reader {
-        /// Reads them to their end.
         void read(byte[] bytes) throws IOException;
     }
 
-    /// Has each read: it is read, or refused by an `IOException`. Anything else fails with the
-    /// bytes.
+    /// Decodes each mutant, and fails on any exception other than `IOException`.
     ///
-    /// @return how many were refused
+    /// @return the number rejected
     public static int refused(byte[] good, Reader reader) {
         var random = new Random(Long.getLong("tocsin.fuzz.seed", 7));
         int refused = 0;

@@ -26,7 +26,7 @@ class BlockFuzzTest {
     @TempDir Path folder;
 
     @Test
-    void aDamagedBlockIsRefusedAndNeverWorse() throws IOException {
+    void aDamagedBlockIsRejected() throws IOException {
         Path block = write();
         var random = new Random(4);
         int refused = 0;

@@ -14,7 +14,7 @@ import tocsin.storage.codec.ByteOut;
 import java.util.Arrays;
 import java.util.List;
 
-/// Chunks come from servers elsewhere too, so whatever they hold is read or refused.
+/// Chunks also come from remote servers, so any bytes must decode or be rejected.
 class ChunkFuzzTest {
     private static IntHistogram histogram(int step) {
         return new IntHistogram(

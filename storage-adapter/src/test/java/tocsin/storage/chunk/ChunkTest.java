@@ -42,7 +42,7 @@ class ChunkTest {
     }
 
     @Property(tries = 300, seed = "1")
-    void floatsComeBackBitForBit(
+    void floatsRoundTripExactly(
             @ForAll @Size(min = 1, max = 240) List<@LongRange(min = 1, max = 1L << 40) Long> gaps,
             @ForAll @Size(240) List<Long> bits)
             throws IOException {
@@ -79,7 +79,7 @@ class ChunkTest {
     }
 
     @Test
-    void integerHistogramsComeBackAndWidenWhenBucketsAppear() throws IOException {
+    void integerHistogramsRoundTripWithNewBuckets() throws IOException {
         IntHistogram narrow = integers(new int[] {0}, new int[] {2}, 3, -1);
         IntHistogram wide = integers(new int[] {-1, 2}, new int[] {3, 1}, 1, 4, -1, 2);
         var chunk = new OpenHistogram(ResetHeader.UNKNOWN, 1000, narrow);
@@ -122,7 +122,7 @@ class ChunkTest {
     }
 
     @Test
-    void floatHistogramsWithCustomBoundsComeBackAndEndStale() throws IOException {
+    void customBucketHistogramsRoundTripWithAStaleMarker() throws IOException {
         double[] bounds = {0.005, 0.1, 1, Math.PI, 1e9};
         var first = custom(bounds, 1.5, 2, 0);
         var second = custom(bounds, 2.5, 2, 7);
@@ -172,7 +172,7 @@ class ChunkTest {
     }
 
     @Test
-    void whateverTheBytesTheyDecodeOrAreRefused() throws IOException {
+    void arbitraryBytesDecodeOrAreRejected() throws IOException {
         var random = new Random(7);
         int refused = 0;
         for (int i = 0; i < 20_000; i++) {

@@ -11,15 +11,13 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 
-/// A file open for writing on a disk that may fail. A write that is refused has written half of
-/// what it was given, as a full disk does.
+/// A file on a [FaultyDisk]. A failed write stores half of its bytes, as on a full disk.
 final class FaultyChannel extends FileChannel {
     private final FileChannel file;
     private final Path path;
     private final Object identity;
     private final FaultyDisk disk;
 
-    /// @param path under which it was opened, which it keeps until it is closed
     FaultyChannel(FileChannel file, Path path, FaultyDisk disk) throws IOException {
         this.file = file;
         this.path = path;

@@ -28,9 +28,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// A real folder behind a disk that fails when told to: every change of a file, a folder or a name
-/// is counted, and from the n-th on all of them fail until the disk is mended. What was written
-/// before stays written, to the byte.
+/// Wraps a real directory. It counts modifications, and fails all from the n-th on until it is
+/// repaired.
 public final class FaultyDisk {
     private final Provider provider = new Provider();
     private long changes;
@@ -49,7 +48,7 @@ public final class FaultyDisk {
     }
 
     /// Lets every change through again.
-    public void mend() {
+    public void repair() {
         failFrom = Long.MAX_VALUE;
     }
 
@@ -65,7 +64,7 @@ public final class FaultyDisk {
         }
     }
 
-    /// What file, whatever its name is meanwhile.
+    /// The identity of a file, which survives renaming.
     static Object identity(Path real) throws IOException {
         return Files.readAttributes(real, BasicFileAttributes.class).fileKey();
     }
@@ -78,9 +77,8 @@ public final class FaultyDisk {
         unsynced.remove(file);
     }
 
-    /// Ends as a machine does whose power is cut: of what was written to a file since it was last
-    /// synced, an end is lost, of any length. Names are kept, as journals of file systems keep
-    /// them.
+    /// Simulates a power failure: a random suffix of each file's unsynced writes is lost. Directory
+    /// entries survive, as with a journal.
     public void cutPower(Path folder, Random random) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -101,7 +99,6 @@ public final class FaultyDisk {
                         (_, method, arguments) -> call(real, method, arguments));
     }
 
-    /// What a wrapped path is over.
     private interface Wrapped {
         Path real();
     }

@@ -9,7 +9,7 @@ import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.Set;
 
-/// A file system that is another one but for its provider.
+/// Delegates to another file system, but has its own provider.
 final class OneProviderFileSystem extends FileSystem {
     private final FileSystemProvider provider;
     private final FileSystem rest;

@@ -13,9 +13,7 @@ import java.util.Random;
 final class Unsynced {
     private final List<Write> writes = new ArrayList<>();
 
-    /// What stood where something was written.
-    ///
-    /// @param size of the file before
+    /// The bytes and the file size before a write.
     record Write(long position, byte[] before, long size) {
         static Write of(Path file, long position, long length) throws IOException {
             try (FileChannel reader = FileChannel.open(file, StandardOpenOption.READ)) {

@@ -42,7 +42,7 @@ class LabelIndexTest {
     }
 
     @Test
-    void itFindsWhatLookingAtEachSeriesFinds() {
+    void searchMatchesALinearScan() {
         var chance = new SplittableRandom(5);
         var index = new LabelIndex();
         var all = new ArrayList<Labels>();

@@ -49,7 +49,7 @@ class MappedChunksTest {
     }
 
     @Test
-    void whatIsKeptComesBackFromAnyFile() throws IOException {
+    void chunksAreReadFromEveryFile() throws IOException {
         Files.writeString(folder.resolve("left over"), "by something else");
         var random = new Random(1);
         var kept = new ArrayList<Chunk>();
@@ -81,7 +81,7 @@ class MappedChunksTest {
     }
 
     @Test
-    void whatAnImageNamesIsThereForTheNextProcess() throws IOException {
+    void referencedFilesSurviveARestart() throws IOException {
         Chunk one;
         Chunk described = chunk(0, new byte[0]);
         try (MappedChunks chunks = open()) {
@@ -104,7 +104,7 @@ class MappedChunksTest {
     }
 
     @Test
-    void whatIsForgottenIsLetGoAfterTwoReleases() throws IOException {
+    void discardedChunksAreUnmappedAfterTwoReleases() throws IOException {
         try (MappedChunks chunks = open()) {
             Chunk old = keep(chunks, chunk(0, new byte[100]));
             chunks.forgetBefore(5);
@@ -120,7 +120,7 @@ class MappedChunksTest {
     }
 
     @Test
-    void whatTheDiskRefusesStaysInMemoryUntilItDoesNot() throws IOException {
+    void chunksStayInMemoryWhileTheDiskFails() throws IOException {
         try (MappedChunks chunks = open()) {
             Files.delete(folder);
             Chunk refused = chunk(0, new byte[10]);
@@ -135,7 +135,7 @@ class MappedChunksTest {
     }
 
     @Test
-    void aWriterThatIsInterruptedSpoilsNothingForLong() throws IOException {
+    void writingRecoversAfterAnInterrupt() throws IOException {
         try (MappedChunks chunks = open()) {
             Chunk before = keep(chunks, chunk(0, new byte[] {1, 2}));
             Chunk refused = chunk(10, new byte[] {3, 4});
@@ -152,8 +152,8 @@ class MappedChunksTest {
         return chunks.keep(List.of(one)).getFirst();
     }
 
-    /// Readers see what was appended up to some moment, nothing torn and nothing twice, while
-    /// chunks are sealed, moved, and begun anew in the same room.
+    /// Readers see a consistent prefix while chunks are sealed and moved and their buffers are
+    /// reused.
     @Test
     void readersSeeAPrefixWhileChunksAreMoved() throws Exception {
         var series = new MemSeries(1, Labels.EMPTY, 0);

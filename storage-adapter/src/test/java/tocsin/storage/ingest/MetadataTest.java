@@ -8,7 +8,7 @@ class MetadataTest {
     private final Metadata metadata = new Metadata();
 
     @Test
-    void whatIsTooMuchOfAllIsNotKept() {
+    void metadataBeyondTheTotalLimitIsDropped() {
         String help = "x".repeat(4_000);
         for (int i = 0; i < 20_000; i++) {
             metadata.put("m" + i, 1, help, "");
@@ -21,7 +21,7 @@ class MetadataTest {
     }
 
     @Test
-    void theOldestOfFiveDescriptionsMakesRoom() {
+    void aSixthDescriptionEvictsTheOldest() {
         String help = "x".repeat(4_000);
         for (int i = 0; i < 100_000; i++) {
             metadata.put("m", 1, help, "u" + i);

@@ -149,7 +149,7 @@ class RemoteWriteTest {
     }
 
     @Test
-    void whatIsNotUtf8IsRefused() {
+    void invalidUtf8IsRejected() {
         var label = new Proto().text(1, "n").bytes(2, new byte[] {'a', (byte) 0xff});
         byte[] broken = new Proto().message(1, series("__name__", "m").message(1, label)).done();
         byte[] odd = new Proto().message(1, series("__name__", "m", "n", "a\uFFFD")).done();
@@ -158,9 +158,9 @@ class RemoteWriteTest {
         assertThat(receiver.writeV1(odd)).isEqualTo(new Written(0, 0, 0));
     }
 
-    /// Labels are put in order one by one, which must not take a member's time.
+    /// Sorting labels is quadratic, so their number must be limited first.
     @Test
-    void ofAThousandfoldOfLabelsFewAreLookedAt() throws Exception {
+    void labelsBeyondTheLimitAreNotParsed() throws Exception {
         var labels = new ArrayList<String>(List.of("__name__", "m"));
         for (int i = 99_999; i >= 0; i--) {
             labels.addAll(List.of("l%05d".formatted(i), "x"));
@@ -188,7 +188,7 @@ class RemoteWriteTest {
     }
 
     @Test
-    void aHelpIsCutAtAWholeCharacter() {
+    void helpIsTruncatedAtACharacterBoundary() {
         String help = "a" + "ä".repeat(500_000);
         String cut = "a" + "ä".repeat(2047);
         byte[] first = new Proto().message(3, new Proto().text(2, "one").text(4, help)).done();
@@ -203,9 +203,9 @@ class RemoteWriteTest {
         assertThat(metadata.of("m")).containsExactly(new Metadata.Description("unknown", cut, cut));
     }
 
-    /// Of labels that are too large no more is read than is shown, which may be another series.
+    /// Oversized labels are truncated while parsing, and could then equal those of another series.
     @Test
-    void aSeriesWithTooLargeLabelsIsNoneThatIsThere() throws Exception {
+    void oversizedLabelsDoNotMatchAnExistingSeries() throws Exception {
         byte[] shown = naming("x".repeat(256), 1).message(5, named(1)).done();
         byte[] tooLarge = naming("x".repeat(200_000), 1).message(5, named(1)).done();
         byte[] together = naming("x".repeat(16_000), 5).message(5, named(5)).done();
@@ -228,9 +228,9 @@ class RemoteWriteTest {
         return new Proto().message(1, refs).message(2, sample(1, NOW));
     }
 
-    /// Strings of all that it names would take gigabytes.
+    /// Decoding every reference would take gigabytes.
     @Test
-    void anExemplarMayNameALargeTextOften() {
+    void anExemplarMayReferenceALargeSymbolOften() {
         var exemplar = new Proto().message(1, refs(20_000)).f64(2, 1).varint(3, NOW);
         var series = new Proto().bytes(1, new byte[] {1, 2}).message(2, sample(1, NOW));
         byte[] message =
@@ -241,7 +241,7 @@ class RemoteWriteTest {
     }
 
     @Test
-    void whatIsRefusedIsNamedAndTheRestStored() throws Exception {
+    void invalidSamplesAreReportedAndTheRestStored() throws Exception {
         byte[] message =
                 new Proto()
                         .message(
@@ -265,7 +265,7 @@ class RemoteWriteTest {
 
     /// Prometheus scrapes this member, or evaluates the same rules, and sends the same series.
     @Test
-    void whatThisMemberWritesItselfIsNoFaultOfTheSender() throws Exception {
+    void aConflictWithRuleOutputIsNotAClientError() throws Exception {
         var own = new SampleSink.Sample(Labels.of("__name__", "up"), NOW, 1);
         assertThat(store.own(() -> Instant.ofEpochMilli(NOW)).append(List.of(own))).isEmpty();
         byte[] message =
@@ -347,7 +347,7 @@ class RemoteWriteTest {
     }
 
     @Test
-    void aZeroStandsWhereACounterBeganIfThatIsAskedFor() throws Exception {
+    void aZeroIsStoredAtTheStartTimestampIfEnabled() throws Exception {
         assertThat(receiver.writeV2(started("a", "b"))).isEqualTo(new Written(2, 1, 0));
         assertThat(values("a")).containsExactly(5.0, 6.0);
         assertThat(values("b")).hasSize(1);
@@ -361,7 +361,7 @@ class RemoteWriteTest {
     }
 
     @Test
-    void brokenMessagesAreRefusedNeverWorse() {
+    void malformedRequestsAreRejected() {
         byte[] good =
                 new Proto()
                         .message(1, series("__name__", "up", "job", "x").message(2, sample(1, NOW)))

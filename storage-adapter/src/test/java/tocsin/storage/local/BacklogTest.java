@@ -21,8 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 
-/// What a member writes itself is always of this moment, and must not refuse what a sender has to
-/// make up for.
+/// A member's own samples are always current, and must not cause a sender's backlog to be rejected.
 class BacklogTest {
     private static final long NOW = 1_767_268_800_000L;
     private static final long MINUTE = Duration.ofMinutes(1).toMillis();
@@ -55,14 +54,14 @@ class BacklogTest {
         return store.own(() -> Instant.ofEpochMilli(now));
     }
 
-    /// Whatever would be cut is cut by the second call.
+    /// The second call writes the blocks.
     private void maintain(long at) throws IOException {
         store.maintain(Instant.ofEpochMilli(at));
         store.maintain(Instant.ofEpochMilli(at));
     }
 
     @Test
-    void ownSamplesRefuseNoBacklog() throws Exception {
+    void ownSamplesDoNotCauseABacklogToBeRejected() throws Exception {
         for (long at = NOW - 10 * HOUR; at < NOW - 5 * HOUR; at += 10 * MINUTE) {
             assertThat(put(store, "fed", at)).isEmpty();
             assertThat(put(own(), "own", at)).isEmpty();
@@ -84,7 +83,7 @@ class BacklogTest {
     }
 
     @Test
-    void amongSendersTheNewestDecidesAsUpstream() {
+    void theNewestSenderSetsTheBound() {
         put(store, "fed", NOW);
         assertThat(put(store, "other", NOW - HOUR)).isEmpty();
         assertThat(put(store, "third", NOW - HOUR - 1)).containsExactly("out of bounds");
@@ -108,7 +107,7 @@ class BacklogTest {
     }
 
     @Test
-    void whatAClockThatWasAheadWroteHoldsUpNoSeriesOfOurOwn() throws Exception {
+    void ownSeriesContinueAfterTheClockWasAhead() throws Exception {
         for (long at = NOW - HOUR; at < NOW; at += 10 * MINUTE) {
             put(store, "fed", at);
             put(own(), "own", at);
@@ -133,9 +132,9 @@ class BacklogTest {
         assertThat(Contents.of(store)).isEqualTo(before);
     }
 
-    /// An orderly end leaves an image of the head, behind which only the end of the log is read.
+    /// A clean shutdown writes a snapshot, so only the later part of the WAL is replayed.
     @Test
-    void whatIsWrittenBehindAnEndInTheFutureSurvivesADeathAfterAnImage() throws Exception {
+    void samplesBehindAFutureSampleSurviveACrashAfterASnapshot() throws Exception {
         put(own(), "own", NOW + HOUR);
         store.close();
         open();

@@ -64,7 +64,7 @@ class BlocksTest {
                 number % 2 == 0 ? "ä" : "b");
     }
 
-    /// Some hours of samples every 15 seconds; some series end, and say so.
+    /// Several hours of samples every 15 seconds. Some series end with a stale marker.
     private void fill(int hours, int seriesCount) throws IOException {
         for (long at = 0; at < hours * 3600L; at += 15) {
             var samples = new ArrayList<Sample>();
@@ -138,12 +138,12 @@ class BlocksTest {
         assertThat(store.seriesCount()).isLessThan(23);
     }
 
-    /// Nobody waits any more.
+    /// Cancels a selection.
     private static final class Over extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
-    /// Selects until a number of units of work is spent, and tells what was spent.
+    /// Selects within a work budget, and returns the work done.
     private static long select(SeriesSource.Selector selector, long limit) throws SourceException {
         var spent = new AtomicLong();
         try {
@@ -162,7 +162,7 @@ class BlocksTest {
     }
 
     @Test
-    void aSelectionThatNobodyWaitsForEndsAnywhereAndHarmsNothing() throws Exception {
+    void aCancelledSelectionLeavesTheSelectorUsable() throws Exception {
         open(StoreSettings.of(folder));
         fill(9, 40);
         maintain(2);
@@ -328,7 +328,7 @@ class BlocksTest {
 
     @Test
     @Tag("peers")
-    void whatPrometheusWroteIsRead() throws Exception {
+    void blocksOfPrometheusAreRead() throws Exception {
         var text = new StringBuilder("# TYPE up gauge\n");
         for (int i = 0; i < 400; i++) {
             text.append("up{job=\"a\"} %d %d\n".formatted(i, START / 1000 + 60 * i));

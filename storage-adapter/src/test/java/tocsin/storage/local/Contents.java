@@ -47,8 +47,7 @@ public final class Contents {
         return all;
     }
 
-    /// The same without the samples in a range, both ends included, of the series whose text holds
-    /// something.
+    /// Removes an inclusive range from the series whose labels contain `series`.
     static SortedMap<String, String> without(
             SortedMap<String, String> all, String series, long from, long to) {
         var left = new TreeMap<String, String>();

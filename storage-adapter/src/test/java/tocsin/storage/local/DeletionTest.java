@@ -47,7 +47,7 @@ class DeletionTest {
     private LocalStore store;
     private int opened;
 
-    /// Without closing what was open: the process died.
+    /// Reopens without closing, as after a crash.
     private void open() throws IOException {
         store =
                 LocalStore.open(
@@ -58,7 +58,7 @@ class DeletionTest {
 
     @AfterEach
     void close() throws IOException {
-        disk.mend();
+        disk.repair();
         store.close();
     }
 
@@ -95,7 +95,7 @@ class DeletionTest {
     }
 
     @Test
-    void whatIsDeletedIsGoneFromHeadAndBlocksAndStaysGone() throws Exception {
+    void deletionsInHeadAndBlocksSurviveARestart() throws Exception {
         open();
         fill(0, 9);
         maintain(2);
@@ -118,7 +118,7 @@ class DeletionTest {
     }
 
     @Test
-    void cleaningGivesTheRoomBack() throws Exception {
+    void cleaningTombstonesFreesSpace() throws Exception {
         open();
         fill(0, 9);
         maintain(2);
@@ -140,7 +140,7 @@ class DeletionTest {
     }
 
     @Test
-    void aBlockOfWhichAllIsDeletedGoesByItself() throws Exception {
+    void aFullyDeletedBlockIsRemoved() throws Exception {
         open();
         fill(0, 9);
         maintain(2);
@@ -150,7 +150,7 @@ class DeletionTest {
     }
 
     @Test
-    void aSampleThatComesAfterTheDeletionIsTaken() throws Exception {
+    void aSampleSentAfterTheDeletionIsStored() throws Exception {
         lateWindow = Duration.ofHours(3);
         open();
         fill(0, 2);
@@ -172,7 +172,7 @@ class DeletionTest {
     }
 
     @Test
-    void aDeletionReachesWhatAFullDiskLeftHalfWritten() throws Exception {
+    void aDeletionAppliesToAnInterruptedBlockWrite() throws Exception {
         open();
         fill(0, 9);
         maintain(1);
@@ -183,7 +183,7 @@ class DeletionTest {
             assertThat(e).hasMessageContaining("No space");
         }
         assertThat(disk.hasFailed()).isTrue();
-        disk.mend();
+        disk.repair();
         SortedMap<String, String> before = Contents.of(store);
         store.delete(only(2), START, START + 9 * HOUR);
         SortedMap<String, String> left =
@@ -196,7 +196,7 @@ class DeletionTest {
     }
 
     @Test
-    void histogramsStayWholeNumbers() throws Exception {
+    void integerHistogramsKeepTheirEncoding() throws Exception {
         open();
         var batch = store.batch();
         batch.on(LabelKey.of(series(7)));
@@ -234,7 +234,7 @@ class DeletionTest {
     }
 
     @Test
-    void aSnapshotIsAStoreOfItsOwn() throws Exception {
+    void aSnapshotOpensAsAStore() throws Exception {
         open();
         fill(0, 9);
         maintain(2);
@@ -274,7 +274,7 @@ class DeletionTest {
         store.sync();
         assertThat(dump(folder)).isEqualTo(expected);
         Path snapshot = folder.resolve("snapshots").resolve(store.snapshot(true, LATER));
-        Files.createDirectory(snapshot.resolve("wal")); // which promtool wants, empty or not
+        Files.createDirectory(snapshot.resolve("wal")); // promtool needs it, even if it is empty
         assertThat(dump(snapshot)).isEqualTo(expected);
         store.cleanTombstones(LATER);
         assertThat(dump(folder)).isEqualTo(expected);

@@ -62,7 +62,7 @@ class ExemplarsTest {
     }
 
     @Test
-    void theNewestAreKeptAndSurviveTheProcess() throws Exception {
+    void theNewestExemplarsSurviveARestart() throws Exception {
         LocalStore store = open(3);
         assertThat(put(store, "a", 1, "x")).isEqualTo(Outcome.KEPT);
         assertThat(put(store, "b", 2, "y")).isEqualTo(Outcome.KEPT);

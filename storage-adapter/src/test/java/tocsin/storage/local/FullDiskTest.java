@@ -29,8 +29,8 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A disk that fills up at every single step of moving the head to blocks: nothing is lost, nothing
-/// is written twice, whether the process lives on or dies there.
+/// Fills the disk at each step of writing the head to blocks. Nothing may be lost or written twice,
+/// with or without a crash at that step.
 class FullDiskTest {
     private static final long START = 1_767_225_600_000L;
     private static final Matcher ALL = Matcher.promql(MatchType.MATCHES, "__name__", ".+");
@@ -51,7 +51,7 @@ class FullDiskTest {
 
     @AfterEach
     void close() throws IOException {
-        disk.mend();
+        disk.repair();
         if (store != null) {
             store.close();
         }
@@ -109,7 +109,7 @@ class FullDiskTest {
         }
     }
 
-    /// Says whether the disk was full at that step at all.
+    /// Returns whether the step was reached.
     private boolean runsFull(Path of, long step, boolean dies) throws Exception {
         open(of);
         fill();
@@ -125,13 +125,13 @@ class FullDiskTest {
         if (!dies) {
             assertThat(everything()).as("full at %s", step).isEqualTo(before);
         }
-        disk.mend();
+        disk.repair();
         if (dies) {
             open(of);
         }
         assertThat(everything()).as("after %s", step).isEqualTo(before);
         assertNoOverlap(of);
-        // After a restart the head waits for senders: here is one.
+        // After a restart, the head advances only when a client writes.
         long next = START + Duration.ofHours(9).minusSeconds(30).toMillis();
         var sample = new Sample(Labels.of("__name__", "m", "n", "0"), next, 1);
         assertThat(store.append(List.of(sample))).isEmpty();
@@ -157,7 +157,7 @@ class FullDiskTest {
     }
 
     @Test
-    void whatIsTooOldGivesRoom() throws Exception {
+    void retentionFreesSpaceOnAFullDisk() throws Exception {
         open(folder);
         fill();
         maintain();
@@ -168,7 +168,7 @@ class FullDiskTest {
             assertThat(store.append(List.of(sample))).isEmpty();
         }
         store.maintain(Instant.ofEpochMilli(START + Duration.ofHours(16).toMillis()));
-        // Room for deletions, and for nothing after them.
+        // Let only the deletions succeed.
         Instant muchLater = Instant.ofEpochMilli(START + Duration.ofDays(400).toMillis());
         for (int room = 1; !BlockFolders.list(folder).isEmpty(); room++) {
             disk.failFrom(room);
@@ -177,12 +177,12 @@ class FullDiskTest {
     }
 
     @Test
-    void aProcessThatLivesOnWritesEachRangeOnce() throws Exception {
+    void aRetryWritesEachRangeOnce() throws Exception {
         everyStep(false);
     }
 
     @Test
-    void aProcessThatDiesThereFindsEverything() throws Exception {
+    void aCrashAtAnyStepLosesNothing() throws Exception {
         everyStep(true);
     }
 }

@@ -39,8 +39,8 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/// A start from an image of the head and the log behind it gives what a start from all of the log
-/// gives, and an image that is of no use does no harm.
+/// Starting from a snapshot gives the same result as replaying the whole WAL, and a damaged
+/// snapshot is harmless.
 class HeadSnapshotsTest {
     private static final long START = 1_767_225_600_000L;
     private static final int SERIES = 60;
@@ -90,7 +90,7 @@ class HeadSnapshotsTest {
                 new double[0]);
     }
 
-    /// Floats, both kinds of histograms, late samples, ends of series, exemplars.
+    /// Floats, both kinds of histograms, out-of-order samples, stale markers and exemplars.
     private void write(int scrapes) throws Exception {
         for (int i = 0; i < scrapes; i++) {
             now += 15_000;
@@ -122,7 +122,7 @@ class HeadSnapshotsTest {
         return all;
     }
 
-    /// Goes on with a copy of the folder, as after a kill.
+    /// Continues on a copy of the directory, as after a crash.
     private void die() throws IOException {
         Path left = folder();
         generation++;
@@ -135,7 +135,7 @@ class HeadSnapshotsTest {
     }
 
     @Test
-    void theLogBeforeAnImageIsNotNeeded() throws Exception {
+    void theWalBeforeASnapshotIsNotNeeded() throws Exception {
         write(300);
         store.saveSnapshot();
         write(3);
@@ -147,10 +147,9 @@ class HeadSnapshotsTest {
         assertThat(all()).isEqualTo(before);
     }
 
-    /// The chunks that were open are written on as if nothing had been, so that blocks are the
-    /// same.
+    /// A restart must not change the chunks that end up in blocks.
     @Test
-    void chunksGoOnWhereTheyWere() throws Exception {
+    void openChunksContinueAfterARestart() throws Exception {
         write(50);
         store.close();
         open();
@@ -176,7 +175,7 @@ class HeadSnapshotsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"head_image", "head_chunks"})
-    void whatIsDamagedIsReadFromTheLog(String what) throws Exception {
+    void aDamagedSnapshotFallsBackToTheWal(String what) throws Exception {
         write(300);
         store.saveSnapshot();
         write(20);
@@ -210,7 +209,7 @@ class HeadSnapshotsTest {
     }
 
     @Test
-    void deletionsBehindAnImageHold() throws Exception {
+    void deletionsAfterASnapshotAreReplayed() throws Exception {
         write(100);
         store.saveSnapshot();
         store.delete(List.of(Matcher.equal("__name__", "m2")), now - 600_000, now);
@@ -223,7 +222,7 @@ class HeadSnapshotsTest {
     }
 
     @Test
-    void blocksAndImagesTogetherHoldEverythingOnce() throws Exception {
+    void blocksAndSnapshotHoldEachSampleOnce() throws Exception {
         for (int i = 0; i < 8; i++) {
             write(200);
             SortedMap<String, String> before = all();

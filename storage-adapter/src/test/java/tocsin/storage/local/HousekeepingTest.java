@@ -21,7 +21,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 
-/// When a store is kept in order.
 class HousekeepingTest {
     private static final Labels UP = Labels.of("__name__", "up");
 
@@ -64,7 +63,7 @@ class HousekeepingTest {
     }
 
     @Test
-    void aClockThatStaysAheadIsBelievedAfterAnHour() {
+    void aClockThatStaysAheadIsTrustedAfterAnHour() {
         member.skew(Duration.ofDays(400));
         loop.advance(Duration.ofMinutes(65));
         assertThat(store.blocks()).isEmpty();

@@ -21,14 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/// A process that writes, killed for real at random moments: what it said was stored is there.
+/// Kills a writing process at random moments, and checks that every acknowledged sample survives.
 class KillIT {
     private static final long START = 1_767_225_600_000L;
     private static final int SERIES = 500;
 
     @TempDir Path folder;
 
-    /// The process: appends for ever, and says each time that it was answered.
+    /// The child process, which appends for ever and prints each acknowledged step.
     public static final class Writer {
         /// Arguments: the folder, the first step.
         public static void main(String[] arguments) throws IOException {
@@ -55,7 +55,7 @@ class KillIT {
     }
 
     @Test
-    void whatWasAnsweredSurvivesKill() throws Exception {
+    void acknowledgedSamplesSurviveSigkill() throws Exception {
         var random = new Random(6);
         int answered = -1;
         for (int round = 0; round < 4; round++) {

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
 
-/// Samples that come late have a log of their own, and cost nothing but themselves.
+/// Out-of-order samples and their separate log.
 class LateTest {
     private static final long START = 1_767_225_600_000L;
     private static final long HOUR = Duration.ofHours(1).toMillis();
@@ -51,7 +51,7 @@ class LateTest {
     }
 
     @Test
-    void lateSamplesSurviveTheProcessAndTheCutThatTheyMissed() throws Exception {
+    void outOfOrderSamplesSurviveARestartAndHeadTruncation() throws Exception {
         LocalStore store = open(Duration.ofHours(8));
         fill(store, 9);
         store.maintain(LATER);
@@ -75,8 +75,7 @@ class LateTest {
         assertThat(Contents.of(store)).isEqualTo(before);
     }
 
-    /// What blocks hold must not come back from the log as late, whatever the window: it would
-    /// stand in memory, and be written again.
+    /// Samples that are in blocks must not be replayed as out-of-order samples and written again.
     @Test
     void aRestartReadsNothingTwice() throws Exception {
         LocalStore store = open(Duration.ofHours(8));
@@ -96,7 +95,7 @@ class LateTest {
     }
 
     @Test
-    void whatCameLateIsThereWhereNothingMayBeLateAnyMore() throws Exception {
+    void outOfOrderSamplesSurviveTurningTheWindowOff() throws Exception {
         LocalStore store = open(Duration.ZERO);
         fill(store, 1);
         store.close();

@@ -53,7 +53,7 @@ class LocalStoreTest extends SeriesSourceContract {
         }
     }
 
-    /// As after kill -9: what was answered is in the files, nothing was closed.
+    /// Reopens without closing, as after kill -9.
     private void crash() {
         store = null;
     }
@@ -85,7 +85,7 @@ class LocalStoreTest extends SeriesSourceContract {
     }
 
     @Test
-    void whatWasAnsweredIsThereAfterACrash() throws Exception {
+    void acknowledgedSamplesSurviveACrash() throws Exception {
         var labels = new ArrayList<Labels>();
         for (int s = 0; s < 50; s++) {
             labels.add(series("up", "host-" + s));
@@ -146,7 +146,7 @@ class LocalStoreTest extends SeriesSourceContract {
     }
 
     @Test
-    void refusalsSayWhy() throws Exception {
+    void rejectionsGiveTheReason() throws Exception {
         Labels up = series("up", "a");
         given(List.of(sample(up, 0, 1), sample(up, 60, 2)));
 
@@ -203,7 +203,7 @@ class LocalStoreTest extends SeriesSourceContract {
     }
 
     @Test
-    void seriesThatEndedLeaveTheHeadAndSelectionsHearOfIt() throws Exception {
+    void inactiveSeriesLeaveTheHeadAndSelections() throws Exception {
         Labels old = series("up", "old");
         Labels live = series("up", "live");
         given(List.of(sample(old, 0, 1), sample(live, 0, 1)));

@@ -30,9 +30,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/// A store that answers when the disk has it, on a machine whose power is cut at any step of
-/// appending, making blocks, shortening the log and making images: what was written but not synced
-/// is lost in part, what was answered is there. `-Dtocsin.powercuts=N` runs N seeds.
+/// Cuts the power at random steps of appending, compaction, checkpointing and snapshotting. With
+/// fsync before the response, no acknowledged sample may be lost. `-Dtocsin.powercuts=N` runs N
+/// seeds.
 class PowerCutTest {
     private static final long START = 1_767_225_600_000L;
 
@@ -65,12 +65,12 @@ class PowerCutTest {
     @MethodSource("seeds")
     @Tag("long")
     void moreSeeds(long seed) throws Exception {
-        whatWasAnsweredSurvivesTheMachine(seed);
+        acknowledgedSamplesSurviveAPowerFailure(seed);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void whatWasAnsweredSurvivesTheMachine(long seed) throws Exception {
+    void acknowledgedSamplesSurviveAPowerFailure(long seed) throws Exception {
         var random = new Random(seed);
         open(random);
         for (int cut = 0; cut < 12; cut++) {
@@ -85,10 +85,10 @@ class PowerCutTest {
             try {
                 store.close();
             } catch (IOException _) {
-                // It wrote nothing any more.
+                // Expected: the disk accepts no more writes.
             }
             disk.cutPower(folder, random);
-            disk.mend();
+            disk.repair();
             open(random);
             assertAnsweredIsThere("seed " + seed + " cut " + cut);
         }

@@ -25,8 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 
-/// Those who read the newest samples again and again get what those get who come once, whatever
-/// happens to the series meanwhile.
+/// Cached reads return the same samples as uncached ones, however the series changes.
 class ReadAgainTest {
     private static final long START = 1_767_225_600_000L;
     private static final long INTERVAL = 15_000;
@@ -122,7 +121,7 @@ class ReadAgainTest {
     }
 
     @Test
-    void whoeverComesBackSeesWhatIsThere() throws Exception {
+    void cachedReadsEqualUncachedReads() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             runs(seed);
         }

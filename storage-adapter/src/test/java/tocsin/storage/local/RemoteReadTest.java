@@ -39,7 +39,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 
-/// Both ends of remote read, talking to each other: what is read from afar is what is there.
+/// Connects the remote read client to the remote read server.
 class RemoteReadTest {
     private static final long START = 1_767_225_600_000L;
     private static final long HOUR = Duration.ofHours(1).toMillis();
@@ -155,7 +155,7 @@ class RemoteReadTest {
     }
 
     @Test
-    void whatIsReadFromAfarIsWhatIsThere() throws Exception {
+    void remoteReadsEqualLocalReads() throws Exception {
         var all = List.of(Matcher.promql(MatchType.MATCHES, "__name__", ".+"));
         var here = Contents.of(store, all).toString();
         for (boolean chunks : new boolean[] {true, false}) {
@@ -174,7 +174,7 @@ class RemoteReadTest {
 
     /// Servers find nothing without a matcher, and names are asked for without one.
     @Test
-    void whoeverAsksForAllIsToldOfWhatIsThere() throws Exception {
+    void anEmptySelectorReturnsAllSeries() throws Exception {
         try (var selector = source(true, 1_000_000).prepare(List.of())) {
             assertThat(selector.select(Long.MIN_VALUE, START + HOUR).series()).hasSize(5);
         }
@@ -182,7 +182,7 @@ class RemoteReadTest {
     }
 
     @Test
-    void aReadThatNobodyWaitsForIsGivenUp() throws Exception {
+    void aCancelledReadStops() throws Exception {
         var readLocked = new CountDownLatch(1);
         var givenUp = new CountDownLatch(1);
         var slow =
@@ -216,7 +216,7 @@ class RemoteReadTest {
     }
 
     @Test
-    void theNextServerIsAskedAndAFailureIsNeverNoData() throws Exception {
+    void failsOverAndNeverReportsAFailureAsNoData() throws Exception {
         statuses.addAll(List.of(0));
         assertThat(Contents.of(source(true, 1_000_000))).isNotEmpty();
         assertThat(readLocked).containsExactly("a", "b");
@@ -235,7 +235,7 @@ class RemoteReadTest {
     }
 
     @Test
-    void whoAsksForTooMuchIsRefused() {
+    void aReadOverTheLimitIsRejected() {
         byte[] request = {
             0x0a,
             0x08,

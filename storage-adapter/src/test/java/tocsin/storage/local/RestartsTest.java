@@ -28,9 +28,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// A store that writes, shortens its log, ends and dies in any order: what it acknowledged is there
-/// each time it opens. Dying is going on with a copy of its folder, which holds what a killed
-/// process leaves: what it wrote, and nothing it had in mind.
+/// Writes, checkpoints, shuts down and crashes in random order. A crash is simulated by continuing
+/// on a copy of the directory.
 class RestartsTest {
     private static final long START = 1_767_225_600_000L;
     private static final int SERIES = 3_000;
@@ -60,12 +59,12 @@ class RestartsTest {
     @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8})
     @Tag("long")
     void moreSeeds(long seed) throws Exception {
-        whatWasAcknowledgedIsThere(seed);
+        acknowledgedSamplesSurvive(seed);
     }
 
     @ParameterizedTest
     @ValueSource(longs = 1)
-    void whatWasAcknowledgedIsThere(long seed) throws Exception {
+    void acknowledgedSamplesSurvive(long seed) throws Exception {
         random = new Random(seed);
         open();
         for (int step = 0; step < 60; step++) {

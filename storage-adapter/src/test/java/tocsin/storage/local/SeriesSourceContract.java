@@ -17,7 +17,7 @@ import tocsin.rules.SampleSink.Sample;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What every source of series promises, with whatever stands behind it. A storage extends this.
+/// The contract of `SeriesSource`, which each storage's test extends.
 public abstract class SeriesSourceContract {
     /// Where samples of the tests begin.
     protected static final long START = 1_767_225_600_000L;
@@ -81,7 +81,7 @@ public abstract class SeriesSourceContract {
     }
 
     @Test
-    void theSameSelectionComesBackUntilASeriesIsBorn() throws Exception {
+    void aSelectionIsReusedUntilASeriesIsCreated() throws Exception {
         given(List.of(sample(series("up", "a"), 0, 1)));
         try (var selector = source().prepare(List.of(Matcher.equal("__name__", "up")))) {
             Selection first = selector.select(START - 1, START + 1000);

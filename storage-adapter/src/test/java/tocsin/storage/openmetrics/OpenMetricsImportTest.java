@@ -54,7 +54,7 @@ class OpenMetricsImportTest {
     }
 
     @Test
-    void everySampleGetsToItsPlace() throws Exception {
+    void everySampleIsImported() throws Exception {
         var text =
                 """
                 # HELP http_requests A "count".
@@ -88,7 +88,7 @@ class OpenMetricsImportTest {
     }
 
     @Test
-    void whatIsWrongIsToldWithItsLine() {
+    void errorsNameTheLine() {
         refuses("a 1 2\n", "line 1: data does not end with # EOF");
         refuses("a 1 2\na 1\n# EOF\n", "line 2: expected timestamp for series {__name__=\"a\"}");
         refuses("a x 2\n# EOF\n", "line 1: \"x\" is not a number");

@@ -92,7 +92,7 @@ class OtlpNamesTest {
     }
 
     @Test
-    void whatLeavesNoNameIsRefused() {
+    void aNameWithoutLettersIsRejected() {
         assertThatThrownBy(() -> names(true, true, true).metric(metric("...", "", "GAUGE")))
                 .hasMessage("the name has no letters or digits");
         assertThatThrownBy(() -> names(true, true, true).label("é")).hasMessageContaining("\"é\"");
@@ -115,7 +115,7 @@ class OtlpNamesTest {
 
     @ParameterizedTest
     @CsvSource({"By/s,bytes_per_second", "1,''", "'{x}/s',per_second", "s,seconds"})
-    void unitsAreToldInWords(String unit, String made) {
+    void unitsAreSpelledOut(String unit, String made) {
         assertThat(names(true, true, true).unit(metric("x", unit, "GAUGE"))).isEqualTo(made);
     }
 

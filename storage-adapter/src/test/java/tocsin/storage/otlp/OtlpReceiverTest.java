@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/// The four kinds of data points, and what is refused of them.
 class OtlpReceiverTest {
     private static final long NOW = 1_767_268_800_000L;
     private static final int CUMULATIVE = 2;
@@ -74,7 +73,7 @@ class OtlpReceiverTest {
         return out().text(1, name).message(2, out().text(1, value));
     }
 
-    /// With a resource of two attributes that identify and one that tells.
+    /// The resource has two identifying attributes and a descriptive one.
     static byte[] request(ProtoOut... metrics) {
         var resource =
                 out().message(1, attribute("service.name", "shop"))
@@ -272,7 +271,7 @@ class OtlpReceiverTest {
     }
 
     @Test
-    void whatIsRefusedIsNamedAndTheRestStored() throws Exception {
+    void invalidPointsAreReportedAndTheRestStored() throws Exception {
         var delta = metric("d", "", 7, sum(1, number(NOW, 1), number(NOW + 1, 2)));
         var valueless = fixed(out(), 3, NOW * 1_000_000);
         var late = number(NOW - 2 * 3_600_000, 1);

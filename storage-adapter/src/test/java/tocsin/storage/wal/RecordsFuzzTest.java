@@ -15,7 +15,7 @@ import tocsin.storage.codec.ByteOut;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A record whose checksum is right may have been written by anyone.
+/// A valid checksum does not imply a well-formed record.
 class RecordsFuzzTest {
     private static final WalVisitor NOBODY = new WalVisitor() {};
 

@@ -62,7 +62,7 @@ class WalTest {
     }
 
     @Test
-    void startsThatWriteNothingLeaveNothing() throws IOException {
+    void emptySegmentsAreReused() throws IOException {
         for (int i = 0; i < 5; i++) {
             open().close();
         }
@@ -76,7 +76,7 @@ class WalTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 6, 7, 8, 9, 20, 60})
-    void recordsAreReadBackWhateverIsLeftOfAPage(int left) throws IOException {
+    void recordsRoundTripAtAnyPageOffset(int left) throws IOException {
         int room = WalFormat.PAGE - left;
         var expected = new ArrayList<String>();
         try (Wal wal = open()) {
@@ -127,7 +127,7 @@ class WalTest {
     }
 
     @Test
-    void whoIsInterruptedWhileItWritesDoesNotCloseTheLogToOthers() throws IOException {
+    void anInterruptedWriterDoesNotCloseTheLog() throws IOException {
         try (Wal wal = open()) {
             Thread.currentThread().interrupt();
             append(wal, series(1, 10), 1);
@@ -181,7 +181,7 @@ class WalTest {
     }
 
     @Test
-    void whateverHappensToItsBytesWhatComesBackWasWritten() throws IOException {
+    void corruptionNeverYieldsWrongRecords() throws IOException {
         try (Wal wal = open()) {
             for (int i = 1; i < 60; i++) {
                 wal.await(wal.append(series(i, 2_000)));
@@ -203,7 +203,7 @@ class WalTest {
     }
 
     @Test
-    void aCheckpointKeepsWhatLivesAndTheSegmentsGo() throws IOException {
+    void aCheckpointKeepsLiveSeriesAndDeletesSegments() throws IOException {
         try (Wal wal = open()) {
             for (int i = 1; i <= 4; i++) {
                 wal.await(wal.append(series(i, 3)));
