@@ -6,6 +6,7 @@ import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.promql.parse.Parser;
 import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleMemberView;
 import tocsin.server.api.alertmanager.AlertBounds;
 import tocsin.server.api.alertmanager.AlertPostHandler;
 import tocsin.server.api.alertmanager.AlertsResource;
@@ -112,7 +113,12 @@ record HttpRoutes(
         pages.add(inbox);
         var making = new ReplayMaking(config, store.store(), externalUrl);
         pages.addAll(UserInterface.pages(shown(inbox, outgoing, making, URI.create(externalUrl))));
-        pages.add(new ClusterResource(mesh::inDetail, () -> mesh.view().status(), Version.TOCSIN));
+        pages.add(
+                new ClusterResource(
+                        mesh::inDetail,
+                        () -> mesh.view().status(),
+                        rules::members,
+                        Version.TOCSIN));
         pages.add(new LedgerResource(stand()));
         pages.add(new ReplayResource(replays, making, InstantSource.system()));
         pages.add(new MetricsPage(registry));
@@ -184,6 +190,11 @@ record HttpRoutes(
             @Override
             public List<List<String>> cycles() throws InterruptedException {
                 return rules.cycles();
+            }
+
+            @Override
+            public List<RuleMemberView> members() {
+                return rules.members();
             }
 
             @Override

@@ -27,6 +27,7 @@ import tocsin.server.ui.rules.RulesPage;
 import tocsin.server.ui.silences.SilenceForms;
 import tocsin.server.ui.silences.SilencesPage;
 import tocsin.server.ui.status.Build;
+import tocsin.server.ui.status.ClusterOverview;
 import tocsin.server.ui.status.Received;
 import tocsin.server.ui.status.ReceiverPage;
 import tocsin.server.ui.status.RoutesPage;
@@ -92,7 +93,7 @@ public final class UserInterface {
                 new ReceiverPage(ports.outgoing(), origin, render),
                 new StatusPages(
                         ports.alerting(),
-                        ports.cluster(),
+                        () -> ClusterOverview.of(ports.cluster().get(), ports.rules().members()),
                         ports.outgoing(),
                         ports.received(),
                         ports.build(),

@@ -1,6 +1,7 @@
 package tocsin.server.ui;
 
 import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleMemberView;
 import tocsin.server.api.tocsin.RuleStand;
 
 import java.util.ArrayList;
@@ -29,5 +30,10 @@ public final class FakeRules implements RuleStand {
     @Override
     public List<Quarantined> quarantined() {
         return List.copyOf(quarantined);
+    }
+
+    @Override
+    public List<RuleMemberView> members() {
+        return List.of();
     }
 }

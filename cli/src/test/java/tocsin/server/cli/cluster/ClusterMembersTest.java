@@ -43,7 +43,7 @@ class ClusterMembersTest {
         var settings =
                 new HttpSettings(
                         List.of(new InetSocketAddress("127.0.0.1", 0)), "", 8, Duration.ZERO);
-        var cluster = new ClusterResource(() -> MESH, () -> "ready", "1");
+        var cluster = new ClusterResource(() -> MESH, () -> "ready", List::of, "1");
         try (HttpServer server =
                 HttpServer.start(settings, List.of(cluster), new PrometheusRegistry())) {
             String url = "http://127.0.0.1:" + server.addresses().getFirst().getPort();

@@ -9,11 +9,14 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.mesh.MeshView;
+import tocsin.rules.RuleMemberView;
+import tocsin.rules.SampleCoverage;
 
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 
 /// `GET /api/tocsin/v1/cluster`: the members with their clocks, and each replicated map with its
@@ -24,12 +27,18 @@ public final class ClusterResource {
 
     private final Supplier<MeshView> mesh;
     private final Supplier<String> status;
+    private final Supplier<List<RuleMemberView>> configurations;
     private final String version;
 
     /// A page about this mesh.
     ///
     /// @param status `ready`, `settling` or `disabled`
-    public ClusterResource(Supplier<MeshView> mesh, Supplier<String> status, String version) {
+    public ClusterResource(
+            Supplier<MeshView> mesh,
+            Supplier<String> status,
+            Supplier<List<RuleMemberView>> configurations,
+            String version) {
+        this.configurations = configurations;
         this.mesh = mesh;
         this.status = status;
         this.version = version;
@@ -61,9 +70,29 @@ public final class ClusterResource {
             json.writeEndObject();
         }
         json.writeEndArray();
+        json.writeArrayFieldStart("configurations");
+        for (RuleMemberView member : configurations.get()) {
+            write(json, member);
+        }
+        json.writeEndArray();
         json.writeArrayFieldStart("maps");
         for (MeshView.MapView map : view.maps()) {
             write(json, map);
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    private static void write(JsonGenerator json, RuleMemberView member) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("member", member.name());
+        json.writeStringField("rulesHash", member.rulesHash());
+        json.writeStringField("routingHash", member.routingHash());
+        json.writeBooleanField("samplesComplete", member.completeSince() == SampleCoverage.ALL);
+        json.writeNumberField("ownedGroups", member.ownedGroups());
+        json.writeArrayFieldStart("outdatedGroups");
+        for (String group : member.outdatedGroups()) {
+            json.writeString(group);
         }
         json.writeEndArray();
         json.writeEndObject();
@@ -75,14 +104,16 @@ public final class ClusterResource {
         json.writeNumberField("entries", map.entries());
         json.writeStringField("digest", map.digest());
         json.writeBooleanField("durable", map.trouble().isEmpty());
-        json.writeStringField("trouble", map.trouble());
+        json.writeStringField("error", map.trouble());
+        json.writeStringField("trouble", map.trouble()); // deprecated
         json.writeArrayFieldStart("peers");
         for (MeshView.Peer peer : map.peers()) {
             json.writeStartObject();
             json.writeStringField("name", peer.name());
             json.writeNumberField("lagSeconds", seconds(peer.lag()));
             json.writeNumberField("waiting", peer.waiting());
-            json.writeBooleanField("inStep", peer.inStep());
+            json.writeBooleanField("inSync", peer.inStep());
+            json.writeBooleanField("inStep", peer.inStep()); // deprecated
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -1,6 +1,7 @@
 package tocsin.server.api.tocsin;
 
 import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleMemberView;
 
 import java.time.Instant;
 import java.util.List;
@@ -12,6 +13,9 @@ public interface RuleStand {
 
     /// Groups that read one another, each circle by their keys.
     List<List<String>> cycles() throws InterruptedException;
+
+    /// The configuration and sample coverage of the live members.
+    List<RuleMemberView> members();
 
     /// Rule files that are not used as they are.
     List<Quarantined> quarantined();

@@ -13,7 +13,6 @@ import tocsin.integration.Degradation;
 import tocsin.outbox.Health;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.GroupView;
-import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.tocsin.Outgoing;
 import tocsin.server.api.tocsin.ReceiverHealth;
 import tocsin.server.ui.alerts.Snapshots;
@@ -36,7 +35,7 @@ public final class StatusPages {
     private static final int RECEIVED = 50;
 
     private final Alerting alerting;
-    private final Supplier<ClusterStatus> cluster;
+    private final Supplier<ClusterOverview> cluster;
     private final Outgoing outgoing;
     private final Supplier<List<Received>> received;
     private final Build build;
@@ -45,7 +44,7 @@ public final class StatusPages {
 
     public StatusPages(
             Alerting alerting,
-            Supplier<ClusterStatus> cluster,
+            Supplier<ClusterOverview> cluster,
             Outgoing outgoing,
             Supplier<List<Received>> received,
             Build build,
@@ -59,12 +58,6 @@ public final class StatusPages {
         this.snapshots = snapshots;
         this.render = render;
     }
-
-    /// A member of the mesh.
-    record Member(String name, String address, boolean self) {}
-
-    /// The mesh.
-    record Cluster(String name, String status, boolean enabled, List<Member> members, int count) {}
 
     /// A receiver, with what is on its way to it.
     record Receiver(String name, int groups, int alerts, String alertsHref, String href) {}
@@ -105,25 +98,9 @@ public final class StatusPages {
                     case "receivers" ->
                             new Page("receivers", "Receivers", "Receivers", 5, receivers());
                     case "status" -> Page.still("status", "Status", "Status", status());
-                    default -> new Page("cluster", "Cluster", "Cluster", 5, cluster());
+                    default -> new Page("cluster", "Cluster", "Cluster", 5, cluster.get());
                 };
         return render.answer(page, uri, headers);
-    }
-
-    private Cluster cluster() {
-        ClusterStatus view = cluster.get();
-        return new Cluster(
-                view.name(),
-                view.status(),
-                !view.name().isEmpty(),
-                view.peers().stream()
-                        .map(peer ->
-                                new Member(
-                                        peer.name(),
-                                        peer.address(),
-                                        peer.name().equals(view.name())))
-                        .toList(),
-                view.peers().size());
     }
 
     private Receivers receivers() throws InterruptedException {

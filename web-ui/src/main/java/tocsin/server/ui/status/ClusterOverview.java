@@ -1,0 +1,86 @@
+package tocsin.server.ui.status;
+
+import tocsin.rules.RuleMemberView;
+import tocsin.rules.SampleCoverage;
+import tocsin.server.api.alertmanager.ClusterStatus;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The model of the cluster page.
+public record ClusterOverview(
+        String name,
+        String status,
+        boolean enabled,
+        List<Member> members,
+        int count,
+        boolean rulesDiffer,
+        boolean routingDiffers) {
+    private static final int HASH_DIGITS = 8;
+    private static final int MAX_LISTED_GROUPS = 5;
+
+    /// A live member. It has no configuration while it starts or stops, or if it runs release
+    /// 0.1.0.
+    public record Member(
+            String name, String address, boolean self, Optional<Configuration> configuration) {}
+
+    /// What a member has loaded.
+    public record Configuration(
+            String rules, String routing, String samples, int ownedGroups, List<String> outdated) {}
+
+    /// Combines the member list with what the members advertise.
+    public static ClusterOverview of(ClusterStatus cluster, List<RuleMemberView> advertised) {
+        Map<String, Configuration> byName =
+                advertised.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        RuleMemberView::name, ClusterOverview::configuration));
+        List<Member> members =
+                cluster.peers().stream()
+                        .map(peer ->
+                                new Member(
+                                        peer.name(),
+                                        peer.address(),
+                                        peer.name().equals(cluster.name()),
+                                        Optional.ofNullable(byName.get(peer.name()))))
+                        .toList();
+        return new ClusterOverview(
+                cluster.name(),
+                cluster.status(),
+                !cluster.name().isEmpty(),
+                members,
+                members.size(),
+                advertised.stream().map(RuleMemberView::rulesHash).distinct().count() > 1,
+                advertised.stream().map(RuleMemberView::routingHash).distinct().count() > 1);
+    }
+
+    private static Configuration configuration(RuleMemberView member) {
+        var outdated =
+                new ArrayList<>(member.outdatedGroups().stream().limit(MAX_LISTED_GROUPS).toList());
+        int more = member.outdatedGroups().size() - outdated.size();
+        if (more > 0) {
+            outdated.add(more + " more");
+        }
+        return new Configuration(
+                member.rulesHash().substring(0, HASH_DIGITS),
+                member.routingHash().substring(0, HASH_DIGITS),
+                samples(member.completeSince()),
+                member.ownedGroups(),
+                outdated);
+    }
+
+    private static String samples(long completeSince) {
+        if (completeSince == SampleCoverage.ALL) {
+            return "complete";
+        }
+        return completeSince == SampleCoverage.NONE
+                ? "catching up"
+                : "complete since "
+                        + Instant.ofEpochMilli(completeSince).truncatedTo(ChronoUnit.SECONDS);
+    }
+}
