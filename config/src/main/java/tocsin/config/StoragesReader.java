@@ -134,9 +134,13 @@ final class StoragesReader {
     }
 
     private static boolean acceptsPartial(Fields fields) {
-        String partial = fields.text("partial_answers", "fail");
+        String key = fields.has("partial_answers") ? "partial_answers" : "partial_response";
+        if (fields.text("partial_response").isPresent() && fields.has("partial_answers")) {
+            fields.problem(key, "is the deprecated name of partial_response; set only one of them");
+        }
+        String partial = fields.text(key, "fail");
         if (!partial.equals("fail") && !partial.equals("accept")) {
-            fields.problem("partial_answers", "expected fail or accept, found \"" + partial + "\"");
+            fields.problem(key, "expected fail or accept, found \"" + partial + "\"");
         }
         return partial.equals("accept");
     }

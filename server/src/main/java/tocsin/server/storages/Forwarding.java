@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.Response;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.storage.remote.StorageUrls;
 import tocsin.storage.remote.Transport;
 
 import java.io.IOException;
@@ -93,8 +94,8 @@ public final class Forwarding implements ContainerRequestFilter {
                     error(503, "unavailable", "too many questions are handed on already"));
         }
         try {
-            String asked = plain + (query == null ? "" : "?" + query);
-            return Optional.of(answer(to.get(), asked, post, form));
+
+            return Optional.of(answer(to.get(), plain, query, post, form));
         } finally {
             slots.release();
         }
@@ -108,7 +109,8 @@ public final class Forwarding implements ContainerRequestFilter {
         return PATHS.contains(rest) || rest.matches("label/[^/]+/values");
     }
 
-    private static Response answer(Target to, String path, boolean post, byte[] form) {
+    private static Response answer(
+            Target to, String path, @Nullable String query, boolean post, byte[] form) {
         Map<String, String> headers =
                 post
                         ? Map.of("Content-Type", "application/x-www-form-urlencoded")
@@ -117,12 +119,12 @@ public final class Forwarding implements ContainerRequestFilter {
         Transport.@Nullable Answer said = null;
         for (URI server : to.servers()) {
             try {
-                String base = server.toString().replaceAll("/+$", "");
+
                 Transport.Answer answer =
                         to.transport()
                                 .ask(
                                         post ? "POST" : "GET",
-                                        URI.create(base + "/" + path),
+                                        StorageUrls.resolve(server, path, query),
                                         headers,
                                         form);
                 if (answer.status() / 100 != 5 && answer.status() != 429) {

@@ -1,19 +1,30 @@
 package tocsin.server.storages;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import tocsin.config.Storages;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
 import tocsin.rules.TemplateExpander;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The storages by name, and which rule group uses which.
 public final class RoutedStorages {
+    private static final Logger LOG = LoggerFactory.getLogger(RoutedStorages.class);
+    private static final Set<String> ALERT_SERIES = Set.of("ALERTS", "ALERTS_FOR_STATE");
+
     private volatile Routes routes = new Routes(Storages.NONE, Map.of());
+    private volatile Map<String, Set<String>> recordedNames = Map.of();
 
     private record Routes(Storages storages, Map<String, Served> byName) {
         Served named(String name) {
@@ -31,6 +42,39 @@ public final class RoutedStorages {
     /// @param byName each that `storages` names
     public void use(Storages storages, Map<String, Served> byName) {
         routes = new Routes(storages, Map.copyOf(byName));
+    }
+
+    /// Records which metrics the rules of each storage write.
+    public void rulesLoaded(List<RuleGroupSpec> groups) {
+        Storages storages = routes.storages();
+        var names = new HashMap<String, Set<String>>();
+        for (RuleGroupSpec group : groups) {
+            Set<String> written =
+                    names.computeIfAbsent(
+                            storages.of(group.file(), group.name()),
+                            _ -> new HashSet<>(ALERT_SERIES));
+            group.rules().stream()
+                    .filter(RuleSpec.Recording.class::isInstance)
+                    .forEach(rule -> written.add(rule.name()));
+        }
+        recordedNames = names;
+        storages.all().forEach(this::warnIfResultsAreInvisible);
+    }
+
+    private void warnIfResultsAreInvisible(Storages.Storage storage) {
+        if (storage.source() instanceof Storages.Source.Query
+                && storage.write().isEmpty()
+                && !ALERT_SERIES.containsAll(recordedNames(storage.name()))) {
+            LOG.atWarn()
+                    .addKeyValue("storage", storage.name())
+                    .log(
+                            "Rules on this query storage cannot read the series that they record; add a write section to send them there");
+        }
+    }
+
+    /// The metric names that the rules of a storage write.
+    public Set<String> recordedNames(String storage) {
+        return recordedNames.getOrDefault(storage, Set.of());
     }
 
     private Served serving(RuleGroupSpec group) {

@@ -37,9 +37,11 @@ public final class RulesPart {
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
     private final RuleManager rules;
+    private final RoutedStorages storages;
     private final String externalUrl;
 
-    private RulesPart(RuleManager rules, String externalUrl) {
+    private RulesPart(RuleManager rules, RoutedStorages storages, String externalUrl) {
+        this.storages = storages;
         this.rules = rules;
         this.externalUrl = externalUrl;
     }
@@ -83,7 +85,7 @@ public final class RulesPart {
                                 with.coverage())
                         .join();
         lifecycle.opened("rules", () -> drain(rules));
-        return new RulesPart(rules, externalUrl);
+        return new RulesPart(rules, with.storages(), externalUrl);
     }
 
     private static void drain(RuleManager rules) throws InterruptedException, ExecutionException {
@@ -128,6 +130,7 @@ public final class RulesPart {
 
     /// Runs these groups from now on, and as the file says.
     public void use(ConfigPart.Loaded loaded) {
+        storages.rulesLoaded(loaded.rules());
         rules.routingLoaded(loaded.hash());
         rules.update(loaded.rules(), settings(loaded.own(), externalUrl)).join();
     }

@@ -32,6 +32,7 @@ import tocsin.server.storages.RoutedStorages;
 import tocsin.server.storages.RoutedStorages.Served;
 import tocsin.server.storages.SenderTransport;
 import tocsin.storage.local.DataFolder;
+import tocsin.storage.read.RecordedSeriesOverlay;
 import tocsin.storage.read.RemoteReadSource;
 import tocsin.storage.remote.QuerySettings;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
@@ -235,6 +236,7 @@ public final class StoragesPart {
             case Source.Query query -> pushed(query);
             case Source.Read read ->
                     evaluated(
+                            storage,
                             new RemoteReadSource(
                                     new RemoteReadSource.Settings(
                                             read.urls(),
@@ -243,7 +245,7 @@ public final class StoragesPart {
                                             read.sampleLimit()),
                                     OutgoingResults.transport(read.http(), network),
                                     InstantSource.system()));
-            case Source.Folder(Path folder) -> evaluated(folder(folder));
+            case Source.Folder(Path folder) -> evaluated(storage, folder(folder));
         };
     }
 
@@ -255,7 +257,12 @@ public final class StoragesPart {
         }
     }
 
-    private Side evaluated(SeriesSource from) {
+    private Side evaluated(Storage storage, SeriesSource external) {
+        SeriesSource from =
+                storage.write().isPresent()
+                        ? external
+                        : new RecordedSeriesOverlay(
+                                external, store.store(), () -> rules.recordedNames(storage.name()));
         return new Side(
                 sink -> served(engine.over(from), sink), Optional.of(from), Optional.empty());
     }

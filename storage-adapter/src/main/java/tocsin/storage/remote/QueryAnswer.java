@@ -10,7 +10,6 @@ import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,11 +70,8 @@ final class QueryAnswer {
             case "vector" -> {
                 var samples = new ArrayList<Sample>(result.size());
                 for (JsonNode each : result) {
-                    if (each.has("histogram")) {
-                        throw new EvaluationException(
-                                "a native histogram cannot be read from a pushed-down query");
-                    }
-                    samples.add(sample(labels(each.path("metric")), each.path("value")));
+                    JsonNode pair = each.path(each.has("histogram") ? "histogram" : "value");
+                    samples.add(sample(labels(each.path("metric")), pair));
                 }
                 yield samples;
             }
@@ -90,19 +86,24 @@ final class QueryAnswer {
     }
 
     private static Sample sample(Labels labels, JsonNode pair) throws IOException {
-        if (pair.size() != 2 || !pair.get(0).isNumber() || !pair.get(1).isTextual()) {
-            throw new IOException("a sample that is no pair of time and value: " + pair);
+        JsonNode value = pair.path(1);
+        if (pair.size() != 2
+                || !pair.path(0).isNumber()
+                || !(value.isTextual() || value.isObject())) {
+            throw new IOException(
+                    "invalid sample of " + labels + ": expected a timestamp and a value");
         }
-        BigDecimal seconds = pair.get(0).decimalValue();
+        long time = pair.path(0).decimalValue().movePointRight(3).longValue();
         try {
-            return new Sample(
-                    labels, seconds.movePointRight(3).longValue(), number(pair.get(1).asText()));
-        } catch (NumberFormatException e) {
-            throw new IOException("a value that is no number: " + pair, e);
+            return value.isObject()
+                    ? new Sample(labels, time, 0, JsonHistogram.read(value))
+                    : new Sample(labels, time, number(value.asText()));
+        } catch (IllegalArgumentException e) {
+            throw new IOException("invalid sample of " + labels + ": " + e.getMessage(), e);
         }
     }
 
-    private static double number(String text) {
+    static double number(String text) {
         return switch (text) {
             case "NaN" -> Double.NaN;
             case "+Inf", "Inf" -> Double.POSITIVE_INFINITY;

@@ -79,7 +79,11 @@ public final class RemoteExpressions implements Expressions {
             for (URI server : settings.servers()) {
                 try {
                     Transport.Answer answer =
-                            transport.post(target(server), HEADERS, form, settings.timeout());
+                            transport.post(
+                                    StorageUrls.resolve(server, "api/v1/query", null),
+                                    HEADERS,
+                                    form,
+                                    settings.timeout());
                     if (answer.status() / 100 != 5 && answer.status() != 429) {
                         return QueryAnswer.read(answer, settings.partial());
                     }
@@ -108,12 +112,5 @@ public final class RemoteExpressions implements Expressions {
                 .append(Transport.shown(server))
                 .append(": ")
                 .append(why);
-    }
-
-    private static URI target(URI server) {
-        String base = String.valueOf(server);
-        return URI.create(
-                (base.endsWith("/") ? base.substring(0, base.length() - 1) : base)
-                        + "/api/v1/query");
     }
 }

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
+import tocsin.promql.histogram.BucketView;
 import tocsin.promql.parse.ParserOptions;
+import tocsin.promql.value.FloatHistogram;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
@@ -20,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 class RemoteExpressionsTest {
     private final ArrayDeque<Answer> answers = new ArrayDeque<>();
@@ -68,7 +74,7 @@ class RemoteExpressionsTest {
         assertThat(asked)
                 .containsExactly(
                         "a/api/v1/query"
-                            + " query=up+%3D%3D+0&time=1700000000.123&timeout=7000ms&nocache=1");
+                                + " query=up+%3D%3D+0&time=1700000000.123&timeout=7000ms&nocache=1");
     }
 
     @Test
@@ -105,5 +111,79 @@ class RemoteExpressionsTest {
         assertThat(evaluate(PartialAnswers.ACCEPT)).isEmpty();
         answers(200, partial.replace("store 3", "PromQL info: x"));
         assertThat(evaluate(PartialAnswers.FAIL)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://a, , http://a/api",
+        "http://a/p//#f, q=1, http://a/p/api?q=1",
+        "http://a?t=1, , http://a/api?t=1",
+        "http://a/p%2Fq/?l=a%26b/, q=1, http://a/p%2Fq/api?l=a%26b/&q=1"
+    })
+    void thePathGoesBeforeTheParametersOfTheBaseUrl(URI base, String query, URI expected) {
+        assertThat(StorageUrls.resolve(base, "api", query)).isEqualTo(expected);
+    }
+
+    private FloatHistogram histogram(String buckets) throws EvaluationException {
+        String body =
+                "{'status':'success','data':{'resultType':'vector','result':[{'metric':{},'histogram':[1,{'count':'9','sum':'2.5','buckets':[%s]}]}]}}"
+                        .formatted(buckets)
+                        .replace('\'', '"');
+        answers(200, body);
+        answers(200, body);
+        return evaluate(PartialAnswers.FAIL).getFirst().histogram();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-4, -1, 0, 3, 8})
+    void anExponentialHistogramKeepsItsSchemaAndBuckets(int schema) throws Exception {
+        var original =
+                new FloatHistogram(
+                        FloatHistogram.CounterResetHint.UNKNOWN,
+                        schema,
+                        1e-30,
+                        1,
+                        9,
+                        2.5,
+                        new FloatHistogram.Spans(new int[] {-2, 5}, new int[] {2, 1}),
+                        new double[] {1, 2, 3},
+                        new FloatHistogram.Spans(new int[] {3}, new int[] {1}),
+                        new double[] {2},
+                        new double[0]);
+        String buckets =
+                BucketView.of(original).stream()
+                        .map(bucket ->
+                                "[%d,'%s','%s','%s']"
+                                        .formatted(
+                                                bucket.lower() > 0 ? 0 : bucket.upper() < 0 ? 1 : 3,
+                                                bucket.lower(),
+                                                bucket.upper(),
+                                                bucket.count()))
+                        .collect(Collectors.joining(","));
+        assertThat(histogram(buckets)).usingRecursiveComparison().isEqualTo(original);
+    }
+
+    @Test
+    void otherBoundsBecomeCustomBuckets() throws Exception {
+        FloatHistogram histogram =
+                histogram("[3,'-Inf','0.1','2'],[0,'0.5','1','3'],[0,'1','+Inf','4']");
+        assertThat(histogram.customValues()).containsExactly(0.1, 0.5, 1);
+        assertThat(BucketView.of(histogram))
+                .extracting(bucket -> bucket.upper() + "=" + bucket.count())
+                .containsExactly("0.1=2.0", "1.0=3.0", "Infinity=4.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[0,'2','1','1']",
+                "[0,'1']",
+                "[0,'NaN','1','1']",
+                "[0,'2','4','1'],[0,'1','2','1']"
+            })
+    void aMalformedHistogramFailsTheRule(String buckets) {
+        assertThatThrownBy(() -> histogram(buckets))
+                .isInstanceOf(EvaluationException.class)
+                .hasMessageContaining("invalid sample");
     }
 }
