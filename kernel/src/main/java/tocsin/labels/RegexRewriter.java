@@ -1,7 +1,6 @@
 package tocsin.labels;
 
 import com.google.re2j.PatternSyntaxException;
-
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -30,6 +29,9 @@ final class RegexRewriter {
     /// RE2/J parses classes in quadratic time. Further Unicode classes are left to its own tables.
     private static final int MAX_EXPANDED_CLASSES = 16;
 
+/// For the same reason, further letters are left to RE2/J if it can fold them at all.
+private static final int MAX_EXPANDED_LETTERS = 2_000;
+
     private static final Pattern REPEAT =
             Pattern.compile("\\{(0|[1-9]\\d{0,8})(,(0|[1-9]\\d{0,8})?)?}");
     private static final Pattern NAMED_GROUP = Pattern.compile("\\(\\?P?<(\\w+)>");
@@ -54,7 +56,7 @@ final class RegexRewriter {
     private final Map<Integer, Boolean> firstUse = new HashMap<>();
 
     private Scope scope = new Scope(false);
-    private int expandedClasses;
+    private int expandedClasses; private int expandedLetters;
     private int at;
 
     /// The state of one group.
@@ -262,7 +264,7 @@ final class RegexRewriter {
     }
 
     private void literal(int c, boolean ignoresCase) {
-        if (isSafeLiteral(c, ignoresCase)) {
+        if (isSafeLiteral(c, ignoresCase) || (++expandedLetters > MAX_EXPANDED_LETTERS && hasReversibleCase(c))) {
             operand();
             write(c, "\\.+*?()|[]{}^$");
             return;
@@ -286,7 +288,9 @@ final class RegexRewriter {
                         == ignoresCase;
     }
 
-    private void bracketClass() {
+    private static boolean hasReversibleCase(int c) { return c == (Character.isLowerCase(c) ? Character.toLowerCase(Character.toUpperCase(c)) : Character.toUpperCase(Character.toLowerCase(c))); }
+
+private void bracketClass() {
         int start = at++;
         boolean negated = take("^");
         var set = new BitSet();

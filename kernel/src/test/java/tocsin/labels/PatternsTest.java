@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.re2j.PatternSyntaxException;
-
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Patterns that are short to write and would take a member's memory.
 class PatternsTest {
@@ -132,4 +130,7 @@ class PatternsTest {
         assertThat(matcher.matches(matching)).isTrue();
         assertThat(matcher.matches(other)).isFalse();
     }
+
+@Test void aLongCaseInsensitiveListStaysSmall() { String list = "(?i)" + "сервер|".repeat(10_000) + "узел";
+assertThat(RegexRewriter.rewrite(list)).hasSizeLessThan(2 * list.length()); }
 }
