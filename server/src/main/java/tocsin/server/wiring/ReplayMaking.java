@@ -1,6 +1,12 @@
 package tocsin.server.wiring;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import tocsin.config.rules.RuleTemplates;
+import tocsin.files.TextFiles;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
@@ -16,13 +22,6 @@ import tocsin.server.replay.ReplayRun.Over;
 import tocsin.server.replay.Replays.Asked;
 import tocsin.server.replay.Replays.Rules;
 import tocsin.yaml.Problems;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /// Replays over what this member stores, of what runs now or of texts somebody sends.
 ///
@@ -107,7 +106,7 @@ public record ReplayMaking(ConfigPart config, SeriesSource history, String exter
             throw new IllegalArgumentException("no rule file " + file + " runs here");
         }
         try {
-            return Files.readString(Path.of(file));
+            return TextFiles.read(Path.of(file));
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
         }
