@@ -1,10 +1,13 @@
 package tocsin.notify;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
-
 import tocsin.alert.Alert;
 import tocsin.duration.DurationText;
 import tocsin.history.Event;
@@ -24,11 +27,6 @@ import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SkipReason;
 import tocsin.replica.WriteResult;
-
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 
 /// Renders the steps of deliveries as history events, log lines and metrics.
 final class DeliveryEventRecorder {
@@ -92,7 +90,7 @@ final class DeliveryEventRecorder {
     void superseded(LogKey key) {
         Reported state = state(key);
         if (state.failure != null) {
-            metrics.gaveUp(key.integration(), state.failure.reason());
+            metrics.gaveUp(key.integration(), key.receiver(), state.failure.reason());
             state.failure = null;
             state.started = false;
         }
@@ -106,7 +104,7 @@ final class DeliveryEventRecorder {
         Reported state = state(key);
         if (!state.started) {
             state.started = true;
-            metrics.begun(key.integration());
+            metrics.begun(key.integration(), key.receiver());
         }
     }
 
@@ -158,7 +156,7 @@ final class DeliveryEventRecorder {
         String cause = failure.text(attempts);
         if (failed.dead()) {
             reported.remove(key);
-            metrics.gaveUp(key.integration(), failure.reason());
+            metrics.gaveUp(key.integration(), key.receiver(), failure.reason());
             warn(key, failed.selection(), attempts)
                     .addKeyValue("err", cause)
                     .log("Notify for alerts failed");

@@ -3,17 +3,16 @@ package tocsin.notify;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-
-import tocsin.notify.lease.LeaseResult;
-
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
+import tocsin.notify.lease.LeaseResult;
 
 /// The instruments of notification, under upstream's names.
 public final class NotifyMetrics {
-    private static final String INTEGRATION = "integration";
+    private static final String INTEGRATION = "integration"; private static final String RECEIVER = "receiver_name";
 
-    private final Counter notifications;
+    private final boolean namesReceivers; private final Counter notifications;
     private final Counter failed;
     private final Counter suppressed;
     private final Counter requests;
@@ -25,16 +24,17 @@ public final class NotifyMetrics {
     private final Counter inMinority;
 
     /// Instruments in a registry.
-    public NotifyMetrics(PrometheusRegistry registry) {
+    public NotifyMetrics(PrometheusRegistry registry) { this(registry, false); }
+
+NotifyMetrics(PrometheusRegistry registry, boolean namesReceivers) { this.namesReceivers = namesReceivers; String[] names = labels(INTEGRATION, RECEIVER);
         notifications =
-                counter(registry, "notifications_total", "Notifications begun.", INTEGRATION);
+                counter(registry, "notifications_total", "Notifications begun.", names);
         failed =
                 counter(
                         registry,
                         "notifications_failed_total",
                         "Notifications given up.",
-                        INTEGRATION,
-                        "reason");
+                        labels(INTEGRATION, RECEIVER, "reason"));
         suppressed =
                 counter(
                         registry,
@@ -42,14 +42,14 @@ public final class NotifyMetrics {
                         "Alerts not told because something muted them.",
                         "reason");
         requests =
-                counter(registry, "notification_requests_total", "Attempts to tell.", INTEGRATION);
+                counter(registry, "notification_requests_total", "Attempts to tell.", names);
         requestsFailed =
                 counter(
                         registry,
                         "notification_requests_failed_total",
                         "Attempts to tell that failed.",
-                        INTEGRATION);
-        latency = latency(registry);
+                        names);
+        latency = latency(registry, names);
         leases =
                 own(
                         registry,
@@ -79,12 +79,11 @@ public final class NotifyMetrics {
         }
     }
 
-    private static Histogram latency(PrometheusRegistry registry) {
+    private static Histogram latency(PrometheusRegistry registry, String... names) {
         return Histogram.builder()
                 .name("alertmanager_notification_latency_seconds")
                 .help("How long an attempt took.")
-                .labelNames(INTEGRATION)
-                .classicUpperBounds(1, 5, 10, 15, 20)
+                .labelNames(names).classicUpperBounds(1, 5, 10, 15, 20)
                 .register(registry);
     }
 
@@ -107,31 +106,33 @@ public final class NotifyMetrics {
     }
 
     /// Makes the series of an integration exist at zero.
-    public void expect(String integration) {
-        notifications.initLabelValues(integration);
-        requests.initLabelValues(integration);
-        requestsFailed.initLabelValues(integration);
-        latency.initLabelValues(integration);
+    public void expect(String integration) { expect(integration, ""); }
+
+void expect(String integration, String receiver) {
+        notifications.initLabelValues(labels(integration, receiver));
+        requests.initLabelValues(labels(integration, receiver));
+        requestsFailed.initLabelValues(labels(integration, receiver));
+        latency.initLabelValues(labels(integration, receiver));
         inMinority.initLabelValues(integration);
         for (Delivery.Reason reason : Delivery.Reason.values()) {
-            failed.initLabelValues(integration, reason.label());
+            failed.initLabelValues(labels(integration, receiver, reason.label()));
         }
     }
 
-    void begun(String integration) {
-        notifications.labelValues(integration).inc();
+    void begun(String integration, String receiver) {
+        notifications.labelValues(labels(integration, receiver)).inc();
     }
 
-    void attempted(String integration, Duration took, boolean success) {
-        requests.labelValues(integration).inc();
-        latency.labelValues(integration).observe(took.toNanos() / 1e9);
+    void attempted(String integration, String receiver, Duration took, boolean success) {
+        requests.labelValues(labels(integration, receiver)).inc();
+        latency.labelValues(labels(integration, receiver)).observe(took.toNanos() / 1e9);
         if (!success) {
-            requestsFailed.labelValues(integration).inc();
+            requestsFailed.labelValues(labels(integration, receiver)).inc();
         }
     }
 
-    void gaveUp(String integration, String reason) {
-        failed.labelValues(integration, reason).inc();
+    void gaveUp(String integration, String receiver, String reason) {
+        failed.labelValues(labels(integration, receiver, reason)).inc();
     }
 
     void muted(Muting.Cause cause, int alerts) {
@@ -161,4 +162,7 @@ public final class NotifyMetrics {
             overflow.inc(alerts);
         }
     }
+
+/// Label names or values, with the receiver's only if that label is enabled.
+private String[] labels(String integration, String receiver, String... others) { return Stream.concat(namesReceivers ? Stream.of(integration, receiver) : Stream.of(integration), Stream.of(others)).toArray(String[]::new); }
 }

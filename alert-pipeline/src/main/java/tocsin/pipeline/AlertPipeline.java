@@ -1,9 +1,20 @@
 package tocsin.pipeline;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.alerts.AlertLimits;
@@ -27,7 +38,6 @@ import tocsin.nflog.NotificationLog;
 import tocsin.notify.ClaimSchema;
 import tocsin.notify.Duty;
 import tocsin.notify.DutySchema;
-import tocsin.notify.Integration;
 import tocsin.notify.Muting;
 import tocsin.notify.Muting.Cause;
 import tocsin.notify.Muting.MuteStage;
@@ -44,20 +54,6 @@ import tocsin.routing.Route;
 import tocsin.silence.SilenceLimits;
 import tocsin.silence.SilenceSchema;
 import tocsin.silence.Silences;
-
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /// Alerts in, notifications out. Confined to its loop: every method is called there.
 public final class AlertPipeline {
@@ -128,7 +124,7 @@ public final class AlertPipeline {
         notifications.revive(this::revive);
         log.listen((_, entry) -> dispatcher.saidToFire(entry.awaited()));
         this.views = new Views(loop, new Views.Parts(alerts, silences, dispatcher), this::current);
-        this.metrics = new PipelineMetrics(registry, loop, views);
+        this.metrics = new PipelineMetrics(registry, loop, views, settings.metricLabels().groupKey());
         metrics.configured(config);
     }
 
@@ -174,7 +170,7 @@ public final class AlertPipeline {
                         settings.keepResolved(),
                         parts.chance(),
                         settings.peerStep()),
-                registry);
+                registry, settings.metricLabels().receiverName());
     }
 
     private Dispatcher openDispatcher(
@@ -244,13 +240,7 @@ public final class AlertPipeline {
         var receivers =
                 config.receivers().stream()
                         .collect(Collectors.toMap(Receiver::name, Function.identity()));
-        notifications.expect(
-                receivers.values().stream()
-                        .filter(receiver -> used.contains(receiver.name()))
-                        .flatMap(receiver -> receiver.integrations().stream())
-                        .map(Integration::name)
-                        .distinct()
-                        .toList());
+        receivers.values().stream().filter(receiver -> used.contains(receiver.name())).forEach(notifications::expectReceiver);
         var muting =
                 new Muting(
                         List.of(
