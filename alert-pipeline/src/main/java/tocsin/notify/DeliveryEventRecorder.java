@@ -1,13 +1,10 @@
 package tocsin.notify;
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
+
 import tocsin.alert.Alert;
 import tocsin.duration.DurationText;
 import tocsin.history.Event;
@@ -27,6 +24,11 @@ import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SkipReason;
 import tocsin.replica.WriteResult;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /// Renders the steps of deliveries as history events, log lines and metrics.
 final class DeliveryEventRecorder {

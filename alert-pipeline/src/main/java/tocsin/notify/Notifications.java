@@ -1,20 +1,9 @@
 package tocsin.notify;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.random.RandomGenerator;
+
 import org.jspecify.annotations.Nullable;
+
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
 import tocsin.history.Recorder;
@@ -40,6 +29,20 @@ import tocsin.outbox.Place;
 import tocsin.outbox.Terms;
 import tocsin.replica.ReplicatedMap;
 import tocsin.routing.Route;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
 
 /// The entry point of delivery. Keeps one [DeliveryRunner] for each group and integration with
 /// something to send, and turns flushes, reloads and replicated changes into their events. Confined
@@ -96,10 +99,12 @@ public final class Notifications {
             Duration peerStep) {}
 
     /// Creates an instance without receivers; see [#use].
-    public Notifications(Parts parts, PrometheusRegistry registry) { this(parts, registry, false); }
+    public Notifications(Parts parts, PrometheusRegistry registry) {
+        this(parts, registry, false);
+    }
 
-/// Creates an instance whose metrics may have the label `receiver_name`.
-public Notifications(Parts parts, PrometheusRegistry registry, boolean receiverNameInMetrics) {
+    /// Creates an instance whose metrics may have the label `receiver_name`.
+    public Notifications(Parts parts, PrometheusRegistry registry, boolean receiverNameInMetrics) {
         this.loop = parts.loop();
         this.peers = parts.peers();
         this.random = parts.chance();
@@ -175,8 +180,10 @@ public Notifications(Parts parts, PrometheusRegistry registry, boolean receiverN
         integrations.forEach(metrics::expect);
     }
 
-/// Initializes the metric series of a receiver's integrations.
-public void expectReceiver(Receiver receiver) { receiver.integrations().forEach(each -> metrics.expect(each.name(), receiver.name())); }
+    /// Initializes the metric series of a receiver's integrations.
+    public void expectReceiver(Receiver receiver) {
+        receiver.integrations().forEach(each -> metrics.expect(each.name(), receiver.name()));
+    }
 
     /// Sets the callback that flushes a group when its outbox entry is retried manually.
     public void revive(Consumer<Letters.Entry> by) {

@@ -3,16 +3,20 @@ package tocsin.notify;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.notify.lease.LeaseResult;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import tocsin.notify.lease.LeaseResult;
 
 /// The instruments of notification, under upstream's names.
 public final class NotifyMetrics {
-    private static final String INTEGRATION = "integration"; private static final String RECEIVER = "receiver_name";
+    private static final String INTEGRATION = "integration";
+    private static final String RECEIVER = "receiver_name";
 
-    private final boolean namesReceivers; private final Counter notifications;
+    private final boolean namesReceivers;
+    private final Counter notifications;
     private final Counter failed;
     private final Counter suppressed;
     private final Counter requests;
@@ -24,11 +28,14 @@ public final class NotifyMetrics {
     private final Counter inMinority;
 
     /// Instruments in a registry.
-    public NotifyMetrics(PrometheusRegistry registry) { this(registry, false); }
+    public NotifyMetrics(PrometheusRegistry registry) {
+        this(registry, false);
+    }
 
-NotifyMetrics(PrometheusRegistry registry, boolean namesReceivers) { this.namesReceivers = namesReceivers; String[] names = labels(INTEGRATION, RECEIVER);
-        notifications =
-                counter(registry, "notifications_total", "Notifications begun.", names);
+    NotifyMetrics(PrometheusRegistry registry, boolean namesReceivers) {
+        this.namesReceivers = namesReceivers;
+        String[] names = labels(INTEGRATION, RECEIVER);
+        notifications = counter(registry, "notifications_total", "Notifications begun.", names);
         failed =
                 counter(
                         registry,
@@ -41,8 +48,7 @@ NotifyMetrics(PrometheusRegistry registry, boolean namesReceivers) { this.namesR
                         "notifications_suppressed_total",
                         "Alerts not told because something muted them.",
                         "reason");
-        requests =
-                counter(registry, "notification_requests_total", "Attempts to tell.", names);
+        requests = counter(registry, "notification_requests_total", "Attempts to tell.", names);
         requestsFailed =
                 counter(
                         registry,
@@ -83,7 +89,8 @@ NotifyMetrics(PrometheusRegistry registry, boolean namesReceivers) { this.namesR
         return Histogram.builder()
                 .name("alertmanager_notification_latency_seconds")
                 .help("How long an attempt took.")
-                .labelNames(names).classicUpperBounds(1, 5, 10, 15, 20)
+                .labelNames(names)
+                .classicUpperBounds(1, 5, 10, 15, 20)
                 .register(registry);
     }
 
@@ -106,9 +113,11 @@ NotifyMetrics(PrometheusRegistry registry, boolean namesReceivers) { this.namesR
     }
 
     /// Makes the series of an integration exist at zero.
-    public void expect(String integration) { expect(integration, ""); }
+    public void expect(String integration) {
+        expect(integration, "");
+    }
 
-void expect(String integration, String receiver) {
+    void expect(String integration, String receiver) {
         notifications.initLabelValues(labels(integration, receiver));
         requests.initLabelValues(labels(integration, receiver));
         requestsFailed.initLabelValues(labels(integration, receiver));
@@ -163,6 +172,11 @@ void expect(String integration, String receiver) {
         }
     }
 
-/// Label names or values, with the receiver's only if that label is enabled.
-private String[] labels(String integration, String receiver, String... others) { return Stream.concat(namesReceivers ? Stream.of(integration, receiver) : Stream.of(integration), Stream.of(others)).toArray(String[]::new); }
+    /// Label names or values, with the receiver's only if that label is enabled.
+    private String[] labels(String integration, String receiver, String... others) {
+        return Stream.concat(
+                        namesReceivers ? Stream.of(integration, receiver) : Stream.of(integration),
+                        Stream.of(others))
+                .toArray(String[]::new);
+    }
 }

@@ -1,5 +1,13 @@
 package tocsin.notify;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.loop.EventLoop;
+import tocsin.outbox.Desk;
+import tocsin.outbox.Health;
+import tocsin.outbox.OutboxMetrics;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,12 +15,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tocsin.loop.EventLoop;
-import tocsin.outbox.Desk;
-import tocsin.outbox.Health;
-import tocsin.outbox.OutboxMetrics;
 
 /// Runs notifiers off the loop, and reports each result to the destination's queue and the
 /// deliveries.
@@ -124,7 +126,8 @@ record Sender(
                 used.settings() == first.current().get().settings()
                         ? response
                         : ofReplacedDestination(response);
-        metrics.attempted(used.name(), queue.place().receiver(), took, result instanceof Delivery.Delivered);
+        metrics.attempted(
+                used.name(), queue.place().receiver(), took, result instanceof Delivery.Delivered);
         if (parts.size() > 1 && result instanceof Delivery.Delivered(var _, String reply)) {
             outboxMetrics.digested(queue.place(), parts.size());
             // A group's next notification continues its own thread, not the digest's.

@@ -1,20 +1,9 @@
 package tocsin.pipeline;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
+
 import org.jspecify.annotations.Nullable;
+
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.alerts.AlertLimits;
@@ -54,6 +43,20 @@ import tocsin.routing.Route;
 import tocsin.silence.SilenceLimits;
 import tocsin.silence.SilenceSchema;
 import tocsin.silence.Silences;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /// Alerts in, notifications out. Confined to its loop: every method is called there.
 public final class AlertPipeline {
@@ -124,7 +127,8 @@ public final class AlertPipeline {
         notifications.revive(this::revive);
         log.listen((_, entry) -> dispatcher.saidToFire(entry.awaited()));
         this.views = new Views(loop, new Views.Parts(alerts, silences, dispatcher), this::current);
-        this.metrics = new PipelineMetrics(registry, loop, views, settings.metricLabels().groupKey());
+        this.metrics =
+                new PipelineMetrics(registry, loop, views, settings.metricLabels().groupKey());
         metrics.configured(config);
     }
 
@@ -170,7 +174,8 @@ public final class AlertPipeline {
                         settings.keepResolved(),
                         parts.chance(),
                         settings.peerStep()),
-                registry, settings.metricLabels().receiverName());
+                registry,
+                settings.metricLabels().receiverName());
     }
 
     private Dispatcher openDispatcher(
@@ -240,7 +245,9 @@ public final class AlertPipeline {
         var receivers =
                 config.receivers().stream()
                         .collect(Collectors.toMap(Receiver::name, Function.identity()));
-        receivers.values().stream().filter(receiver -> used.contains(receiver.name())).forEach(notifications::expectReceiver);
+        receivers.values().stream()
+                .filter(receiver -> used.contains(receiver.name()))
+                .forEach(notifications::expectReceiver);
         var muting =
                 new Muting(
                         List.of(

@@ -3,6 +3,11 @@ package tocsin.pipeline;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.alert.Alert;
+import tocsin.loop.EventLoop;
+import tocsin.silence.Silence;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,9 +19,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import tocsin.alert.Alert;
-import tocsin.loop.EventLoop;
-import tocsin.silence.Silence;
 
 /// The pipeline's instruments, under upstream's names. What has to be counted is counted when
 /// somebody asks, some alerts at a time, so that nothing waits for it; a loop that is too busy to
@@ -44,7 +46,8 @@ final class PipelineMetrics {
         GaugeWithCallback.builder()
                 .name("alertmanager_alerts")
                 .help("Alerts that have not ended, by state.")
-                .labelNames(byGroup ? new String[] {"state", "group_key"} : new String[] {"state"}).callback(byGroup ? this::reportGroups : this::reportAlerts)
+                .labelNames(byGroup ? new String[] {"state", "group_key"} : new String[] {"state"})
+                .callback(byGroup ? this::reportGroups : this::reportAlerts)
                 .register(registry);
         GaugeWithCallback.builder()
                 .name("alertmanager_silences")
@@ -93,21 +96,49 @@ final class PipelineMetrics {
                         views.silences(Silence.State.EXPIRED)));
     }
 
-    private int suppressed(List<Alert> firing) throws InterruptedException, ExecutionException, TimeoutException { int muted = 0;
-for (int from = 0; from < firing.size(); from += AT_ONCE) { List<Alert> batch = firing.subList(from, Math.min(firing.size(), from + AT_ONCE)); muted += ask(() -> views.muted(batch)); } return muted; }
+    private int suppressed(List<Alert> firing)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        int muted = 0;
+        for (int from = 0; from < firing.size(); from += AT_ONCE) {
+            List<Alert> batch = firing.subList(from, Math.min(firing.size(), from + AT_ONCE));
+            muted += ask(() -> views.muted(batch));
+        }
+        return muted;
+    }
 
-private void reportAlerts(GaugeWithCallback.Callback gauge) { Counts now = count(); gauge.call(now.active(), "active"); gauge.call(now.suppressed(), "suppressed"); gauge.call(0, "unprocessed"); }
+    private void reportAlerts(GaugeWithCallback.Callback gauge) {
+        Counts now = count();
+        gauge.call(now.active(), "active");
+        gauge.call(now.suppressed(), "suppressed");
+        gauge.call(0, "unprocessed");
+    }
 
-private void reportGroups(GaugeWithCallback.Callback gauge) { try { Instant now = ask(loop::now);
-// Sibling routes with equal matchers have equal group keys.
-var firing = new HashMap<String, List<Alert>>();
-for (Views.GroupStand each : ask(() -> views.groups(_ -> true))) { firing.computeIfAbsent(each.group().key(), _ -> new ArrayList<>()).addAll(each.group().alerts().stream().filter(alert -> !alert.isResolved(now)).toList()); }
-for (var group : firing.entrySet()) { int suppressed = suppressed(group.getValue()); gauge.call(group.getValue().size() - suppressed, "active", group.getKey()); gauge.call(suppressed, "suppressed", group.getKey()); gauge.call(0, "unprocessed", group.getKey()); }
-} catch (InterruptedException e) { Thread.currentThread().interrupt(); } catch (ExecutionException | TimeoutException | RejectedExecutionException _) {
-// The loop is busy: this scrape lacks the remaining groups.
-} }
+    private void reportGroups(GaugeWithCallback.Callback gauge) {
+        try {
+            Instant now = ask(loop::now);
+            // Sibling routes with equal matchers have equal group keys.
+            var firing = new HashMap<String, List<Alert>>();
+            for (Views.GroupStand each : ask(() -> views.groups(_ -> true))) {
+                firing.computeIfAbsent(each.group().key(), _ -> new ArrayList<>())
+                        .addAll(
+                                each.group().alerts().stream()
+                                        .filter(alert -> !alert.isResolved(now))
+                                        .toList());
+            }
+            for (var group : firing.entrySet()) {
+                int suppressed = suppressed(group.getValue());
+                gauge.call(group.getValue().size() - suppressed, "active", group.getKey());
+                gauge.call(suppressed, "suppressed", group.getKey());
+                gauge.call(0, "unprocessed", group.getKey());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException | RejectedExecutionException _) {
+            // The loop is busy: this scrape lacks the remaining groups.
+        }
+    }
 
-private <T> T ask(Supplier<T> question)
+    private <T> T ask(Supplier<T> question)
             throws InterruptedException, ExecutionException, TimeoutException {
         return loop.ask(question).get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
     }

@@ -1,8 +1,9 @@
 package tocsin.pipeline;
 
-import java.time.Duration;
 import tocsin.alerts.AlertLimits;
 import tocsin.cluster.ClusterTiming;
+
+import java.time.Duration;
 
 /// What the command line says of the pipeline; it stays for the life of the process. A limit of
 /// zero is none.
@@ -24,16 +25,36 @@ public record PipelineSettings(
         AlertLimits.Bounds alerts,
         int maxGroups,
         int maxSilences,
-        int maxSilenceBytes, MetricLabels metricLabels) {
+        int maxSilenceBytes,
+        MetricLabels metricLabels) {
 
-/// Optional labels, which can create many series.
-///
-/// @param receiverName `receiver_name` on the notification metrics
-/// @param groupKey `group_key` on `alertmanager_alerts`
-public record MetricLabels(boolean receiverName, boolean groupKey) {}
+    /// Optional labels, which can create many series.
+    ///
+    /// @param receiverName `receiver_name` on the notification metrics
+    /// @param groupKey `group_key` on `alertmanager_alerts`
+    public record MetricLabels(boolean receiverName, boolean groupKey) {}
 
-/// Settings without optional metric labels.
-public PipelineSettings(Duration retention, Duration keepResolved, Duration startDelay, Duration peerStep, AlertLimits.Bounds alerts, int maxGroups, int maxSilences, int maxSilenceBytes) { this(retention, keepResolved, startDelay, peerStep, alerts, maxGroups, maxSilences, maxSilenceBytes, new MetricLabels(false, false)); }
+    /// Settings without optional metric labels.
+    public PipelineSettings(
+            Duration retention,
+            Duration keepResolved,
+            Duration startDelay,
+            Duration peerStep,
+            AlertLimits.Bounds alerts,
+            int maxGroups,
+            int maxSilences,
+            int maxSilenceBytes) {
+        this(
+                retention,
+                keepResolved,
+                startDelay,
+                peerStep,
+                alerts,
+                maxGroups,
+                maxSilences,
+                maxSilenceBytes,
+                new MetricLabels(false, false));
+    }
 
     /// Upstream's defaults where it has them; a million alerts, as memory has an end.
     public static PipelineSettings defaults() {

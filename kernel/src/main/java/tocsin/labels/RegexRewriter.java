@@ -1,6 +1,7 @@
 package tocsin.labels;
 
 import com.google.re2j.PatternSyntaxException;
+
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -29,8 +30,8 @@ final class RegexRewriter {
     /// RE2/J parses classes in quadratic time. Further Unicode classes are left to its own tables.
     private static final int MAX_EXPANDED_CLASSES = 16;
 
-/// For the same reason, further letters are left to RE2/J if it can fold them at all.
-private static final int MAX_EXPANDED_LETTERS = 2_000;
+    /// For the same reason, further letters are left to RE2/J if it can fold them at all.
+    private static final int MAX_EXPANDED_LETTERS = 2_000;
 
     private static final Pattern REPEAT =
             Pattern.compile("\\{(0|[1-9]\\d{0,8})(,(0|[1-9]\\d{0,8})?)?}");
@@ -56,7 +57,8 @@ private static final int MAX_EXPANDED_LETTERS = 2_000;
     private final Map<Integer, Boolean> firstUse = new HashMap<>();
 
     private Scope scope = new Scope(false);
-    private int expandedClasses; private int expandedLetters;
+    private int expandedClasses;
+    private int expandedLetters;
     private int at;
 
     /// The state of one group.
@@ -264,7 +266,8 @@ private static final int MAX_EXPANDED_LETTERS = 2_000;
     }
 
     private void literal(int c, boolean ignoresCase) {
-        if (isSafeLiteral(c, ignoresCase) || (++expandedLetters > MAX_EXPANDED_LETTERS && hasReversibleCase(c))) {
+        if (isSafeLiteral(c, ignoresCase)
+                || (++expandedLetters > MAX_EXPANDED_LETTERS && hasReversibleCase(c))) {
             operand();
             write(c, "\\.+*?()|[]{}^$");
             return;
@@ -288,9 +291,14 @@ private static final int MAX_EXPANDED_LETTERS = 2_000;
                         == ignoresCase;
     }
 
-    private static boolean hasReversibleCase(int c) { return c == (Character.isLowerCase(c) ? Character.toLowerCase(Character.toUpperCase(c)) : Character.toUpperCase(Character.toLowerCase(c))); }
+    private static boolean hasReversibleCase(int c) {
+        return c
+                == (Character.isLowerCase(c)
+                        ? Character.toLowerCase(Character.toUpperCase(c))
+                        : Character.toUpperCase(Character.toLowerCase(c)));
+    }
 
-private void bracketClass() {
+    private void bracketClass() {
         int start = at++;
         boolean negated = take("^");
         var set = new BitSet();

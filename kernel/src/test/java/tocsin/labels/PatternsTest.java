@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.re2j.PatternSyntaxException;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Patterns that are short to write and would take a member's memory.
 class PatternsTest {
@@ -131,6 +133,9 @@ class PatternsTest {
         assertThat(matcher.matches(other)).isFalse();
     }
 
-@Test void aLongCaseInsensitiveListStaysSmall() { String list = "(?i)" + "сервер|".repeat(10_000) + "узел";
-assertThat(RegexRewriter.rewrite(list)).hasSizeLessThan(2 * list.length()); }
+    @Test
+    void aLongCaseInsensitiveListStaysSmall() {
+        String list = "(?i)" + "сервер|".repeat(10_000) + "узел";
+        assertThat(RegexRewriter.rewrite(list)).hasSizeLessThan(2 * list.length());
+    }
 }

@@ -1,16 +1,5 @@
 package tocsin.incidentio;
 
-import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tocsin.alert.Alert;
 import tocsin.http.Answer;
 import tocsin.http.Answers;
@@ -27,6 +16,18 @@ import tocsin.integration.WebhookBody;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Posts a webhook payload to an incident.io alert source.
 record IncidentIo(
@@ -90,7 +91,8 @@ record IncidentIo(
                 alert.endsAt(),
                 alert.updatedAt(),
                 alert.generatorUrl(),
-                alert.timedOut(), alert.offsets());
+                alert.timedOut(),
+                alert.offsets());
     }
 
     private static String details(Answer response) {

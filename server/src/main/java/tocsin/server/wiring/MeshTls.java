@@ -1,15 +1,9 @@
 package tocsin.server.wiring;
 
 import io.netty.handler.ssl.ClientAuth;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
+
 import org.jspecify.annotations.Nullable;
+
 import tocsin.files.TextFiles;
 import tocsin.http.Pem;
 import tocsin.mesh.wire.Certificates;
@@ -19,6 +13,15 @@ import tocsin.server.lifecycle.StartException;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// The file of `--cluster.tls-config`, in Alertmanager's format: what is shown to those who dial us
 /// and asked of them, and the same for those whom we dial. Files named in it are read anew when

@@ -1,19 +1,10 @@
 package tocsin.server.wiring;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Random;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import tocsin.alerts.AlertLimits;
 import tocsin.config.AlertmanagerFile;
 import tocsin.history.DiskHistory;
@@ -26,6 +17,18 @@ import tocsin.pipeline.PipelineSettings;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// The alert pipeline on its loop.
 public final class PipelinePart {
@@ -134,7 +137,10 @@ public final class PipelinePart {
                         HeapRoom.ofThisProcess()),
                 alerts.groupLimit(),
                 alerts.maxSilences(),
-                alerts.maxSilenceBytes(), new PipelineSettings.MetricLabels(options.query().features().contains("receiver-name-in-metrics"), options.query().features().contains("group-key-in-metrics")));
+                alerts.maxSilenceBytes(),
+                new PipelineSettings.MetricLabels(
+                        options.query().features().contains("receiver-name-in-metrics"),
+                        options.query().features().contains("group-key-in-metrics")));
     }
 
     /// Begins to notify, after the start delay.

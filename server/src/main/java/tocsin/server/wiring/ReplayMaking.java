@@ -1,10 +1,5 @@
 package tocsin.server.wiring;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.files.TextFiles;
 import tocsin.pipeline.PipelineConfig;
@@ -22,6 +17,12 @@ import tocsin.server.replay.ReplayRun.Over;
 import tocsin.server.replay.Replays.Asked;
 import tocsin.server.replay.Replays.Rules;
 import tocsin.yaml.Problems;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /// Replays over what this member stores, of what runs now or of texts somebody sends.
 ///

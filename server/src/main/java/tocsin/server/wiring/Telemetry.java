@@ -24,6 +24,7 @@ import tocsin.loop.EventLoop;
 import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
+import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
@@ -146,7 +147,26 @@ final class Telemetry implements AutoCloseable {
                 plain.sendResolved(),
                 plain.closesIncidents(),
                 plain.settings(),
-                notification -> send(plain, notification, root));
+                new ObservedNotifier(
+                        plain.notifier(), notification -> send(plain, notification, root)));
+    }
+
+    /// Sends through `observed`, and leaves every other method to the integration's own notifier.
+    record ObservedNotifier(Notifier plain, Notifier observed) implements Notifier {
+        @Override
+        public Delivery send(Notification notification) throws InterruptedException {
+            return observed.send(notification);
+        }
+
+        @Override
+        public boolean hasTemplatedTarget() {
+            return plain.hasTemplatedTarget();
+        }
+
+        @Override
+        public String target(Notification notification) {
+            return plain.target(notification);
+        }
     }
 
     private Delivery send(Integration integration, Notification notification, Route root)

@@ -3,8 +3,29 @@ package tocsin.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.Callback;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.server.flags.CommandLineReader;
+import tocsin.server.lifecycle.Lifecycle;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -21,23 +42,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import org.eclipse.jetty.http.HttpFields;
-import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
-import org.eclipse.jetty.io.Content;
-import org.eclipse.jetty.server.Handler;
-import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
-import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.util.Callback;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import tocsin.server.flags.CommandLineReader;
-import tocsin.server.lifecycle.Lifecycle;
 
 /// Runs a member against a loopback server that is its receiver, its OTLP collector and its event
 /// webhook.
@@ -134,7 +138,9 @@ class TelemetryTest {
             assertThat(call("GET", "/metrics", ""))
                     .contains(
                             "alertmanager_http_request_duration_seconds_count{code=\"200\",handler=\"/api/v2/silences\",method=\"post\"} 1",
-                            "prometheus_config_last_reload_successful 1", "alertmanager_notifications_total{integration=\"webhook\",receiver_name=\"team\"}", "alertmanager_alerts{group_key=\"{}:{alertname=\\\"Slow\\\"}\",state=\"suppressed\"} 1");
+                            "prometheus_config_last_reload_successful 1",
+                            "alertmanager_notifications_total{integration=\"webhook\",receiver_name=\"team\"}",
+                            "alertmanager_alerts{group_key=\"{}:{alertname=\\\"Slow\\\"}\",state=\"suppressed\"} 1");
 
             configure("client_type: http");
             member.reload();
@@ -177,6 +183,11 @@ class TelemetryTest {
         assertThat(received.get(GRPC))
                 .contains("dispatch.AggregationGroup.insert", "notify.MuteStage.Exec")
                 .containsOnlyOnce("provider.mem.Put");
+    }
+
+    @Test
+    void observingANotifierHidesNoneOfItsMethods() {
+        assertThat(Telemetry.ObservedNotifier.class.getMethods()).noneMatch(Method::isDefault);
     }
 
     private Path configure(String tracing) throws IOException {
