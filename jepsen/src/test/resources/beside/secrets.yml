@@ -38,7 +38,7 @@ receivers:
   - {url: SINK, http_config: {oauth2: {client_id: i, client_secret: planted-oauth2, token_url: SINK/token}}}
   - {url: 'http://u:planted-login@ADDRESS/x'}
   - {url: 'http://nowhere.invalid/planted-unknown-host'}
-  - {url: 'http://169.254.169.254/planted-denied'}
+  - {url: 'http://127.0.0.2:1/planted-denied'}
   - {url: 'http://127.0.0.1:1/planted-not-there'}
   email_configs: [{to: a@b}]
   pagerduty_configs: [{url: SINK, routing_key: planted-pagerduty}]

@@ -108,7 +108,10 @@ class SecretsIT {
                 resource("/beside/secrets.yml")
                         .replace("SINK", "http://" + address)
                         .replace("ADDRESS", address));
-        var product = new Product.Tocsin(List.of("--log.level=debug"));
+        Path own =
+                Files.writeString(
+                        folder.resolve("tocsin.yml"), "destinations: {deny: [127.0.0.2/32]}");
+        var product = new Product.Tocsin(List.of("--log.level=debug", "--tocsin.config=" + own));
         try (Cluster cluster = Cluster.on(List.of(Host.LOOPBACK), product, folder, config)) {
             Member member = cluster.start().member(0);
             Http.post(member.uri("/api/v2/alerts"), ALERT).required();
