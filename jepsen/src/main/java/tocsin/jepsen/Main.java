@@ -7,6 +7,7 @@ import picocli.CommandLine.Option;
 import tocsin.jepsen.check.Verdict;
 import tocsin.jepsen.fault.Fault;
 import tocsin.jepsen.history.History;
+import tocsin.jepsen.oracle.OracleCommand;
 import tocsin.jepsen.process.Cleanup;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Namespaces;
@@ -33,6 +34,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "jepsen",
         mixinStandardHelpOptions = true,
+        subcommands = OracleCommand.class,
         description = "Breaks a real cluster by seed, judges what happened, and writes a report.")
 public final class Main implements Callable<Integer> {
     @Option(

@@ -4,6 +4,7 @@ import tocsin.alertmanagers.Alertmanagers;
 import tocsin.labels.MatcherParser;
 import tocsin.server.log.LogFormat;
 import tocsin.server.log.LogLevel;
+import tocsin.storage.ha.HaSettings;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,7 @@ public record Options(
         List<String> rules,
         Alerting alerting,
         Storage storage,
+        Replication replication,
         Web web,
         Cluster cluster,
         Alerts alerts,
@@ -55,6 +57,11 @@ public record Options(
     /// @param lateWindow how far behind the newest sample of all one may come late
     /// @param exemplars kept in memory
     public record Samples(Duration retention, long bytes, Duration lateWindow, int exemplars) {}
+
+    /// Sample replication and HA deduplication.
+    ///
+    /// @param catchUpRate in bytes per second; 0 for no limit
+    public record Replication(boolean enabled, long catchUpRate, HaSettings pairs) {}
 
     /// The HTTP server.
     ///

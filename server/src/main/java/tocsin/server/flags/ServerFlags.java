@@ -91,6 +91,9 @@ public class ServerFlags {
     @ArgGroup(validate = false, heading = "%nStorage and alerts%n")
     StorageFlags storage = new StorageFlags();
 
+    @ArgGroup(validate = false, heading = "%nSample replication and HA pairs%n")
+    ReplicationFlags replication = new ReplicationFlags();
+
     @ArgGroup(validate = false, heading = "%nHTTP%n")
     WebFlags web = new WebFlags();
 
@@ -127,6 +130,7 @@ public class ServerFlags {
                 List.copyOf(rules),
                 alerting.alerting(),
                 storage.storage(),
+                replication.options(),
                 web.options(),
                 cluster.options(),
                 storage.alerts(),

@@ -99,9 +99,12 @@ public final class Assembly {
         ConfigPart.Loaded first = config.accept(config.read());
         TocsinFile.Read own = first.own();
         StorePart store = StorePart.open(options, home, lifecycle, registry);
-        var storages =
-                StoragesPart.open(options, config::own, external, store, lifecycle, registry);
         MeshPart mesh = MeshPart.open(options, home, lifecycle, registry);
+        var ingestion = new SampleIngestion(options, store, mesh, lifecycle, registry);
+        var storages =
+                StoragesPart.open(
+                        options, config::own, external, store, ingestion, lifecycle, registry);
+
         var telemetry =
                 lifecycle.opened(
                         "telemetry",
@@ -111,7 +114,7 @@ public final class Assembly {
                 PipelinePart.create(options, first.routing(), telemetry, mesh, lifecycle, registry);
         var elsewhere = AlertmanagersPart.open(options, own, lifecycle, registry);
         var alerts = new AlertsOfRules(pipeline, elsewhere);
-        var joined = new RulesPart.Joined(storages.rules(), mesh, alerts);
+        var joined = new RulesPart.Joined(storages.rules(), mesh, alerts, ingestion);
         RulesPart rules = RulesPart.open(joined, own, external, lifecycle, registry);
         LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
         Replays replays = lifecycle.opened("replays", new Replays());
@@ -119,8 +122,8 @@ public final class Assembly {
         HttpRoutes.Settings settings = routeSettings(options, config, registry, watch(lifecycle));
         var routes =
                 new HttpRoutes(
-                        registry, config, store, storages, mesh, pipeline, rules, elsewhere,
-                        replays, settings);
+                        registry, config, store, ingestion, storages, mesh, pipeline, rules,
+                        elsewhere, replays, settings);
         var readiness = new HealthCheckRegistry();
         readiness.register("durability", new DurabilityCheck(mesh::trouble));
         List<Object> pages = pages(routes, external, new ControlPages(reloading, readiness));
@@ -131,16 +134,22 @@ public final class Assembly {
         SelfScraping scraping = scraping(store, registry, http, own.selfScrape());
         var assembly = new Assembly(scraping, config, storages, pipeline, rules, elsewhere, http);
         reloading.of = assembly;
-        assembly.beginOnceSettled(options, mesh, lifecycle);
+        assembly.beginOnceSettled(options, mesh, ingestion, lifecycle);
         http.addresses().forEach(address -> announce(address, security));
         OldGeneration.watch(storages.engine()::samplesHeld);
         return assembly;
     }
 
-    private void beginOnceSettled(Options options, MeshPart mesh, Lifecycle lifecycle) {
+    private void beginOnceSettled(
+            Options options, MeshPart mesh, SampleIngestion ingestion, Lifecycle lifecycle) {
         var stopped = new AtomicBoolean();
         lifecycle.opened("settling", () -> stopped.set(true));
-        mesh.whenSettled(() -> begin(options), stopped::get);
+        mesh.whenSettled(
+                () -> {
+                    ingestion.membershipSettled();
+                    begin(options);
+                },
+                stopped::get);
     }
 
     private static List<Object> pages(HttpRoutes routes, String external, ControlPages control) {

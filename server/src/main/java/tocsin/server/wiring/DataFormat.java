@@ -19,6 +19,7 @@ import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
 import tocsin.server.lifecycle.StartException;
 import tocsin.silence.SilenceSchema;
+import tocsin.storage.ha.ElectionSchema;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.remote.RemoteWriteSink;
 
@@ -51,6 +52,7 @@ public final class DataFormat {
                         new AlertSchema(Duration.ZERO),
                         new ClaimSchema(),
                         new DutySchema(),
+                        new ElectionSchema(),
                         new GroupSchema(),
                         new IncidentSchema(Duration.ZERO),
                         new LogSchema(),

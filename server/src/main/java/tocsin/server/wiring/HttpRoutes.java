@@ -70,6 +70,7 @@ record HttpRoutes(
         PrometheusRegistry registry,
         ConfigPart config,
         StorePart store,
+        SampleIngestion ingestion,
         StoragesPart storages,
         MeshPart mesh,
         PipelinePart pipeline,
@@ -166,11 +167,12 @@ record HttpRoutes(
                 new SeriesResource(storages.source(), Parser::selector, store.metadata()),
                 new ExemplarsResource(store.exemplars(), storages.queries()::parse),
                 new RulesResource(rules::groups, Parser::selector),
-                new WriteResource(store.remoteWrite(), room),
-                new OtlpResource(settings.otlp().map(rules -> store.otlp(rules, registry)), room),
+                new WriteResource(ingestion.remoteWrite(), room),
+                new OtlpResource(
+                        settings.otlp().map(rules -> ingestion.otlp(rules, registry)), room),
                 new ReadResource(store.remoteRead(() -> config.own().externalLabels()), room),
                 new AdminResource(
-                        settings.adminApi() ? Optional.of(store.admin()) : Optional.empty(),
+                        settings.adminApi() ? Optional.of(ingestion.admin()) : Optional.empty(),
                         Parser::selector),
                 new TargetsResource(alertmanagers::view),
                 new FeaturesResource(

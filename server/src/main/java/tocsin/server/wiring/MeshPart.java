@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.ClusterView;
+import tocsin.cluster.PeerChannel;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
 import tocsin.durable.RecordLog;
@@ -23,6 +24,7 @@ import tocsin.mesh.atomix.AtomixLinks;
 import tocsin.mesh.atomix.AtomixSettings;
 import tocsin.mesh.atomix.MeshException;
 import tocsin.mesh.swim.SwimTiming;
+import tocsin.mesh.wire.Lane;
 import tocsin.ports.FreePort;
 import tocsin.replica.Replication;
 import tocsin.server.api.alertmanager.ClusterStatus;
@@ -31,6 +33,7 @@ import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.ClusterMetrics;
+import tocsin.storage.replication.SampleReplication;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,6 +42,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -85,7 +89,9 @@ public final class MeshPart {
         Optional<AtomixSettings> settings = settings(cluster, name, home);
         Links links =
                 settings.isPresent()
-                        ? lifecycle.opened("links", join(refusals(registry), settings.get()))
+                        ? lifecycle.opened(
+                                "links",
+                                join(refusals(registry), settings.get(), capabilities(options)))
                         : new LoneLinks(name);
         String address =
                 settings.map(AtomixSettings::advertise)
@@ -218,10 +224,19 @@ public final class MeshPart {
         return reason -> refused.labelValues(reason).inc();
     }
 
-    private static AtomixLinks join(Consumer<String> refusals, AtomixSettings settings)
+    private static Set<String> capabilities(Options options) {
+        var capabilities = new HashSet<String>(Set.of(Mesh.CONFLICT_REPLIES));
+        if (options.replication().enabled()) {
+            capabilities.add(SampleReplication.CAPABILITY);
+        }
+        return capabilities;
+    }
+
+    private static AtomixLinks join(
+            Consumer<String> refusals, AtomixSettings settings, Set<String> capabilities)
             throws StartException, InterruptedException {
         try {
-            return AtomixLinks.join(refusals, settings, Set.of(Mesh.CONFLICT_REPLIES));
+            return AtomixLinks.join(refusals, settings, capabilities);
         } catch (MeshException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }
@@ -277,6 +292,13 @@ public final class MeshPart {
             }
             Thread.sleep(LOOK_EVERY);
         }
+    }
+
+    /// Opens a channel to the peers that announce a capability. Empty if clustering is off.
+    Optional<PeerChannel> channel(String capability, Lane lane) {
+        return links instanceof AtomixLinks cluster
+                ? Optional.of(cluster.channel(capability, lane))
+                : Optional.empty();
     }
 
     /// The maps that members share.

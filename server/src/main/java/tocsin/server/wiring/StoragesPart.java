@@ -20,6 +20,7 @@ import tocsin.promql.eval.Engine;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.Expressions;
+import tocsin.rules.SampleCoverage;
 import tocsin.rules.SampleSink;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
 import tocsin.rules.promql.PromqlExpressions;
@@ -37,6 +38,7 @@ import tocsin.storage.read.RemoteReadSource;
 import tocsin.storage.remote.QuerySettings;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
 import tocsin.storage.remote.RemoteExpressions;
+import tocsin.storage.replication.CoverageWarnings;
 import tocsin.version.Version;
 
 import java.io.IOException;
@@ -60,6 +62,7 @@ public final class StoragesPart {
             new Network.Limits(Duration.ofSeconds(10), Duration.ofMinutes(5), 256 << 20);
 
     private final StorePart store;
+    private final SeriesSource localForApi;
     private final Supplier<TocsinFile.Read> own;
     private final String externalUrl;
     private final QueryPart queries;
@@ -94,13 +97,15 @@ public final class StoragesPart {
             Supplier<TocsinFile.Read> own,
             String externalUrl,
             StorePart store,
+            SampleCoverage coverage,
             Lifecycle lifecycle,
             PrometheusRegistry registry) {
         this.store = store;
         this.own = own;
         this.externalUrl = externalUrl;
         this.queries = QueryPart.of(options, own);
-        this.source = store.store();
+        this.localForApi = new CoverageWarnings(store.store(), coverage);
+        this.source = localForApi;
         this.engine = queries.engine(new ReadByApi(), registry);
         this.network = lifecycle.opened("storages' network", new Network(networkRules()));
         this.outgoing =
@@ -141,10 +146,12 @@ public final class StoragesPart {
             Supplier<TocsinFile.Read> own,
             String externalUrl,
             StorePart store,
+            SampleCoverage coverage,
             Lifecycle lifecycle,
             PrometheusRegistry registry)
             throws StartException {
-        var part = new StoragesPart(options, own, externalUrl, store, lifecycle, registry);
+        var part =
+                new StoragesPart(options, own, externalUrl, store, coverage, lifecycle, registry);
         part.use(own.get().storages());
         return part;
     }
@@ -195,7 +202,7 @@ public final class StoragesPart {
         open.forEach((name, each) -> served.put(name, each.served()));
         rules.use(storages, served);
         Optional<Side> asked = Optional.ofNullable(open.get(storages.api())).map(Open::side);
-        source = asked.flatMap(Side::source).orElse(store.store());
+        source = asked.flatMap(Side::source).orElse(localForApi);
         forwarding = asked.flatMap(Side::target);
     }
 
