@@ -2,12 +2,12 @@ package tocsin.alerts;
 
 import tocsin.labels.Fingerprint;
 
-/// Names one register: an alert as one source tells it.
+/// The key of one source's version of an alert.
 ///
-/// @param bits of the alert's fingerprint
-/// @param source who writes the register and no one else: the member that took the alert in
+/// @param bits the alert's fingerprint
+/// @param source the member that received the alert; only it writes this key
 public record AlertKey(long bits, String source) {
-    /// The alert.
+    /// The alert's fingerprint.
     public Fingerprint alert() {
         return new Fingerprint(bits);
     }

@@ -19,20 +19,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/// How many alerts may fire: in total, and of one name; and while the heap is full, none anew. What
-/// is over a limit is refused, counted and logged once per limit, or name, until there is room
-/// again; what is known already is never refused.
+/// Limits firing alerts in total and by name, and rejects new alerts while the heap is full.
+/// Rejections are counted, and logged once until there is room again. Known alerts are never
+/// rejected.
 public final class AlertLimits {
     private static final Logger LOG = LoggerFactory.getLogger(AlertLimits.class);
 
-    /// How many names are counted one by one; those beyond are counted together.
+    /// The number of names with their own metric series. Further names share one.
     private static final int NAMES = 1_000;
 
-    /// How many that have ended may always be remembered: some 50 MB. A small limit would be
-    /// reached by short alerts in the three hours that they are.
+    /// Resolved alerts that may always be kept, about 50 MB. Short alerts would exhaust a smaller
+    /// limit within their three hours of retention.
     private static final int ENDED = 50_000;
 
-    /// How old the count of all that fire may be.
+    /// The maximum age of the count of firing alerts.
     private static final Duration RECOUNT = Duration.ofSeconds(1);
 
     private static final String OTHER_NAMES = "(others)";
@@ -49,12 +49,12 @@ public final class AlertLimits {
     private int firing;
     private Instant countedAt = Instant.EPOCH;
 
-    /// When new alerts are refused. A number of zero is no limit.
+    /// The limits on new alerts. Zero means no limit.
     ///
-    /// @param total alerts that fire, and as many again that have ended
-    /// @param perName alerts of one `alertname`
-    /// @param byName whether what is over the limit of its name is counted by name
-    /// @param heapIsFull whether there is no memory for more; asked for each new alert
+    /// @param total firing alerts; as many resolved ones may be kept in addition
+    /// @param perName alerts with one `alertname`
+    /// @param byName whether the rejection metric has an `alertname` label
+    /// @param heapIsFull checked for each new alert
     public record Bounds(int total, int perName, boolean byName, BooleanSupplier heapIsFull) {}
 
     /// Limits of the alerts of one member.
@@ -64,18 +64,18 @@ public final class AlertLimits {
                 Counter.builder()
                         .name("tocsin_alerts_limited_total")
                         .help(
-                                "Alerts refused as there were too many in total, or the heap was"
+                                "Alerts rejected by the total limit or because the heap was"
                                         + " full.")
                         .register(registry);
         nameLimited =
                 Counter.builder()
                         .name("alertmanager_alerts_limited_total")
-                        .help("Alerts refused because there were too many of their name.")
+                        .help("Alerts rejected by the limit per alert name.")
                         .labelNames(bounds.byName() ? new String[] {"alertname"} : new String[0])
                         .register(registry);
         Gauge.builder()
                 .name("alertmanager_alerts_per_alert_limit")
-                .help("How many alerts one name may have; 0 is without limit.")
+                .help("The limit on alerts per alert name; 0 means none.")
                 .register(registry)
                 .set(bounds.perName());
     }
@@ -108,14 +108,13 @@ public final class AlertLimits {
         return true;
     }
 
-    /// Alerts that have ended make room; but what is remembered of them takes memory too, so there
-    /// may be as many of them again, or [#ENDED], and no more. Who fires is counted only when a new
-    /// alert may be one too many, and once a second at most; what comes in meanwhile is added.
+    /// Resolved alerts do not count as firing, but use memory and have their own limit. Firing
+    /// alerts are counted only near the limit, at most once a second.
     private boolean isFull(AlertStore store, Instant now) {
         if (store.size() < bounds.total()) {
             return false;
         }
-        if (store.size() >= mostKept(bounds.total())) {
+        if (store.size() >= maxStored(bounds.total())) {
             return true;
         }
         if (Duration.between(countedAt, now).abs().compareTo(RECOUNT) >= 0) {
@@ -125,8 +124,8 @@ public final class AlertLimits {
         return firing >= bounds.total();
     }
 
-    /// How many alerts are remembered at most, ended ones included.
-    static long mostKept(int total) {
+    /// The maximum number of stored alerts, including resolved ones.
+    static long maxStored(int total) {
         return (long) total + Math.max(total, ENDED);
     }
 
@@ -143,8 +142,8 @@ public final class AlertLimits {
         nameLimited.labelValues(single ? name : OTHER_NAMES).inc();
     }
 
-    /// Alerts that have ended make room. The bucket is looked through only when it is full, so the
-    /// cost is bounded by the limit.
+    /// Resolved alerts are removed from a bucket only when it is full, so the limit bounds the
+    /// cost.
     private boolean hasRoom(String name, AlertStore store, Instant now) {
         Set<Fingerprint> bucket = names.get(name);
         if (bounds.perName() <= 0 || bucket == null || bucket.size() < bounds.perName()) {

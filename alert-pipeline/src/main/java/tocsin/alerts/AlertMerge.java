@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 
-/// Makes one alert of two accounts of it, by upstream's rule (`alert.Merge`): accounts whose
-/// stretches overlap are one alert that began with the earlier; others are told apart, and the
-/// newer stands.
+/// Merges versions of an alert as Alertmanager does. Versions with overlapping time ranges become
+/// one that starts with the earlier. Otherwise the newer version wins.
 public final class AlertMerge {
-    /// Of a beginning and an end that two members heard in one instant the end is the newer.
+    /// If two members received a firing and a resolved version at the same instant, the resolved
+    /// one is newer.
     private static final Comparator<Alert> BY_AGE =
             Comparator.comparing(Alert::updatedAt)
                     .thenComparing(Alert::startsAt)
@@ -26,42 +26,41 @@ public final class AlertMerge {
         return overlap(known, posted) ? merge(known, posted) : posted;
     }
 
-    /// One alert of the accounts of several sources, oldest first; the order in which they are
-    /// given does not matter.
+    /// Merges the versions of several sources. Their order does not matter.
     ///
-    /// @param accounts at least one
-    public static Alert of(Collection<Alert> accounts, Instant now) {
-        return accounts.stream()
+    /// @param versions at least one version
+    public static Alert of(Collection<Alert> versions, Instant now) {
+        return versions.stream()
                 .sorted(BY_AGE)
                 .reduce((known, posted) ->
-                        endsBoth(known, posted, now)
+                        resolutionWins(known, posted, now)
                                 ? known
-                                : beginsAnew(known, posted) ? posted : onto(known, posted))
+                                : isNewOccurrence(known, posted) ? posted : onto(known, posted))
                 .orElseThrow();
     }
 
-    /// Whether an account is of a later beginning. Who wrote it knew the end between the two, which
-    /// stands in no account any more; else it would have gone on from the first.
-    private static boolean beginsAnew(Alert known, Alert posted) {
+    /// Whether `posted` is a later occurrence. Its writer must have seen a resolution in between,
+    /// or it would have kept the earlier start.
+    private static boolean isNewOccurrence(Alert known, Alert posted) {
         return posted.startsAt().isAfter(known.updatedAt());
     }
 
-    /// What is posted to somebody who knows more of the alert already: it is newer than that, be it
-    /// that another member with a fast clock heard it, and no end stands against it.
+    /// Makes a posted alert newer than the known version, even if a member with a fast clock
+    /// received that one.
     static Alert after(Alert known, Alert posted, Instant now) {
-        Instant heard = known.updatedAt();
+        Instant received = known.updatedAt();
         if (!posted.isResolved(now)
-                && known.isResolved(heard)
+                && known.isResolved(received)
                 && known.startsAt().equals(posted.startsAt())
-                && posted.updatedAt().isBefore(heard.plus(Replication.CLOCKS_APART))) {
-            return posted.heardAt(heard.plus(Replication.CLOCKS_APART));
+                && posted.updatedAt().isBefore(received.plus(Replication.CLOCKS_APART))) {
+            return posted.heardAt(received.plus(Replication.CLOCKS_APART));
         }
-        return posted.updatedAt().isBefore(heard) ? posted.heardAt(heard.plusMillis(1)) : posted;
+        return posted.updatedAt().isBefore(received) ? posted.heardAt(received.plusMillis(1)) : posted;
     }
 
-    /// Whether an end stands against the word of another member that the same alert fires. What
-    /// fires anew begins anew, so that word is the older one, however the clocks have it.
-    private static boolean endsBoth(Alert end, Alert other, Instant now) {
+    /// Whether a resolution overrides another member's firing version. A new occurrence would have
+    /// a new start, so the firing version is the older one despite its timestamp.
+    private static boolean resolutionWins(Alert end, Alert other, Instant now) {
         return end.startsAt().equals(other.startsAt())
                 && end.updatedAt().isBefore(now.plus(Replication.CLOCKS_APART))
                 && !end.timedOut()
@@ -84,7 +83,7 @@ public final class AlertMerge {
         Alert older = postedIsOlder ? posted : known;
         Instant start =
                 older.startsAt().isBefore(newer.startsAt()) ? older.startsAt() : newer.startsAt();
-        // As it was when the newer one came in: later on, what was predicted looks like an end.
+        // Judge as of the newer version's arrival. Later, an expiry looks like a resolution.
         Instant then = newer.updatedAt();
         boolean olderCounts = newer.isResolved(then) ? older.isResolved(then) : !older.timedOut();
         Instant end =

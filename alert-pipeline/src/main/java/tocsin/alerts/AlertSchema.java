@@ -14,10 +14,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 
-/// The replicated map `alerts`. Each register has one writer, so the newest write is simply the
-/// writer's last word. An alert is kept for a while after its end, so that its end can still be
-/// told when all members were down. It is kept from when its end was heard of, for people resolve
-/// with ends that are long past.
+/// The replicated map `alerts`. Each key has one writer, so the newest write wins. Resolved alerts
+/// are kept so that they can still be notified after a full outage. Retention starts no earlier
+/// than their arrival, because clients send end times far in the past.
 public final class AlertSchema implements MapSchema<AlertKey, Alert> {
     private static final int VERSION = 1;
 
@@ -34,9 +33,9 @@ public final class AlertSchema implements MapSchema<AlertKey, Alert> {
         this(keepResolved, AlertPool.small(), false);
     }
 
-    /// A schema that keeps alerts for `keepResolved` after their end.
+    /// A schema that keeps alerts for `keepResolved` after they resolve.
     ///
-    /// @param pool gives what is read the labels and annotations that are there already
+    /// @param pool interns decoded labels and annotations
     public AlertSchema(Duration keepResolved, AlertPool pool) {
         this(keepResolved, pool, true);
     }
@@ -83,9 +82,9 @@ public final class AlertSchema implements MapSchema<AlertKey, Alert> {
 
     @Override
     public Instant expiresAt(AlertKey key, Alert value) {
-        Instant heard = value.updatedAt();
+        Instant received = value.updatedAt();
         Instant end = value.endsAt();
-        return (end.isAfter(heard) ? end : heard).plus(keepResolved);
+        return (end.isAfter(received) ? end : received).plus(keepResolved);
     }
 
     private record Keys(TextPool texts) implements Codec<AlertKey> {

@@ -17,13 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// All alerts that any member knows. Confined to the loop it was made with.
+/// The alerts of all members. Confined to one loop.
 ///
-/// A refresh that changes nothing but the predicted end stays in memory while the written end still
-/// has at least half of the new one's time to go: otherwise 100,000 steady alerts would be 100,000
-/// writes to every member each minute. What a crash can lose of it is therefore never the alert, at
-/// worst half of its remaining belief; and [LaterEnds] sees to it that all members agree on the
-/// end.
+/// A refresh that only moves the expiry stays in memory while the persisted expiry has at least
+/// half of the new lifetime left. Otherwise 100,000 steady alerts would cause 100,000 replicated
+/// writes a minute. A crash can thus shorten an alert's lifetime by half, but never loses it.
+/// [DeferredExpiryWriter] makes members agree on the final expiry.
 public final class AlertStore {
     private final ReplicatedMap<AlertKey, Alert> map;
     private final EventLoop loop;
@@ -32,14 +31,14 @@ public final class AlertStore {
     private final AlertPool pool;
     private final AlertTable known = new AlertTable();
     private final List<Listener> listeners = new ArrayList<>();
-    private final LaterEnds laterEnds;
+    private final DeferredExpiryWriter deferredExpiry;
 
-    /// Told of every alert that changed, after the change. Whoever keeps the [Tracked] itself need
-    /// not be told of refreshes, and is not.
+    /// Called after an alert changes. Refreshes are not reported: they are visible through
+    /// [Tracked].
     public interface Listener {
-        /// An alert came in that is new or says something new.
+        /// A new or changed alert was posted.
         ///
-        /// @param before what was known of it, if anything was
+        /// @param before the previous version, if any
         default void arrived(@Nullable Alert before, Alert posted) {}
 
         /// An alert is new, or changed.
@@ -47,13 +46,13 @@ public final class AlertStore {
         /// @param here whether it came in at this member
         void changed(Tracked alert, boolean here);
 
-        /// An alert was forgotten long after its end.
+        /// A resolved alert passed its retention.
         default void forgotten(Tracked alert) {}
     }
 
-    /// A store over the map of this member, filled with what the map recovered.
+    /// Creates a store with the alerts that the map recovered.
     ///
-    /// @param pool knows what alerts say, and lets go of it with them
+    /// @param pool interns labels and annotations for as long as the alert is stored
     public AlertStore(
             ReplicatedMap<AlertKey, Alert> map,
             EventLoop loop,
@@ -65,18 +64,18 @@ public final class AlertStore {
         this.self = self;
         this.limits = limits;
         this.pool = pool;
-        this.laterEnds = new LaterEnds(loop, this::writeAsKnown);
+        this.deferredExpiry = new DeferredExpiryWriter(loop, this::persist);
         map.forEach((key, alert) -> set(key, alert));
         map.watch(this::changed);
     }
 
-    /// Adds a listener. It is not told of alerts known already.
+    /// Adds a listener for future changes.
     public void listen(Listener listener) {
         listeners.add(listener);
     }
 
-    /// Takes alerts in. The answer completes when everything written is safe, and what was written
-    /// before and is said again; it is how many alerts were left out because they are over a limit.
+    /// Stores alerts. Completes once they, and earlier writes of them, are durable, with the number
+    /// that a limit rejected.
     ///
     /// @param posted with `updatedAt` set to now
     public CompletableFuture<Integer> put(List<Alert> posted) {
@@ -92,7 +91,7 @@ public final class AlertStore {
                 leftOut += write(before, alert, writes, written) ? 0 : 1;
                 continue;
             }
-            CompletableFuture<Void> earlier = before.underWay();
+            CompletableFuture<Void> earlier = before.pendingWrite();
             if (earlier != null) {
                 awaited.add(earlier);
             }
@@ -105,7 +104,7 @@ public final class AlertStore {
                 .thenApply(_ -> without);
     }
 
-    /// Whether there was room for it.
+    /// Returns false if a limit rejected the alert.
     private boolean write(
             @Nullable Tracked before,
             Alert posted,
@@ -127,7 +126,7 @@ public final class AlertStore {
         return true;
     }
 
-    /// Marks what was written until it is known to be safe.
+    /// Marks the alerts as having a write in progress until it completes.
     private static CompletableFuture<Void> answered(
             CompletableFuture<Void> answer, List<Tracked> written) {
         if (answer.isDone() && !answer.isCompletedExceptionally()) {
@@ -138,16 +137,16 @@ public final class AlertStore {
                 (_, failure) -> written.forEach(alert -> alert.answered(answer, failure != null)));
     }
 
-    /// Takes note of what says nothing new. Whether that is so.
+    /// Applies a refresh that needs no write, and returns whether `posted` was one.
     private boolean refreshed(Tracked before, Alert posted) {
         Instant now = loop.now();
         Alert old = before.alert();
         Alert merged = AlertMerge.onto(old, posted);
-        if (before.isUnsafe() || !saysTheSame(old, merged)) {
+        if (before.isUnsafe() || !hasSameContent(old, merged)) {
             return false;
         }
         if (merged.isResolved(now)) {
-            // An end that is told again is no news to anyone.
+            // A repeated resolution changes nothing.
             return old.isResolved(now) && old.endsAt().equals(merged.endsAt());
         }
         long left = before.merged().endsAt().toEpochMilli() - now.toEpochMilli();
@@ -156,20 +155,20 @@ public final class AlertStore {
             return false;
         }
         before.alert(merged);
-        laterEnds.note(before);
-        if (before.isHomeless()) {
-            tell(before, true);
+        deferredExpiry.note(before);
+        if (before.isUngrouped()) {
+            notifyListeners(before, true);
         }
         return true;
     }
 
-    private void writeAsKnown(List<Tracked> alerts) {
+    private void persist(List<Tracked> alerts) {
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
         alerts.forEach(each -> writes.put(new AlertKey(each.bits(), self), each.alert()));
         var _ = answered(writes.done().toCompletableFuture(), alerts);
     }
 
-    private static boolean saysTheSame(Alert old, Alert merged) {
+    private static boolean hasSameContent(Alert old, Alert merged) {
         return old.startsAt().equals(merged.startsAt())
                 && old.labels().equals(merged.labels())
                 && old.annotations().equals(merged.annotations())
@@ -179,7 +178,7 @@ public final class AlertStore {
 
     private void changed(AlertKey key, Optional<Alert> before, Optional<Alert> after) {
         if (after.isPresent()) {
-            tell(set(key, after.get()), key.source().equals(self));
+            notifyListeners(set(key, after.get()), key.source().equals(self));
         } else if (before.isPresent()) {
             forget(key);
         }
@@ -216,19 +215,18 @@ public final class AlertStore {
         }
     }
 
-    /// Believes for a while longer in alerts whose end has passed without anyone saying so. All
-    /// members do, or they would tell each other's ends; and whoever has heard more of one since
-    /// knows better.
-    public void believe(Predicate<Alert> whom, Duration grace) {
+    /// Extends the selected expired alerts by `grace`. The extension is replicated, so that no peer
+    /// resolves them, and any later update overrides it.
+    public void believe(Predicate<Alert> selected, Duration grace) {
         Instant now = loop.now();
-        var believed = new ArrayList<Alert>();
+        var extended = new ArrayList<Alert>();
         known.forEach(entry -> {
-            if (entry.alert().isExpired(now) && whom.test(entry.alert())) {
-                believed.add(prolonged(entry.alert(), now.plus(grace)));
+            if (entry.alert().isExpired(now) && selected.test(entry.alert())) {
+                extended.add(prolonged(entry.alert(), now.plus(grace)));
             }
         });
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
-        believed.forEach(
+        extended.forEach(
                 each -> writes.put(new AlertKey(each.labels().fingerprintBits(), self), each));
         var _ = writes.done();
     }
@@ -237,22 +235,22 @@ public final class AlertStore {
         return alert.heardAt(alert.updatedAt().plusMillis(1)).endingAt(end);
     }
 
-    private void tell(Tracked alert, boolean here) {
+    private void notifyListeners(Tracked alert, boolean here) {
         listeners.forEach(listener -> listener.changed(alert, here));
     }
 
-    /// One alert, ended ones included.
+    /// An alert, firing or resolved.
     public @Nullable Alert get(Fingerprint id) {
         Tracked entry = known.get(id);
         return entry == null ? null : entry.alert();
     }
 
-    /// What is kept of one alert, ended ones included.
+    /// The mutable entry of an alert, firing or resolved.
     public @Nullable Tracked tracked(Fingerprint id) {
         return known.get(id);
     }
 
-    /// Calls back for each alert, ended ones included.
+    /// Calls back for each alert, including resolved ones.
     public void forEach(Consumer<Tracked> each) {
         known.forEach(each);
     }
@@ -262,7 +260,7 @@ public final class AlertStore {
         return known.firing(now);
     }
 
-    /// The number of alerts, ended ones included.
+    /// The number of alerts, including resolved ones.
     public int size() {
         return known.size();
     }

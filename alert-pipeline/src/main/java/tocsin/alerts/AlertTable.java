@@ -8,14 +8,12 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/// Alerts by fingerprint: there are a hundred thousand of them in the store, and each is in a group
-/// besides, so that a map's node for each would weigh as much as the alert.
+/// A compact table of alerts by fingerprint. Every alert is in the store and in a group, so hash
+/// map nodes would use as much memory as the alerts. Confined to one loop.
 ///
-/// The alerts stand in one array without gaps, each new one at its end. Where each stands is a
-/// number in a table with open addressing and linear probing; what follows a removed one moves up.
-/// So the collector of garbage has no references to look for all over the table. Half of each
-/// fingerprint stands beside the number, so that others are passed over without a look at them,
-/// which would be three waits for memory each. Confined to one loop.
+/// Alerts are in a dense array. The index uses linear probing with backward-shift deletion, and
+/// holds no references for the garbage collector to scan. Each slot includes half of the
+/// fingerprint, which avoids three cache misses for each collision.
 public final class AlertTable {
     private static final int SMALLEST = 4;
     private static final int SAMPLE = 10_000;
@@ -25,7 +23,7 @@ public final class AlertTable {
     private @Nullable Tracked[] alerts = new Tracked[SMALLEST];
     private int size;
 
-    /// Where the slot's alert stands, above half of its fingerprint; or [#NONE].
+    /// The array index in the high 32 bits and half of the fingerprint in the low ones, or [#NONE].
     private long[] slots = slots(SMALLEST);
 
     private static long[] slots(int count) {
@@ -77,7 +75,7 @@ public final class AlertTable {
         return slot == NONE ? null : alerts[place(slot)];
     }
 
-    /// Adds an alert, in place of one of the same fingerprint; gives that one.
+    /// Adds an alert, and returns the one that it replaced.
     public @Nullable Tracked put(Tracked alert) {
         int at = find(alert.bits());
         if (slots[at] != NONE) {
@@ -106,7 +104,7 @@ public final class AlertTable {
         }
     }
 
-    /// Removes an alert; gives it when it was there.
+    /// Removes and returns an alert.
     public @Nullable Tracked remove(Fingerprint id) {
         int at = find(id.bits());
         if (slots[at] == NONE) {
@@ -127,7 +125,7 @@ public final class AlertTable {
         return removed;
     }
 
-    /// Moves up what follows an empty slot and belongs before it.
+    /// Shifts entries back into an emptied slot.
     private void close(int empty) {
         int gap = empty;
         for (int at = next(gap); slots[at] != NONE; at = next(at)) {
@@ -143,7 +141,7 @@ public final class AlertTable {
         return (slot + 1) & (slots.length - 1);
     }
 
-    /// Whether an entry at `at` may stay there although there is a gap: its home is behind the gap.
+    /// Whether the entry at `at` can stay, because its home slot comes after the gap.
     private static boolean isBetween(int gap, int home, int at) {
         return gap < at ? gap < home && home <= at : gap < home || home <= at;
     }
@@ -155,8 +153,8 @@ public final class AlertTable {
         }
     }
 
-    /// How many alerts fire. Of very many only some are looked at, evenly spread: to look at a
-    /// million takes a tenth of a second, in which the loop does nothing else.
+    /// The number of firing alerts. Large tables are sampled, because scanning a million alerts
+    /// blocks the loop for 100 ms.
     int firing(Instant now) {
         int step = 1 + size / SAMPLE;
         long looked = 0;

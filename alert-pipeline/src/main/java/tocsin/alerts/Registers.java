@@ -8,14 +8,13 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/// What all sources say of one alert. Most alerts have one source, so a single register costs no
-/// map.
+/// The versions of one alert, by source. The common case of one source needs no map.
 class Registers {
     private String source = "";
     private @Nullable Alert merged;
     private @Nullable Map<String, Alert> several;
 
-    /// Sets what a source says.
+    /// Sets a source's version.
     final void set(String from, Alert alert, Instant now) {
         if (several != null) {
             several.put(from, alert);
@@ -29,7 +28,7 @@ class Registers {
         }
     }
 
-    /// Forgets what a source says.
+    /// Removes a source's version.
     final void remove(String from, Instant now) {
         if (several != null) {
             several.remove(from);
@@ -43,10 +42,10 @@ class Registers {
         return merged == null;
     }
 
-    /// One alert of all that is said; there must be something.
+    /// The merge of all versions; there must be at least one.
     final Alert merged() {
         if (merged == null) {
-            throw new IllegalStateException("nothing is said of this alert");
+            throw new IllegalStateException("the alert has no version");
         }
         return merged;
     }

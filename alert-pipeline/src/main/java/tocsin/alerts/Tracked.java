@@ -6,23 +6,21 @@ import tocsin.alert.Alert;
 
 import java.util.concurrent.CompletableFuture;
 
-/// An alert as this member knows it: which one it is never changes, what is known of it does.
-/// Whoever holds on to it sees every refresh without being told. Confined to the pipeline's loop.
-///
-/// There is one for each alert, so it is one object: the registers are its own.
+/// This member's mutable entry for one alert. Holders see each refresh without a callback. It
+/// extends [Registers] to save an object for each alert. Confined to the pipeline's loop.
 public final class Tracked extends Registers {
     private Alert alert;
-    private @Nullable CompletableFuture<Void> underWay;
+    private @Nullable CompletableFuture<Void> pendingWrite;
     private boolean unsafe;
     private boolean homeless;
-    private boolean awaitsLaterEnd;
+    private boolean hasDeferredExpiry;
 
-    /// An alert of which this is known.
+    /// Creates an entry with its first version.
     public Tracked(Alert first) {
         this.alert = first;
     }
 
-    /// What is known now.
+    /// The current version.
     public Alert alert() {
         return alert;
     }
@@ -36,43 +34,42 @@ public final class Tracked extends Registers {
         alert = now;
     }
 
-    /// Notes whether a group that should hold it does not, for want of room: then every refresh
-    /// asks again.
+    /// Sets whether the group limit kept the alert out of a group. Each refresh then tries again.
     public void homeless(boolean now) {
         homeless = now;
     }
 
-    boolean isHomeless() {
+    boolean isUngrouped() {
         return homeless;
     }
 
-    /// Notes whether [LaterEnds] has it.
-    void awaitsLaterEnd(boolean now) {
-        awaitsLaterEnd = now;
+    /// Sets whether [DeferredExpiryWriter] has scheduled it.
+    void hasDeferredExpiry(boolean now) {
+        hasDeferredExpiry = now;
     }
 
-    boolean awaitsLaterEnd() {
-        return awaitsLaterEnd;
+    boolean hasDeferredExpiry() {
+        return hasDeferredExpiry;
     }
 
-    /// A write of what is known now is under way.
+    /// Records that a write of the current version has started.
     void written(CompletableFuture<Void> answer) {
-        underWay = answer;
+        pendingWrite = answer;
         unsafe = false;
     }
 
-    /// The write has ended. When a later one is under way, that one counts.
-    @SuppressWarnings("ReferenceEquality") // an answer is itself only
+    /// Records the result of a write, unless a later one has started.
+    @SuppressWarnings("ReferenceEquality") // futures are compared by identity
     void answered(CompletableFuture<Void> answer, boolean failed) {
-        if (underWay == answer) {
-            underWay = null;
+        if (pendingWrite == answer) {
+            pendingWrite = null;
             unsafe = failed;
         }
     }
 
-    /// The write that is not safe yet, if there is one.
-    @Nullable CompletableFuture<Void> underWay() {
-        return underWay;
+    /// The write in progress, if any.
+    @Nullable CompletableFuture<Void> pendingWrite() {
+        return pendingWrite;
     }
 
     /// Whether the last write failed, so that it must be made again.

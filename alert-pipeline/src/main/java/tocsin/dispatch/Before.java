@@ -6,15 +6,14 @@ import tocsin.routing.Route;
 import java.util.Optional;
 import java.util.Set;
 
-/// How it was before a reload.
+/// The state before a reload.
 ///
-/// @param held groups that held the alert, to which its end may still be owed
+/// @param held the groups that contained the alert and may still have to resolve it
 record Before(Set<GroupKey> held, Optional<Route> tree) {
     static final Before NOTHING = new Before(Set.of(), Optional.empty());
 
-    /// Whether an end was looked at already, and told or muted: no group holds it, and yet its way
-    /// was this one.
-    boolean wasLookedAt(Alert end, Route route) {
+    /// Whether a resolved alert that is in no group was already flushed on this route.
+    boolean wasFlushed(Alert end, Route route) {
         return tree.filter(old ->
                         old.match(end.labels()).stream().anyMatch(each -> isSame(each, route)))
                 .isPresent();

@@ -11,7 +11,7 @@ import tocsin.alert.Alert;
 
 import java.util.function.IntSupplier;
 
-/// The instruments of dispatching, under upstream's names.
+/// Dispatcher metrics, with Alertmanager's names.
 final class DispatchMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
@@ -22,12 +22,12 @@ final class DispatchMetrics {
         limitReached =
                 Counter.builder()
                         .name("alertmanager_dispatcher_aggregation_group_limit_reached_total")
-                        .help("Alerts that found no room for a new group.")
+                        .help("Alerts not grouped because the group limit was reached.")
                         .register(registry);
         expired =
                 Counter.builder()
                         .name("tocsin_alerts_expired_total")
-                        .help("Alerts that ended because nobody spoke of them again in time.")
+                        .help("Alerts that expired because their source did not refresh them.")
                         .register(registry);
         GaugeWithCallback.builder()
                 .name("alertmanager_dispatcher_aggregation_groups")

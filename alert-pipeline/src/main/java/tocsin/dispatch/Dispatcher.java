@@ -28,25 +28,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Forms groups of alerts and flushes each at its time. Every member forms every group, for it
-/// knows every alert; the timers are shared, so that members look at a group at the same instants,
-/// also after a restart. Who tells is settled later, by the couriers. Confined to one loop.
+/// Groups alerts and flushes each group on schedule. Every member forms every group. Timers are
+/// replicated, so that members flush at the same instants, also after a restart. [Notifications]
+/// decides which member sends. Confined to one loop.
 public final class Dispatcher implements AlertStore.Listener {
     private final Parts parts;
     private final DispatchMetrics metrics;
     private final GroupIndex groups = new GroupIndex();
-    private final Joined joined;
+    private final GroupingRecorder joined;
     private Route tree;
     private boolean open;
 
-    /// What others flushed before this one opened: they may count on it to tell.
+    /// Groups that peers flushed before this member opened. It may be first in their send order.
     private final Set<GroupKey> missed = new HashSet<>();
 
-    /// What a dispatcher stands on.
+    /// Dependencies.
     ///
-    /// @param told says whether somebody was told that an alert of a group fires, and not yet that
-    ///   it ended
-    /// @param maxGroups zero is no limit
+    /// @param told finds alerts that still need a resolved notification
+    /// @param maxGroups zero means no limit
     public record Parts(
             EventLoop loop,
             AlertStore alerts,
@@ -60,7 +59,7 @@ public final class Dispatcher implements AlertStore.Listener {
     /// Asks the notification log.
     @FunctionalInterface
     public interface Told {
-        /// Whether an end is owed to somebody.
+        /// Whether the receiver has seen the alert firing and not resolved.
         boolean isOwed(String groupKey, String receiver, Fingerprint alert);
     }
 
@@ -69,14 +68,14 @@ public final class Dispatcher implements AlertStore.Listener {
         this.parts = parts;
         this.tree = tree;
         this.metrics = new DispatchMetrics(registry, groups::size);
-        this.joined = new Joined(parts.loop(), parts.recorder());
+        this.joined = new GroupingRecorder(parts.loop(), parts.recorder());
         parts.states().watch((key, _, after) -> after.ifPresent(state -> adopt(key, state)));
         parts.notifications().route(tree, groups::routes);
         parts.alerts().listen(this);
         parts.alerts().forEach(alert -> place(alert, false, Before.NOTHING));
     }
 
-    /// Begins to flush. What fell due before is flushed at once.
+    /// Starts flushing. Overdue groups are flushed at once.
     public void open() {
         open = true;
         groups.values().forEach(this::arm);
@@ -89,8 +88,8 @@ public final class Dispatcher implements AlertStore.Listener {
         missed.clear();
     }
 
-    /// Replaces the tree. Groups whose route is still there keep what is under way, and their
-    /// timers unless the new timings are shorter.
+    /// Replaces the routing tree. Groups whose route remains keep their deliveries, and their
+    /// timers unless the new intervals are shorter.
     public void use(Route newTree) {
         Route oldTree = tree;
         tree = newTree;
@@ -129,11 +128,11 @@ public final class Dispatcher implements AlertStore.Listener {
                     Fingerprint id = alert.alert().fingerprint();
                     held.computeIfAbsent(id, _ -> new HashSet<>(2)).add(group.id());
                     if (parts.alerts().get(id) == null) {
-                        group.put(alert); // an end that is still owed, and only known here
+                        group.put(alert); // resolved, undelivered and no longer in the store
                     }
                 });
         groups.add(group);
-        if (group.hasten(parts.loop().now())) {
+        if (group.shortenTimer(parts.loop().now())) {
             parts.states().put(group.id(), group.state());
             arm(group);
         }
@@ -151,8 +150,8 @@ public final class Dispatcher implements AlertStore.Listener {
         place(alert, here, Before.NOTHING);
     }
 
-    /// Somebody was told that alerts fire. Of those that are over its group may have let go
-    /// already, and nobody else may know.
+    /// Reports alerts that were notified as firing. Those that have resolved return to their
+    /// groups, which may have dropped them.
     public void saidToFire(Set<Fingerprint> told) {
         Instant now = parts.loop().now();
         for (Fingerprint id : told) {
@@ -163,7 +162,7 @@ public final class Dispatcher implements AlertStore.Listener {
         }
     }
 
-    /// Puts an alert where it belongs.
+    /// Adds an alert to the groups of its routes.
     private void place(Tracked tracked, boolean here, Before before) {
         Instant now = parts.loop().now();
         Alert alert = tracked.alert();
@@ -175,8 +174,8 @@ public final class Dispatcher implements AlertStore.Listener {
             if (alert.isResolved(now)
                     && !before.held().contains(id)
                     && (group == null || !group.has(alert.fingerprint()))
-                    && (before.wasLookedAt(alert, route)
-                            || !isWorthTelling(alert, route, labels, here))) {
+                    && (before.wasFlushed(alert, route)
+                            || !joinsWhenResolved(alert, route, labels, here))) {
                 continue;
             }
             if (group == null) {
@@ -194,9 +193,9 @@ public final class Dispatcher implements AlertStore.Listener {
         tracked.homeless(homeless);
     }
 
-    /// An end that came in just now belongs to its group, as upstream has it; one that comes from
-    /// the past only if somebody waits for it.
-    private boolean isWorthTelling(Alert alert, Route route, Labels labels, boolean here) {
+    /// A resolved alert that was just posted joins its group, as in Alertmanager. A recovered or
+    /// replicated one joins only if it was notified.
+    private boolean joinsWhenResolved(Alert alert, Route route, Labels labels, boolean here) {
         return here
                 || parts.told()
                         .isOwed(route.groupKey(labels), route.receiver(), alert.fingerprint());
@@ -233,8 +232,8 @@ public final class Dispatcher implements AlertStore.Listener {
         return group;
     }
 
-    /// Another member flushed the group before this one heard of what is in it, and may count on
-    /// this one to tell.
+    /// Repeats a flush that a peer made before this member had the group's alerts, because this
+    /// member may be first in the send order.
     private void catchUp(Group group, Instant first) {
         long version = group.state().version();
         if (first.isBefore(group.state().nextFlush())) {
@@ -253,26 +252,25 @@ public final class Dispatcher implements AlertStore.Listener {
     private void arm(Group group) {
         if (open) {
             Instant now = parts.loop().now();
-            GroupState believed = group.state().believed(group.route(), now);
-            if (!believed.equals(group.state())) {
-                group.state(believed);
-                parts.states().put(group.id(), believed);
+            GroupState clamped = group.state().clamped(group.route(), now);
+            if (!clamped.equals(group.state())) {
+                group.state(clamped);
+                parts.states().put(group.id(), clamped);
             }
-            Duration left = Duration.between(now, believed.nextFlush());
+            Duration left = Duration.between(now, clamped.nextFlush());
             group.arm(parts.loop().after(left, () -> due(group)));
         }
     }
 
-    /// Another member has flushed the group, or knows an earlier first flush. What it flushed we
-    /// flush too, at once if our timer is behind: who tells is settled by the couriers, and it may
-    /// be us. A member that was away tells of fewer flushes than there were, and hears of ours.
+    /// Adopts a peer's group timer. If the peer has flushed, this member flushes too, since it may
+    /// be the sender. A peer that is behind is sent this member's timer.
     private void adopt(GroupKey id, GroupState state) {
         Group group = groups.get(id);
         if (group == null || state.ended()) {
             return;
         }
         if (state.version() < group.state().version()) {
-            parts.loop().execute(() -> remind(group));
+            parts.loop().execute(() -> republish(group));
         }
         if (!state.supersedes(group.state())) {
             return;
@@ -290,7 +288,7 @@ public final class Dispatcher implements AlertStore.Listener {
         }
     }
 
-    private void remind(Group group) {
+    private void republish(Group group) {
         Optional<GroupState> shared = parts.states().get(group.id());
         if (groups.get(group.id()) == group
                 && shared.filter(group.state()::supersedes).isPresent()) {
@@ -313,7 +311,7 @@ public final class Dispatcher implements AlertStore.Listener {
         return RendezvousHash.rank(parts.peers().telling(), parts.peers().self(), group.key());
     }
 
-    /// On the group's grid; beats that were missed are one.
+    /// The next flush on the group's schedule. Missed flushes are skipped.
     private static GroupState next(Group group, Instant nominal, Instant now) {
         Duration interval = group.route().groupInterval();
         long late = Math.max(0, Duration.between(nominal, now).dividedBy(interval));
@@ -325,12 +323,12 @@ public final class Dispatcher implements AlertStore.Listener {
         if (group.isEmpty()) {
             return;
         }
-        joined.tell();
+        joined.record();
         Instant now = parts.loop().now();
         List<Alert> alerts = group.snapshot(now);
         for (Alert alert : group.expired(now)) {
             metrics.expired();
-            note(Event.Kind.EXPIRED, group, alert, "not heard of since " + alert.updatedAt());
+            note(Event.Kind.EXPIRED, group, alert, "not refreshed since " + alert.updatedAt());
         }
         var flush =
                 new Flush(
@@ -352,10 +350,9 @@ public final class Dispatcher implements AlertStore.Listener {
         }
     }
 
-    /// Looks at groups again before their time, after a crash or at somebody's word. Who is told
-    /// what is decided as ever.
+    /// Flushes groups early, after a crash, a manual retry or an escalation timeout.
     ///
-    /// @param owed ended alerts that no group holds any more and whose end is still owed
+    /// @param owed resolved alerts that no group holds and that still need a notification
     public void revive(Set<String> groupKeys, List<Alert> owed) {
         for (Alert alert : owed) {
             Tracked known = parts.alerts().tracked(alert.fingerprint());
@@ -377,7 +374,7 @@ public final class Dispatcher implements AlertStore.Listener {
         }
     }
 
-    /// A group as it stands.
+    /// An immutable copy of a group.
     public record Snapshot(
             String key, Route route, Labels labels, List<Alert> alerts, GroupState state) {}
 

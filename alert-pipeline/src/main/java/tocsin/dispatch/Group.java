@@ -29,9 +29,9 @@ final class Group {
     private GroupState state;
     private @Nullable Timer timer;
 
-    /// A group without alerts.
+    /// Creates an empty group.
     ///
-    /// @param isNew whether nobody has flushed it yet
+    /// @param isNew whether no member has flushed it yet
     Group(Route route, Labels labels, GroupState state, boolean isNew) {
         this.id = GroupKey.of(route, labels);
         this.route = route;
@@ -75,7 +75,7 @@ final class Group {
         return alerts.get(alert) != null;
     }
 
-    /// Adds or renews an alert; whether it was not there.
+    /// Adds or updates an alert, and returns whether it is new.
     boolean put(Tracked alert) {
         if (!expired.isEmpty()) {
             expired.remove(alert.alert().fingerprint());
@@ -87,9 +87,9 @@ final class Group {
         state = newState;
     }
 
-    /// After a reload: brings the next flush forward when the route's new timings have it sooner.
-    /// Whether they do.
-    boolean hasten(Instant now) {
+    /// Moves the next flush forward if a reload shortened the intervals, and returns whether it
+    /// did.
+    boolean shortenTimer(Instant now) {
         boolean isFirst = state.version() == unflushed;
         Instant latest = now.plus(isFirst ? route.groupWait() : route.groupInterval());
         if (!state.nextFlush().isAfter(latest)) {
@@ -99,7 +99,7 @@ final class Group {
         return true;
     }
 
-    /// Runs `task` at the next flush, in place of what was to run before.
+    /// Replaces the flush timer.
     void arm(@Nullable Timer newTimer) {
         if (timer != null) {
             timer.cancel();
@@ -107,7 +107,7 @@ final class Group {
         timer = newTimer;
     }
 
-    /// Empties the group for a reload that shows it all alerts anew, and gives what it held.
+    /// Empties the group so that a reload can refill it, and returns its alerts.
     AlertTable restart(Route newRoute) {
         AlertTable before = alerts;
         alerts = new AlertTable();
@@ -116,9 +116,8 @@ final class Group {
         return before;
     }
 
-    /// The alerts to tell about, in upstream's order. Who fires now fires in all that comes of this
-    /// flush, however long telling it takes: the end that a sender predicts is moved by his next
-    /// word, which the copy does not hear. Whoever does end is for the next flush.
+    /// The alerts of a flush, in Alertmanager's order. Firing alerts get no end time, because the
+    /// copy is not refreshed and would expire during a long retry.
     List<Alert> snapshot(Instant now) {
         var all = new ArrayList<Alert>(alerts.size());
         alerts.forEach(each -> {
@@ -128,7 +127,7 @@ final class Group {
         return AlertOrder.sorted(all);
     }
 
-    /// The alerts that ended because nobody spoke of them again; each is given once.
+    /// The alerts that have expired since the last call.
     List<Alert> expired(Instant now) {
         var found = new ArrayList<Alert>(0);
         alerts.forEach(each -> {
@@ -140,9 +139,9 @@ final class Group {
         return found;
     }
 
-    /// Forgets those told alerts that had ended by then and were not heard of since.
-    void forget(List<Alert> told, Instant at) {
-        for (Alert alert : told) {
+    /// Removes the flushed alerts that were resolved at `at` and have not changed since.
+    void forget(List<Alert> flushed, Instant at) {
+        for (Alert alert : flushed) {
             Tracked there = alerts.get(alert.fingerprint());
             if (alert.isResolved(at)
                     && there != null

@@ -10,8 +10,8 @@ import tocsin.replica.Versioned;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The replicated map `groups`: most flushes win, then the earliest next one, so that members which
-/// began a group at the same time agree on the first to have begun.
+/// The replicated map `groups`. The highest flush count wins, then the earliest next flush, so that
+/// members that create a group concurrently agree on the first.
 public final class GroupSchema implements MapSchema<GroupKey, GroupState> {
     private static final int VERSION = 1;
     private static final Duration GRACE = Duration.ofHours(24);

@@ -10,24 +10,23 @@ import java.util.Optional;
 
 /// A group's timer.
 ///
-/// @param version counts its flushes
-/// @param nextFlush when it is looked at next
-/// @param ended whether it had nothing left; the next alert begins it anew
+/// @param version the number of flushes
+/// @param ended whether the group became empty; the next alert starts it again
 public record GroupState(long version, Instant nextFlush, boolean ended) {
-    /// Of a group that an alert begins: by the alert's own times, so that all members who hear of
-    /// it come to the same.
+    /// The timer of a new group. It depends only on the alert's times, so all members compute the
+    /// same.
     ///
-    /// @param ended how the one before it ended, if there was one
+    /// @param ended the last timer of an earlier group with this key
     static GroupState first(Route route, Alert alert, Optional<GroupState> ended) {
-        Instant heard = alert.updatedAt();
-        boolean isOld = alert.startsAt().plus(route.groupWait()).isBefore(heard);
-        Instant first = isOld ? heard : heard.plus(route.groupWait());
+        Instant received = alert.updatedAt();
+        boolean isOld = alert.startsAt().plus(route.groupWait()).isBefore(received);
+        Instant first = isOld ? received : received.plus(route.groupWait());
         return new GroupState(ended.map(GroupState::version).orElse(0L) + 1, first, false);
     }
 
-    /// The same, looked at in time. Who says that a group is to be looked at later than ever it is
-    /// has a clock that is, or was, ahead, and would hold it up for as long as that.
-    GroupState believed(Route route, Instant now) {
+    /// Limits the next flush to the route's intervals. A later one comes from a clock that was
+    /// ahead, and would stall the group.
+    GroupState clamped(Route route, Instant now) {
         Duration wait = route.groupWait();
         Duration interval = route.groupInterval();
         Instant latest = now.plus(wait.compareTo(interval) > 0 ? wait : interval);
@@ -36,7 +35,7 @@ public record GroupState(long version, Instant nextFlush, boolean ended) {
                 : this;
     }
 
-    /// Whether this one has more to say than another: more flushes, or as many and an earlier next.
+    /// Whether this has more flushes than `other`, or as many and an earlier next one.
     boolean supersedes(GroupState other) {
         return version != other.version
                 ? version > other.version

@@ -1,4 +1,4 @@
-/// Aggregation groups: which alerts are told together, and when.
+/// Aggregation groups: which alerts are notified together, and when.
 @NullMarked
 package tocsin.dispatch;
 

@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 
-/// The replicated map `acks`. The newest episode wins, then the latest turn, and within a turn the
-/// withdrawal, whatever the clocks say: a page too many is better than an alert of which everybody
-/// believes that somebody else looks after it.
+/// The replicated map `acks`. The newest occurrence wins, then the highest turn, then the
+/// withdrawal, regardless of clocks. An extra page is better than an alert that is wrongly thought
+/// to be handled.
 public final class AckSchema implements MapSchema<Fingerprint, Acknowledgement> {
     private static final int VERSION = 1;
 

@@ -8,13 +8,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/// Somebody's word that they look after an alert. It holds for one episode: an alert that ended and
-/// fires again is news.
+/// A responder's acknowledgement of one occurrence of an alert.
 ///
-/// @param episode the start of the alert it is about; an alert that began later is another episode
-/// @param turn counts the words about one episode, so that a withdrawal beats the acknowledgement
-///   it is about, and a new acknowledgement beats the withdrawal
-/// @param until when it ends by itself, so that what somebody took on and forgot comes back
+/// @param episode the start of that occurrence
+/// @param turn orders changes: a withdrawal beats its acknowledgement, and a new acknowledgement
+///   beats the withdrawal
+/// @param until when it expires, so that a forgotten alert pages again
 public record Acknowledgement(
         Instant episode,
         int turn,
@@ -28,7 +27,7 @@ public record Acknowledgement(
         return !withdrawn && now.isBefore(until) && !alert.startsAt().isAfter(episode);
     }
 
-    /// For people: who, until when, and what they said.
+    /// The author, expiry and comment as text.
     public String words() {
         return "by "
                 + by
@@ -37,7 +36,7 @@ public record Acknowledgement(
                 + (comment.isEmpty() ? "" : ": " + comment);
     }
 
-    /// What the history says of it.
+    /// The history event for this change.
     public Event event(Fingerprint alert, Instant now) {
         return withdrawn
                 ? about(alert, now, Event.Kind.UNACKNOWLEDGED, "by " + by)

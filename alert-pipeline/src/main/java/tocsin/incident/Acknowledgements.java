@@ -19,14 +19,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/// Which alerts somebody looks after. An acknowledgement hides nothing and mutes no news: it holds
-/// back repetitions and escalations, until the alert ends or the time that was asked for is over.
-/// Confined to the loop of its map.
+/// The acknowledgements of all members. One stops repeats and escalations until it expires or the
+/// alert resolves. Changes to the group still notify. Confined to the loop of its map.
 public final class Acknowledgements {
-    /// How long one holds when nothing is said.
+    /// The default duration.
     public static final Duration STANDARD = Duration.ofDays(1);
 
-    /// How long one may hold: as long as it is remembered that somebody was told of the alert.
+    /// The maximum duration, which is how long the notification log keeps an unresolved alert.
     public static final Duration LONGEST = NotificationLog.REMEMBERED;
 
     private final ReplicatedMap<Fingerprint, Acknowledgement> map;
@@ -45,7 +44,7 @@ public final class Acknowledgements {
         this.alerts = alerts;
     }
 
-    /// Adds someone to be told of what people say, here and at other members.
+    /// Adds a listener for local and replicated changes.
     public void listen(BiConsumer<Fingerprint, Acknowledgement> listener) {
         map.watch((alert, _, after) -> after.ifPresent(word -> listener.accept(alert, word)));
     }
@@ -55,8 +54,7 @@ public final class Acknowledgements {
         return map.get(alert.fingerprint()).filter(found -> found.holds(alert, loop.now()));
     }
 
-    /// The one in force that is the oldest, if each of these alerts has one; empty when somebody is
-    /// still missing for any of them.
+    /// The oldest acknowledgement of these alerts, if each has one.
     public Optional<Acknowledgement> ofAll(Collection<Alert> alerts) {
         Optional<Acknowledgement> oldest = Optional.empty();
         for (Alert alert : alerts) {
@@ -71,7 +69,7 @@ public final class Acknowledgements {
         return oldest;
     }
 
-    /// Those in force of all alerts that fire.
+    /// The active acknowledgements of firing alerts.
     public Map<Alert, Acknowledgement> all() {
         Instant now = loop.now();
         Map<Alert, Acknowledgement> found = new HashMap<>();
@@ -84,9 +82,9 @@ public final class Acknowledgements {
         return found;
     }
 
-    /// Takes an alert on; completes when that is safe.
+    /// Acknowledges an alert. Completes when the write is durable.
     ///
-    /// @param length how long it holds, at most [#LONGEST]
+    /// @param length the duration, limited to [#LONGEST]
     public CompletionStage<Acknowledgement> put(
             Alert alert, String by, String comment, Duration length) {
         Instant now = loop.now();
@@ -100,7 +98,7 @@ public final class Acknowledgements {
         return map.put(alert.fingerprint(), made).thenApply(_ -> made);
     }
 
-    /// Gives an alert back; completes with whether somebody had taken it on.
+    /// Withdraws an acknowledgement. Completes with whether there was one.
     public CompletionStage<Boolean> withdraw(Alert alert, String by) {
         Optional<Acknowledgement> known = of(alert);
         return known.isEmpty()

@@ -19,18 +19,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Watches for alerts that a receiver was told of and that nobody acknowledged in time, and says
-/// who is told of them next. It asks for the group to be looked at when that time has come; whether
-/// anything is told is decided there, by the same rules as everything else. Confined to the loop of
-/// its map.
+/// Finds notified alerts that were not acknowledged in time. When a step is due it requests a flush
+/// of the group, and the planner decides what to send. Confined to the loop of its map.
 public final class Escalations {
     private final ReplicatedMap<IncidentKey, Incident> map;
     private final Acknowledgements acks;
     private final EventLoop loop;
     private final Map<IncidentKey, Timer> timers = new HashMap<>();
-    private final Map<IncidentKey, Instant> looked = new HashMap<>();
+    private final Map<IncidentKey, Instant> lastFlushed = new HashMap<>();
     private OutboxTerms terms = OutboxTerms.DEFAULT;
-    private Consumer<String> look = _ -> {};
+    private Consumer<String> flush = _ -> {};
 
     /// Escalations over the map of this member.
     public Escalations(
@@ -41,15 +39,15 @@ public final class Escalations {
         map.watch((key, _, after) -> arm(key, after));
     }
 
-    /// Begins to watch.
+    /// Starts the timers.
     ///
-    /// @param toLook is given the key of a group whose time has come
-    public void open(Consumer<String> toLook) {
-        look = toLook;
+    /// @param flusher flushes the group with the given key
+    public void open(Consumer<String> flusher) {
+        flush = flusher;
         armAll();
     }
 
-    /// Replaces the terms.
+    /// Replaces the delivery policies.
     public void use(OutboxTerms newTerms) {
         terms = newTerms;
         armAll();
@@ -61,14 +59,14 @@ public final class Escalations {
         all.forEach(key -> arm(key, map.get(key)));
     }
 
-    /// Who else is told of what a receiver was told of, the soonest first.
+    /// The escalation steps of a receiver, earliest first.
     public List<Escalation> of(String receiver) {
         return terms.of(receiver).escalations().stream()
                 .filter(step -> !step.receiver().equals(receiver))
                 .toList();
     }
 
-    /// A receiver was told that these alerts of a group fire.
+    /// Records that a receiver was notified of these firing alerts.
     public void told(String group, String receiver, Set<Fingerprint> firing) {
         if (of(receiver).isEmpty()) {
             return;
@@ -80,8 +78,8 @@ public final class Escalations {
         }
     }
 
-    /// Alerts ended of which a receiver was told, and it was not told of that: if they fire anew,
-    /// it is told of that first, and the time of the others begins then.
+    /// Forgets alerts that resolved without a notification, so that their next occurrence restarts
+    /// the escalation.
     public void letGo(String group, String receiver, Set<Fingerprint> ended) {
         var key = new IncidentKey(group, receiver);
         map.get(key)
@@ -94,18 +92,17 @@ public final class Escalations {
         return acks;
     }
 
-    /// When an alert is told to the next receiver if nobody acknowledges it; empty when the first
-    /// receiver was not told of it.
+    /// When an alert will escalate unless acknowledged; empty if the first receiver has not been
+    /// notified.
     public Optional<Instant> due(String group, String receiver, Escalation step, Alert alert) {
         return map.get(new IncidentKey(group, receiver))
                 .map(incident -> incident.since().get(alert.fingerprint()))
                 .map(since -> since.plus(step.after()));
     }
 
-    /// What the next receiver is to know of: what has been waiting for somebody for too long, and
-    /// what it was told of before, for it is told of the end too.
+    /// The alerts for a step's receiver: overdue ones, and those that it has already been sent.
     ///
-    /// @param told the alerts that it was told of as firing
+    /// @param told the alerts that it has seen firing
     public List<Alert> escalated(
             IncidentKey key, Escalation step, List<Alert> alerts, Set<Fingerprint> told) {
         Instant now = loop.now();
@@ -129,16 +126,16 @@ public final class Escalations {
             before.cancel();
         }
         if (incident.isEmpty()) {
-            looked.remove(key);
+            lastFlushed.remove(key);
             return;
         }
-        Instant from = looked.getOrDefault(key, Instant.EPOCH);
+        Instant from = lastFlushed.getOrDefault(key, Instant.EPOCH);
         next(incident.get(), of(key.receiver()), from)
                 .ifPresent(due -> {
                     Duration left = Duration.between(loop.now(), due);
                     timers.put(
                             key,
-                            loop.after(left.isNegative() ? Duration.ZERO : left, () -> look(key)));
+                            loop.after(left.isNegative() ? Duration.ZERO : left, () -> flush(key)));
                 });
     }
 
@@ -151,9 +148,9 @@ public final class Escalations {
                 .min(Instant::compareTo);
     }
 
-    private void look(IncidentKey key) {
-        looked.put(key, loop.now());
+    private void flush(IncidentKey key) {
+        lastFlushed.put(key, loop.now());
         arm(key, map.get(key));
-        look.accept(key.group());
+        flush.accept(key.group());
     }
 }

@@ -7,10 +7,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// Since when a receiver knows of the alerts of a group that fire.
+/// When a receiver was notified of the firing alerts of a group.
 ///
-/// @param since when it was first told of each
-/// @param at when it was last told of any
+/// @param since the first notification of each alert
+/// @param at the last notification
 public record Incident(Map<Fingerprint, Instant> since, Instant at) {
     static final Incident NEW = new Incident(Map.of(), Instant.EPOCH);
 
@@ -19,14 +19,14 @@ public record Incident(Map<Fingerprint, Instant> since, Instant at) {
         since = Map.copyOf(since);
     }
 
-    /// After some of them ended, of which the receiver was not told.
+    /// A copy without these alerts.
     Incident without(Set<Fingerprint> ended) {
         var left = new HashMap<>(since);
         left.keySet().removeAll(ended);
         return new Incident(left, at);
     }
 
-    /// After the receiver was told that these fire, and no others.
+    /// The state after a notification of exactly these firing alerts.
     Incident told(Set<Fingerprint> firing, Instant now) {
         Map<Fingerprint, Instant> after = HashMap.newHashMap(firing.size());
         firing.forEach(alert -> after.put(alert, since.getOrDefault(alert, now)));

@@ -1,6 +1,4 @@
 package tocsin.incident;
 
-/// Names an incident: one group as one receiver knows of it.
-///
-/// @param group the group's key
+/// Identifies an incident by group key and receiver.
 public record IncidentKey(String group, String receiver) {}

@@ -12,14 +12,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The replicated map `incidents`; the newest write wins, for one member at a time tells a receiver
-/// of a group.
+/// The replicated map `incidents`. The newest write wins, because one member at a time notifies for
+/// a group.
 public final class IncidentSchema implements MapSchema<IncidentKey, Incident> {
     private static final int VERSION = 1;
 
     private final Duration retention;
 
-    /// A schema that keeps incidents for `retention` after the receiver was last told.
+    /// A schema that keeps incidents for `retention` after the last notification.
     public IncidentSchema(Duration retention) {
         this.retention = retention;
     }

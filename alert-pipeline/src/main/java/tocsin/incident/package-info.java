@@ -1,5 +1,4 @@
-/// Who looks after what fires, and who is told when nobody does: acknowledgements of alerts, and
-/// since when each receiver knows of them.
+/// Acknowledgements and escalations.
 @NullMarked
 package tocsin.incident;
 

@@ -16,27 +16,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Which alerts mute which. Keeps, for each rule and each set of values of its `equal` labels, all
-/// sources that were seen firing, so that any of them is enough and the end of one does not hide
-/// another.
+/// Applies inhibition rules. It keeps every firing source for each rule and each combination of
+/// `equal` values, so that one source resolving does not hide another.
 public final class Inhibitor {
     private static final Roles NONE = new Roles(List.of(), List.of());
 
-    private final List<Ruled> rules;
+    private final List<RuleSources> rules;
     private final FingerprintMap<Roles> roles = new FingerprintMap<>();
     private final Map<Roles, Roles> equalRoles = new HashMap<>();
 
     /// In which rules an alert is a source, and in which a target, in order of the file.
-    private record Roles(List<Ruled> source, List<Ruled> target) {}
+    private record Roles(List<RuleSources> source, List<RuleSources> target) {}
 
-    /// One rule with its sources. Those that match both sides stand apart, for a target that is
-    /// itself a source is muted by the others only, and must not be made to walk past them.
-    private static final class Ruled {
+    /// A rule with its sources. Sources that also match the target side are kept separately, so
+    /// that a target that is itself a source need not scan them.
+    private static final class RuleSources {
         private final InhibitRule rule;
         private final Map<List<String>, Map<Fingerprint, Tracked>> pure = new HashMap<>();
         private final Map<List<String>, Map<Fingerprint, Tracked>> bothSided = new HashMap<>();
 
-        private Ruled(InhibitRule rule) {
+        private RuleSources(InhibitRule rule) {
             this.rule = rule;
         }
 
@@ -82,24 +81,24 @@ public final class Inhibitor {
         }
     }
 
-    /// An inhibitor of rules, in order of the file; it must be shown all alerts there are.
+    /// Creates an inhibitor without alerts. Rules are in file order.
     public Inhibitor(List<InhibitRule> rules) {
-        var ruled = new ArrayList<Ruled>(rules.size());
-        rules.forEach(rule -> ruled.add(new Ruled(rule)));
+        var ruled = new ArrayList<RuleSources>(rules.size());
+        rules.forEach(rule -> ruled.add(new RuleSources(rule)));
         this.rules = List.copyOf(ruled);
     }
 
-    /// Takes notice of an alert that is new, changed or ended. A refresh need not be shown.
+    /// Records a new, changed or resolved alert. Refreshes need not be reported.
     public void observe(Tracked alert, Instant now) {
         boolean gone = alert.alert().isResolved(now);
-        for (Ruled rule : roles(alert.alert().labels()).source()) {
+        for (RuleSources rule : roles(alert.alert().labels()).source()) {
             rule.observe(alert, gone);
         }
     }
 
-    /// Takes notice of an alert that was forgotten.
+    /// Removes an alert that has left the store.
     public void forget(Tracked alert) {
-        for (Ruled rule : roles(alert.alert().labels()).source()) {
+        for (RuleSources rule : roles(alert.alert().labels()).source()) {
             rule.observe(alert, true);
         }
         roles.remove(alert.bits());
@@ -107,7 +106,7 @@ public final class Inhibitor {
 
     /// The alert that mutes alerts of these labels now, by the first rule that has one.
     public Optional<Fingerprint> muting(Labels target, Instant now) {
-        for (Ruled rule : roles(target).target()) {
+        for (RuleSources rule : roles(target).target()) {
             Optional<Fingerprint> source = rule.source(target, now);
             if (source.isPresent()) {
                 return source;

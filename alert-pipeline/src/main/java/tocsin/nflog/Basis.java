@@ -9,59 +9,57 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// What was known of an entry when a group was flushed. What others told meanwhile is not overruled
-/// by it.
+/// A snapshot of a log entry. A write based on it does not override what peers have written since.
 ///
-/// @param perhapsTold alerts that somebody may have heard of as firing, which the entry does not
-///   say
+/// @param perhapsTold alerts in doubt: the receiver may have seen them firing, but the entry lacks
+///   them
 public record Basis(Optional<Versioned<SharedEntry>> entry, Set<Fingerprint> perhapsTold) {
     /// Copies the set.
     public Basis {
         perhapsTold = Set.copyOf(perhapsTold);
     }
 
-    /// The same for a writer who has not heard of all alerts yet. Of those that it does not know it
-    /// cannot say a word, be it that they are over, and their end stays owed.
+    /// Adds the notified alerts that this member has not received to those in doubt, so that they
+    /// still get a resolution.
     ///
-    /// @param isKnown whether it has heard of an alert
-    /// @param since alerts that were told before may have been forgotten, and are over
+    /// @param isKnown whether this member has an alert
+    /// @param since unknown alerts of an older entry have resolved and passed their retention
     public Basis of(Predicate<Fingerprint> isKnown, Instant since) {
         Set<Fingerprint> firing =
                 entry.map(known -> known.value().together())
-                        .filter(word -> word.at().isAfter(since))
+                        .filter(version -> version.at().isAfter(since))
                         .map(LogEntry::standing)
                         .orElse(Set.of());
         if (firing.stream().allMatch(isKnown)) {
             return this;
         }
-        var untold = new HashSet<>(perhapsTold);
-        firing.stream().filter(isKnown.negate()).forEach(untold::add);
-        return new Basis(entry, untold);
+        var inDoubt = new HashSet<>(perhapsTold);
+        firing.stream().filter(isKnown.negate()).forEach(inDoubt::add);
+        return new Basis(entry, inDoubt);
     }
 
-    /// Everything whose end may be owed.
+    /// The alerts that may need a resolved notification.
     public Set<Fingerprint> open() {
-        Set<Fingerprint> told =
+        Set<Fingerprint> notified =
                 entry.map(known -> known.value().together().awaited()).orElse(Set.of());
         if (perhapsTold.isEmpty()) {
-            return told;
+            return notified;
         }
-        var open = new HashSet<>(told);
+        var open = new HashSet<>(notified);
         open.addAll(perhapsTold);
         return open;
     }
 
-    /// What the next word keeps, for it does not speak of it: not what it leaves out because it is
-    /// muted.
+    /// The alerts that the next entry carries over even if its notification omits them.
     Set<Fingerprint> kept() {
         var kept = new HashSet<>(perhapsTold);
-        entry.ifPresent(known -> kept.addAll(known.value().together().unspoken()));
+        entry.ifPresent(known -> kept.addAll(known.value().together().carriedOver()));
         return kept;
     }
 
-    SharedEntry followedBy(LogEntry word) {
-        return entry.map(before -> SharedEntry.after(before, word))
-                .orElseGet(() -> SharedEntry.first(word));
+    SharedEntry followedBy(LogEntry version) {
+        return entry.map(before -> SharedEntry.after(before, version))
+                .orElseGet(() -> SharedEntry.first(version));
     }
 
     /// The entry, with concurrent versions combined.

@@ -9,19 +9,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What an integration last told about a group.
+/// The last notification of a group to an integration.
 ///
-/// An alert may be both in `firing` and in `owed`: then its end was muted, and the group let go of
-/// it. Nobody waits for that end any more, and if the alert fires anew, it is news. It stays in
-/// `firing`, for upstream's rules about the rest of the group go by that.
+/// An alert in both `firing` and `owed` resolved while muted. It needs no resolution, and its next
+/// occurrence counts as new. It stays in `firing`, because Alertmanager's deduplication of the rest
+/// of the group depends on that.
 ///
-/// @param at when
-/// @param firing the alerts told as firing, sorted
-/// @param resolved the alerts told as resolved, sorted
-/// @param owed alerts that somebody may have heard of as firing at some time, and of which nothing
-///   was said since: their end is owed, and they are told anew if they fire
-/// @param receiverData what the integration wants to find again
-/// @param expiresAt when the entry may be forgotten
+/// @param owed alerts that the receiver may have seen firing earlier. They need a resolution, and
+///   are sent again while they fire
+/// @param receiverData state that the integration keeps for its next notification
 public record LogEntry(
         Instant at,
         Set<Fingerprint> firing,
@@ -37,7 +33,7 @@ public record LogEntry(
         receiverData = Map.copyOf(receiverData);
     }
 
-    /// Everything of which somebody heard, or may have heard, that it fires, and not that it ended.
+    /// The alerts that the receiver has, or may have, seen firing and not resolved.
     public Set<Fingerprint> open() {
         if (owed.isEmpty()) {
             return firing;
@@ -47,28 +43,28 @@ public record LogEntry(
         return open;
     }
 
-    /// Everything whose end is owed to somebody.
+    /// The alerts that need a resolved notification.
     public Set<Fingerprint> awaited() {
         if (owed.isEmpty()) {
             return firing;
         }
         var awaited = new HashSet<>(standing());
-        awaited.addAll(unspoken());
+        awaited.addAll(carriedOver());
         return awaited;
     }
 
-    /// What was told as firing, and counts as told.
+    /// The firing alerts that count as notified.
     public Set<Fingerprint> standing() {
         return without(firing, owed);
     }
 
-    /// What was told as firing, and whose end the group let go of unheard.
+    /// The notified alerts that resolved without a notification.
     Set<Fingerprint> letGo() {
         return without(firing, standing());
     }
 
-    /// What somebody may have heard of at some time, and not by this word.
-    Set<Fingerprint> unspoken() {
+    /// The alerts that need a resolution but were not in this notification.
+    Set<Fingerprint> carriedOver() {
         return without(owed, firing);
     }
 
@@ -79,14 +75,14 @@ public record LogEntry(
         return ids.stream().filter(id -> !others.contains(id)).collect(Collectors.toSet());
     }
 
-    /// Whether nothing was told since another, and no more is owed.
-    boolean saysNoMoreThan(LogEntry before) {
+    /// Whether this is the same notification as `before`, with no further alert to resolve.
+    boolean addsNothingTo(LogEntry before) {
         return at.equals(before.at)
                 && resolved.equals(before.resolved)
                 && before.awaited().containsAll(awaited());
     }
 
-    /// The same, told at the same time, with other words about what fires.
+    /// A copy with other firing and outstanding alerts.
     LogEntry saying(Set<Fingerprint> fires, Set<Fingerprint> isOwed) {
         return new LogEntry(at, fires, resolved, isOwed, receiverData, expiresAt);
     }

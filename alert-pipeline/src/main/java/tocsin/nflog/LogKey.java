@@ -1,11 +1,10 @@
 package tocsin.nflog;
 
-/// Names an entry: `{}/{team="a"}:{alertname="X"}:pager/webhook/0`.
+/// Identifies a group and integration: `{}/{team="a"}:{alertname="X"}:pager/webhook/0`.
 ///
-/// @param group the group's key
-/// @param index the integration's place among those of its kind
+/// @param index the integration's position among those of its type
 public record LogKey(String group, String receiver, String integration, int index) {
-    /// Where it is told: `pager/webhook[0]`.
+    /// The integration: `pager/webhook[0]`.
     public String place() {
         return receiver + "/" + integration + "[" + index + "]";
     }

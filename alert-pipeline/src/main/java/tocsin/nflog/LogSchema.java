@@ -16,13 +16,13 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The replicated map `nflog`: what was told last, and what others told unheard.
+/// The replicated map `nflog`: the last notification of each key, with concurrent ones.
 public final class LogSchema implements MapSchema<LogKey, SharedEntry> {
-    /// The first had the newest word only.
+    /// Version 1 had no concurrent entries.
     private static final int VERSION = 2;
 
-    /// Its stamp, two moments, and no alerts.
-    private static final int SMALLEST_WORD = 16;
+    /// A stamp, two instants and no alerts.
+    private static final int MIN_ENTRY_BYTES = 16;
 
     @Override
     public String name() {
@@ -80,27 +80,27 @@ public final class LogSchema implements MapSchema<LogKey, SharedEntry> {
             var fields = new FieldWriter(VERSION);
             write(fields, entry.latest());
             fields.number(entry.beside().size());
-            for (Versioned<LogEntry> word : entry.beside()) {
-                fields.fixed(word.stamp().hlc()).text(word.stamp().member());
-                write(fields, word.value());
+            for (Versioned<LogEntry> version : entry.beside()) {
+                fields.fixed(version.stamp().hlc()).text(version.stamp().member());
+                write(fields, version.value());
             }
             fields.number(entry.known().size());
             new TreeMap<>(entry.known()).forEach((member, hlc) -> fields.text(member).fixed(hlc));
             return fields.bytes();
         }
 
-        static byte[] bytes(LogEntry word) {
+        static byte[] bytes(LogEntry version) {
             var fields = new FieldWriter(VERSION);
-            write(fields, word);
+            write(fields, version);
             return fields.bytes();
         }
 
-        private static void write(FieldWriter fields, LogEntry word) {
-            fields.instant(word.at());
-            write(fields, word.firing());
-            write(fields, word.resolved());
-            write(fields, word.owed());
-            fields.texts(word.receiverData()).instant(word.expiresAt());
+        private static void write(FieldWriter fields, LogEntry version) {
+            fields.instant(version.at());
+            write(fields, version.firing());
+            write(fields, version.resolved());
+            write(fields, version.owed());
+            fields.texts(version.receiverData()).instant(version.expiresAt());
         }
 
         private static void write(FieldWriter fields, Set<Fingerprint> ids) {
@@ -111,15 +111,15 @@ public final class LogSchema implements MapSchema<LogKey, SharedEntry> {
         @Override
         public SharedEntry decode(byte[] bytes) {
             var fields = new FieldReader(bytes, VERSION);
-            LogEntry latest = word(fields);
+            LogEntry latest = version(fields);
             if (fields.version() == 1) {
                 fields.end();
                 return SharedEntry.first(latest);
             }
             var beside = new ArrayList<Versioned<LogEntry>>();
-            for (int left = fields.count(SMALLEST_WORD); left > 0; left--) {
+            for (int left = fields.count(MIN_ENTRY_BYTES); left > 0; left--) {
                 var stamp = new Stamp(fields.fixed(), fields.text());
-                beside.add(new Versioned<>(word(fields), stamp));
+                beside.add(new Versioned<>(version(fields), stamp));
             }
             var known = new HashMap<String, Long>();
             for (int left = fields.count(1 + Long.BYTES); left > 0; left--) {
@@ -129,7 +129,7 @@ public final class LogSchema implements MapSchema<LogKey, SharedEntry> {
             return new SharedEntry(latest, beside, known);
         }
 
-        private static LogEntry word(FieldReader fields) {
+        private static LogEntry version(FieldReader fields) {
             return new LogEntry(
                     fields.instant(),
                     read(fields),

@@ -20,14 +20,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// The memory that keeps one event to one page: before anyone tells anything, the log is asked;
-/// after telling, it is written. Confined to the loop of its map.
+/// The notification log, which deduplicates across flushes and members. It is read before each send
+/// and written after it. Confined to the loop of its map.
 public final class NotificationLog {
-    /// Of how many alerts that were told, and then muted or forgotten, the end is still owed.
-    private static final int MOST_OWED = 1000;
+    /// The number of omitted alerts that an entry carries over for later resolution.
+    private static final int MAX_OWED = 1000;
 
-    /// For how long it is remembered that somebody was told of an alert and not of its end. An
-    /// alert may be acknowledged, silenced, or its end undeliverable for that long.
+    /// How long an entry with unresolved alerts is kept. An alert can be acknowledged, silenced or
+    /// undeliverable for this long.
     public static final Duration REMEMBERED = Duration.ofDays(30);
 
     private final ReplicatedMap<LogKey, SharedEntry> map;
@@ -35,7 +35,8 @@ public final class NotificationLog {
     private final Duration retention;
     private final List<BiConsumer<LogKey, LogEntry>> listeners = new ArrayList<>();
 
-    /// A log that keeps entries for `retention`, and longer while an end is owed.
+    /// Creates a log that keeps entries for `retention`, and longer while they have unresolved
+    /// alerts.
     public NotificationLog(
             ReplicatedMap<LogKey, SharedEntry> map, EventLoop loop, Duration retention) {
         this.map = map;
@@ -45,36 +46,34 @@ public final class NotificationLog {
                 after.map(SharedEntry::together)
                         .filter(entry ->
                                 before.map(SharedEntry::together)
-                                        .filter(entry::saysNoMoreThan)
+                                        .filter(entry::addsNothingTo)
                                         .isEmpty())
                         .ifPresent(entry -> listeners.forEach(each -> each.accept(key, entry))));
     }
 
-    /// Adds someone to be told of entries, of this member's and of others', when they say something
-    /// new.
+    /// Adds a listener for local and replicated entries that contain something new.
     public void listen(BiConsumer<LogKey, LogEntry> listener) {
         listeners.add(listener);
     }
 
-    /// What was last told, if anything that is still remembered.
+    /// The last notification, unless it has expired.
     public Optional<LogEntry> last(LogKey key) {
         return map.get(key).map(SharedEntry::together);
     }
 
-    /// When it was last told, in the order of all writes.
+    /// The logical time of the last write.
     public Optional<Stamp> stamp(LogKey key) {
         return map.versioned(key).map(Versioned::stamp);
     }
 
-    /// The member that told it last; empty when nothing is remembered.
+    /// The member that wrote the entry, or the empty string.
     public String teller(LogKey key) {
         return map.versioned(key).map(found -> found.stamp().member()).orElse("");
     }
 
-    /// What one has to know of an entry to add to it later.
+    /// A snapshot on which to base a later write.
     ///
-    /// @param perhapsTold alerts that somebody may have heard of as firing, which the log does not
-    ///   say
+    /// @param perhapsTold the alerts in doubt
     public Basis basis(LogKey key, Set<Fingerprint> perhapsTold) {
         return new Basis(map.versioned(key), perhapsTold);
     }
@@ -84,14 +83,13 @@ public final class NotificationLog {
         return basis.kept().stream()
                 .filter(id -> !firing.contains(id) && !resolved.contains(id))
                 .sorted()
-                .limit(MOST_OWED)
+                .limit(MAX_OWED)
                 .collect(Collectors.toSet());
     }
 
-    /// Notes that something was told just now.
+    /// Records a notification that was just delivered.
     ///
-    /// @param basis from when the group was flushed
-    /// @param repeatInterval of the route
+    /// @param basis the snapshot from before the send
     public CompletionStage<Void> record(
             LogKey key,
             Basis basis,
@@ -138,8 +136,8 @@ public final class NotificationLog {
         });
     }
 
-    /// Notes that a group let go of alerts whose end nobody was told: if they fire anew, it is
-    /// news. Everything else stands as it was told.
+    /// Records that alerts resolved without a notification, so that their next occurrence counts as
+    /// new.
     public void letGo(LogKey key, Basis basis, Set<Fingerprint> ended, Duration repeatInterval) {
         last(key)
                 .ifPresent(last -> {
@@ -150,39 +148,38 @@ public final class NotificationLog {
                 });
     }
 
-    /// Notes that alerts fire anew, and nobody knows whether the end before that was heard: they
-    /// are told as if they had not been, and their end is owed as it was.
-    public void doubt(LogKey key, Basis basis, Set<Fingerprint> anew, Duration repeatInterval) {
+    /// Records that the receiver may consider these alerts resolved. They are sent again if they
+    /// fire, and still need a resolution.
+    public void doubt(LogKey key, Basis basis, Set<Fingerprint> refired, Duration repeatInterval) {
         last(key)
                 .ifPresent(last -> {
                     Set<Fingerprint> firing = new HashSet<>(last.firing());
-                    firing.removeAll(anew);
+                    firing.removeAll(refired);
                     Set<Fingerprint> owed = new HashSet<>(owed(basis, firing, Set.of()));
                     owed.addAll(last.letGo());
-                    owed.addAll(anew);
+                    owed.addAll(refired);
                     map.put(key, next(basis, last.saying(firing, owed), repeatInterval));
                 });
     }
 
-    private SharedEntry next(Basis basis, LogEntry word, Duration repeatInterval) {
+    private SharedEntry next(Basis basis, LogEntry entry, Duration repeatInterval) {
         Duration kept =
-                word.awaited().isEmpty()
-                        ? briefly(repeatInterval)
-                        : briefly(repeatInterval).plus(longer(retention, REMEMBERED));
-        return basis.followedBy(word.until(loop.now().plus(kept)));
+                entry.awaited().isEmpty()
+                        ? shortRetention(repeatInterval)
+                        : shortRetention(repeatInterval).plus(longer(retention, REMEMBERED));
+        return basis.followedBy(entry.until(loop.now().plus(kept)));
     }
 
-    /// What was told so long ago that upstream's log would have forgotten it. It is remembered for
-    /// the sake of the alerts that still fire since then, and says nothing of any that began later.
+    /// The entry, if Alertmanager would already have expired it. It then applies only to alerts
+    /// that have been firing since.
     public Optional<LogEntry> old(LogKey key, Duration repeatInterval) {
-        Instant latest = loop.now().minus(briefly(repeatInterval));
+        Instant latest = loop.now().minus(shortRetention(repeatInterval));
         return last(key).filter(entry -> entry.at().isBefore(latest));
     }
 
-    /// How long upstream keeps every entry. Once all ends were told, nothing hangs on it. Until
-    /// then it is added to the long time: what fires is told again after each repeat interval, so
-    /// that an acknowledgement may be so much younger than the entry it relies on.
-    private Duration briefly(Duration repeatInterval) {
+    /// Alertmanager's retention. With unresolved alerts it is added to the long retention, because
+    /// an acknowledgement can be a repeat interval newer than the entry.
+    private Duration shortRetention(Duration repeatInterval) {
         Duration twice = repeatInterval.multipliedBy(2);
         return twice.compareTo(retention) < 0 ? twice : retention;
     }

@@ -19,20 +19,19 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// What an integration was told about a group, as members that may not hear each other write it.
+/// The replicated value of a log entry.
 ///
-/// A word takes the place of those that its writer knew of. Two that were written without knowledge
-/// of each other are both kept: somebody who was told by one side of a division that an alert fires
-/// is owed its end, whatever the other side said later. Dotted version vectors, by Preguiça and
-/// others: *Dotted Version Vectors: Logical Clocks for Optimistic Replication* (2010).
+/// A write replaces the versions that its writer knew. Concurrent writes are both kept, so an alert
+/// notified by one side of a partition is still resolved. See Preguiça and others: *Dotted Version
+/// Vectors: Logical Clocks for Optimistic Replication* (2010).
 ///
-/// @param latest the newest word; its stamp is the entry's
-/// @param beside words that nobody who wrote since knew of, the newest first
-/// @param known up to which write of each member all is taken into account, besides the words here
+/// @param latest the newest version, which has the entry's stamp
+/// @param beside concurrent versions, newest first
+/// @param known for each member, the last write that has been replaced
 public record SharedEntry(
         LogEntry latest, List<Versioned<LogEntry>> beside, Map<String, Long> known) {
-    /// More members than that seldom tell of one group while it lives; the oldest are let go.
-    private static final int MOST_KNOWN = 32;
+    /// The size limit of the version vector. The oldest members are dropped.
+    private static final int MAX_KNOWN = 32;
 
     private static final Comparator<Map.Entry<String, Long>> NEWEST_FIRST =
             Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())
@@ -44,119 +43,118 @@ public record SharedEntry(
         known = Map.copyOf(known);
     }
 
-    /// What is written by somebody who knows of nothing.
-    public static SharedEntry first(LogEntry word) {
-        return new SharedEntry(word, List.of(), Map.of());
+    /// A value that replaces nothing.
+    public static SharedEntry first(LogEntry version) {
+        return new SharedEntry(version, List.of(), Map.of());
     }
 
-    /// What is written by somebody who knows `before`.
-    static SharedEntry after(Versioned<SharedEntry> before, LogEntry word) {
-        return new SharedEntry(word, List.of(), Side.of(before).taken);
+    /// A value that replaces `before`.
+    static SharedEntry after(Versioned<SharedEntry> before, LogEntry version) {
+        return new SharedEntry(version, List.of(), Side.of(before).taken);
     }
 
-    /// What one knows who has an entry.
+    /// One operand of a merge.
     ///
-    /// @param words that stand, the newest first
-    /// @param taken up to which write of each member all is taken into account
-    private record Side(TreeMap<Stamp, LogEntry> words, Map<String, Long> taken) {
+    /// @param versions the current versions, newest first
+    /// @param taken for each member, the last write that is included
+    private record Side(TreeMap<Stamp, LogEntry> versions, Map<String, Long> taken) {
         static Side of(Versioned<SharedEntry> entry) {
-            var words = new TreeMap<Stamp, LogEntry>(Comparator.reverseOrder());
-            words.put(entry.stamp(), entry.value().latest);
-            entry.value().beside.forEach(word -> words.put(word.stamp(), word.value()));
+            var versions = new TreeMap<Stamp, LogEntry>(Comparator.reverseOrder());
+            versions.put(entry.stamp(), entry.value().latest);
+            entry.value().beside.forEach(version -> versions.put(version.stamp(), version.value()));
             var taken = new HashMap<>(entry.value().known);
-            words.keySet().forEach(stamp -> taken.merge(stamp.member(), stamp.hlc(), Side::later));
-            return new Side(words, taken);
+            versions.keySet().forEach(stamp -> taken.merge(stamp.member(), stamp.hlc(), Side::later));
+            return new Side(versions, taken);
         }
 
         static long later(long a, long b) {
             return Long.compareUnsigned(a, b) >= 0 ? a : b;
         }
 
-        /// Whether a word has given way to another.
-        boolean isOver(Stamp word) {
-            Long upTo = taken.get(word.member());
+        /// Whether a version has been replaced.
+        boolean isOver(Stamp version) {
+            Long upTo = taken.get(version.member());
             return upTo != null
-                    && Long.compareUnsigned(word.hlc(), upTo) <= 0
-                    && !words.containsKey(word);
+                    && Long.compareUnsigned(version.hlc(), upTo) <= 0
+                    && !versions.containsKey(version);
         }
     }
 
-    /// What both say together. Commutative, associative and idempotent.
+    /// Merges two values. Commutative, associative and idempotent.
     ///
-    /// @param same chooses between two words of one stamp, which only a broken clock writes
+    /// @param same chooses between versions with equal stamps, which only a broken clock produces
     static Versioned<SharedEntry> joined(
             Versioned<SharedEntry> a, Versioned<SharedEntry> b, BinaryOperator<LogEntry> same) {
         var left = Side.of(a);
         var right = Side.of(b);
-        var words = new TreeMap<>(left.words);
-        right.words.forEach((stamp, word) -> words.merge(stamp, word, same));
-        Stamp newest = words.firstKey();
-        words.keySet()
+        var versions = new TreeMap<>(left.versions);
+        right.versions.forEach((stamp, version) -> versions.merge(stamp, version, same));
+        Stamp newest = versions.firstKey();
+        versions.keySet()
                 .removeIf(stamp ->
                         !stamp.equals(newest) && (left.isOver(stamp) || right.isOver(stamp)));
         var taken = new HashMap<>(left.taken);
         right.taken.forEach((member, hlc) -> taken.merge(member, hlc, Side::later));
-        words.keySet().forEach(stamp -> taken.remove(stamp.member(), stamp.hlc()));
-        LogEntry latest = Objects.requireNonNull(words.remove(newest));
-        var beside = new ArrayList<Versioned<LogEntry>>(words.size());
-        words.forEach((stamp, word) -> beside.add(new Versioned<>(word, stamp)));
+        versions.keySet().forEach(stamp -> taken.remove(stamp.member(), stamp.hlc()));
+        LogEntry latest = Objects.requireNonNull(versions.remove(newest));
+        var beside = new ArrayList<Versioned<LogEntry>>(versions.size());
+        versions.forEach((stamp, version) -> beside.add(new Versioned<>(version, stamp)));
         return new Versioned<>(new SharedEntry(latest, beside, bounded(taken)), newest);
     }
 
     private static Map<String, Long> bounded(Map<String, Long> taken) {
-        if (taken.size() <= MOST_KNOWN) {
+        if (taken.size() <= MAX_KNOWN) {
             return taken;
         }
         return taken.entrySet().stream()
                 .sorted(NEWEST_FIRST)
-                .limit(MOST_KNOWN)
+                .limit(MAX_KNOWN)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// What the integration was told, all in all. Which of two words that know nothing of each
-    /// other came last, clocks say only so well. An end that is told twice does no harm, and one
-    /// that is never told does: so an end stands only if it is clearly the later word.
+    /// Combines concurrent versions. A repeated resolution is harmless and a missing one is not, so
+    /// a resolution wins only if it is later by more than the clock skew.
     LogEntry together() {
         if (beside.isEmpty()) {
             return latest;
         }
-        var words = new ArrayList<LogEntry>();
-        words.add(latest);
-        beside.forEach(word -> words.add(word.value()));
-        Set<Fingerprint> firing = standing(words, LogEntry::standing);
-        Set<Fingerprint> owed = standing(words, LogEntry::unspoken);
+        var versions = new ArrayList<LogEntry>();
+        versions.add(latest);
+        beside.forEach(version -> versions.add(version.value()));
+        Set<Fingerprint> firing = standing(versions, LogEntry::standing);
+        Set<Fingerprint> owed = standing(versions, LogEntry::carriedOver);
         owed.removeAll(firing);
-        Set<Fingerprint> letGo = standing(words, LogEntry::letGo);
+        Set<Fingerprint> letGo = standing(versions, LogEntry::letGo);
         letGo.removeIf(id -> firing.contains(id) || owed.contains(id));
         firing.addAll(letGo);
         owed.addAll(letGo);
         Set<Fingerprint> resolved = new HashSet<>();
-        words.forEach(word -> resolved.addAll(word.resolved()));
+        versions.forEach(version -> resolved.addAll(version.resolved()));
         resolved.removeAll(firing);
         resolved.removeAll(owed);
         Instant expiresAt =
-                words.stream()
+                versions.stream()
                         .map(LogEntry::expiresAt)
                         .max(Comparator.naturalOrder())
                         .orElseThrow();
         return new LogEntry(latest.at(), firing, resolved, owed, latest.receiverData(), expiresAt);
     }
 
-    /// What any of the words says, and no later one ends.
+    /// The alerts that some version lists and no later version resolves.
     private static Set<Fingerprint> standing(
-            List<LogEntry> words, Function<LogEntry, Set<Fingerprint>> said) {
+            List<LogEntry> versions, Function<LogEntry, Set<Fingerprint>> listed) {
         Set<Fingerprint> standing = new HashSet<>();
-        for (LogEntry word : words) {
-            said.apply(word).stream()
-                    .filter(id -> !isOver(id, word.at(), words))
+        for (LogEntry version : versions) {
+            listed.apply(version).stream()
+                    .filter(id -> !isOver(id, version.at(), versions))
                     .forEach(standing::add);
         }
         return standing;
     }
 
-    private static boolean isOver(Fingerprint id, Instant saidToFire, List<LogEntry> words) {
-        return words.stream()
-                .filter(word -> word.resolved().contains(id))
-                .anyMatch(word -> word.at().isAfter(saidToFire.plus(Replication.CLOCKS_APART)));
+    private static boolean isOver(Fingerprint id, Instant firingAt, List<LogEntry> versions) {
+        return versions.stream()
+                .filter(version -> version.resolved().contains(id))
+                .anyMatch(version -> version.at().isAfter(firingAt.plus(Replication.CLOCKS_APART)));
     }
 }

@@ -1,4 +1,4 @@
-/// What was last told about each group, by each integration.
+/// The notification log: what each integration was last sent about each group.
 @NullMarked
 package tocsin.nflog;
 

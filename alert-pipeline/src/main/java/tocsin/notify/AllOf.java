@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Waits for the outcomes of all integrations of one flush, and tells the worst.
+/// Collects the outcomes of all targets of a flush, and reports the worst.
 final class AllOf {
     private final Consumer<Outcome> done;
     private final Map<Outcome, Integer> outcomes = new EnumMap<>(Outcome.class);

@@ -5,15 +5,12 @@ import tocsin.labels.Fingerprint;
 import java.time.Instant;
 import java.util.Set;
 
-/// A member's word that it is about to tell something, so that no other does at the same time. It
-/// ends towards sending: when the lease is over, or its holder is gone, it binds nobody.
+/// A send lease. It stops binding peers when it expires or its holder leaves.
 ///
-/// @param version of the group's flush
-/// @param epoch one above what was seen when it was taken
-/// @param holder the member
-/// @param perhapsTold alerts of which somebody hears as firing if it comes to that, or may have
-///   heard by an earlier claim, and which the notification log does not say: they are owed their
-///   end
+/// @param version the group's flush count, and at least that of the previous lease
+/// @param epoch incremented when the holder changes
+/// @param perhapsTold alerts in doubt: this or an earlier holder may have sent them as firing, and
+///   the notification log lacks them
 public record Claim(
         long version, long epoch, String holder, Instant until, Set<Fingerprint> perhapsTold) {
     /// Copies the set.
@@ -21,7 +18,7 @@ public record Claim(
         perhapsTold = Set.copyOf(perhapsTold);
     }
 
-    /// The same, over by then, and with nothing told by it.
+    /// A copy that expires at `at`, with other alerts in doubt.
     Claim released(Instant at, Set<Fingerprint> before) {
         return new Claim(version, epoch, holder, at, before);
     }

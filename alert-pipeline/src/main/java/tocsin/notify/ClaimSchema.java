@@ -14,9 +14,9 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 
-/// The replicated map `claims`: the highest of (flush, epoch, holder, end) wins.
+/// The replicated map `claims`. The lease with the highest version, epoch, holder and stamp wins.
 public final class ClaimSchema implements MapSchema<LogKey, Claim> {
-    /// The first did not say what may have been told.
+    /// Version 1 had no alerts in doubt.
     private static final int VERSION = 2;
 
     private static final Duration GRACE = Duration.ofHours(1);

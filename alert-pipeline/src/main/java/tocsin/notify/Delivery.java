@@ -3,13 +3,13 @@ package tocsin.notify;
 import java.time.Duration;
 import java.util.Map;
 
-/// What became of one attempt to notify. Expected outcomes are values; only bugs throw.
+/// The result of one send. Expected failures are values; only bugs throw.
 public sealed interface Delivery {
-    /// The other side took it.
+    /// The receiver accepted the notification.
     ///
-    /// @param receiverData what the integration wants to find again at the next notification of
-    ///   this group, such as the id of the message to update; replicated with the notification log
-    /// @param reply the provider's answer in short, for the history; without secrets
+    /// @param receiverData state for the group's next notification, such as the ID of a message to
+    ///   update; replicated with the notification log
+    /// @param reply a summary of the response for the history, without secrets
     record Delivered(Map<String, String> receiverData, String reply) implements Delivery {
         /// Copies the data.
         public Delivered {
@@ -17,18 +17,18 @@ public sealed interface Delivery {
         }
     }
 
-    /// The other side is busy or away; try again no sooner than `pause`, or when the back-off says
-    /// if zero.
+    /// A retryable failure.
     ///
-    /// @param perhapsTaken whether it may have heard all the same, and only its answer was lost
+    /// @param pause the minimum wait that the receiver asked for, or zero
+    /// @param perhapsTaken whether the receiver may have accepted the request
     record TryLater(Duration pause, Reason reason, String cause, boolean perhapsTaken)
             implements Delivery {
-        /// The other side has certainly not taken it.
+        /// A failure where the receiver certainly did not accept the request.
         public TryLater(Duration pause, Reason reason, String cause) {
             this(pause, reason, cause, false);
         }
 
-        /// The same in other words.
+        /// A copy with another cause.
         public TryLater saying(String other) {
             return new TryLater(pause, reason, other, perhapsTaken);
         }
@@ -37,7 +37,7 @@ public sealed interface Delivery {
     /// Trying again cannot help: bad credentials, malformed request, unknown channel.
     record Refused(Reason reason, String cause) implements Delivery {}
 
-    /// Why, as upstream's metric `alertmanager_notifications_failed_total` has it.
+    /// The `reason` label of `alertmanager_notifications_failed_total`.
     enum Reason {
         /// Nothing more is known.
         OTHER("other"),

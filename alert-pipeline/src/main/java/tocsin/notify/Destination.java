@@ -6,9 +6,9 @@ import tocsin.outbox.Terms;
 
 import java.time.Instant;
 
-/// How it stands with one integration of one receiver, as this member sees it.
+/// The state of one integration, as this member sees it.
 ///
-/// @param queued how many groups wait here for their turn
-/// @param pausedUntil until when it asked to be left alone; past when it did not
+/// @param queued the number of groups in this member's queue
+/// @param pausedUntil the end of a `Retry-After` pause; in the past if there is none
 public record Destination(
         Place place, Terms terms, Health health, int queued, Instant pausedUntil) {}

@@ -13,42 +13,42 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The members that tell: one that has only just started is alive, and waits until it knows what
-/// the others know, and one with other routes, as during a rollout, may never form a group that is
-/// known here. Nobody leaves those the first word. Confined to the loop of its map.
+/// Tracks which members are ready to send. A member that is still synchronizing, or has another
+/// routing tree during a rollout, may never flush a group, so no peer waits for it. Confined to the
+/// loop of its map.
 public final class Duty implements Peers {
 
     private final Peers peers;
-    private final ReplicatedMap<String, Shift> shifts;
+    private final ReplicatedMap<String, Shift> statuses;
     private final EventLoop loop;
-    private Shift shift;
+    private Shift status;
 
-    /// This member listens from now on, and tells nothing yet.
+    /// Announces this member as not ready.
     public Duty(
-            Peers peers, ReplicatedMap<String, Shift> shifts, EventLoop loop, Route routingTree) {
+            Peers peers, ReplicatedMap<String, Shift> statuses, EventLoop loop, Route routingTree) {
         this.peers = peers;
-        this.shifts = shifts;
+        this.statuses = statuses;
         this.loop = loop;
-        this.shift = new Shift(false, loop.now(), hash(routingTree));
-        write(shift);
+        this.status = new Shift(false, loop.now(), hash(routingTree));
+        write(status);
     }
 
-    /// This member tells from now on.
+    /// Announces this member as ready.
     public void begin() {
-        write(new Shift(true, loop.now(), shift.routes()));
+        write(new Shift(true, loop.now(), status.routes()));
     }
 
-    /// This member forms groups by these routes from now on.
+    /// Announces a new routing tree.
     public void use(Route routingTree) {
-        write(new Shift(shift.begun(), shift.since(), hash(routingTree)));
+        write(new Shift(status.begun(), status.since(), hash(routingTree)));
     }
 
     private void write(Shift now) {
-        shift = now;
-        var _ = shifts.put(self(), now);
+        status = now;
+        var _ = statuses.put(self(), now);
     }
 
-    /// The same on all members: the hashes of texts and lists are laid down by their contracts.
+    /// Equal on all members, because Java specifies the hash codes of strings and lists.
     private static int hash(Route routingTree) {
         var routes = new ArrayList<String>();
         routingTree.walk(route -> {
@@ -63,33 +63,33 @@ public final class Duty implements Peers {
     @Override
     public List<String> telling() {
         return live().stream()
-                .filter(member -> shifts.get(member).map(this::isLikeThis).orElse(true))
+                .filter(member -> statuses.get(member).map(this::isReadyWithSameRoutes).orElse(true))
                 .toList();
     }
 
-    private boolean isLikeThis(Shift other) {
-        return other.begun() && (other.routes() == 0 || other.routes() == shift.routes());
+    private boolean isReadyWithSameRoutes(Shift other) {
+        return other.begun() && (other.routes() == 0 || other.routes() == status.routes());
     }
 
     @Override
     public boolean isAnyBeginning() {
         Instant before = loop.now().minus(ClusterTiming.DEFAULT.syncTimeout());
         return live().stream()
-                .flatMap(member -> shifts.get(member).stream())
-                .anyMatch(shift -> !shift.begun() || shift.since().isAfter(before));
+                .flatMap(member -> statuses.get(member).stream())
+                .anyMatch(status -> !status.begun() || status.since().isAfter(before));
     }
 
-    /// Whether another member would have heard it, had anybody said once more that an alert fires:
-    /// who sends says so several times before the end that was predicted.
+    /// Whether a peer was up to receive a refresh of this alert. Sources refresh several times
+    /// before the expiry.
     public boolean wouldHaveHeard(Alert alert) {
-        Duration believed = Duration.between(alert.updatedAt(), alert.endsAt());
-        Instant latest = alert.updatedAt().plus(believed.dividedBy(2));
+        Duration lifetime = Duration.between(alert.updatedAt(), alert.endsAt());
+        Instant latest = alert.updatedAt().plus(lifetime.dividedBy(2));
         return live().stream()
                 .filter(member -> !member.equals(self()))
                 .anyMatch(member -> {
-                    Optional<Shift> shift = shifts.get(member);
-                    return shift.isEmpty()
-                            || (shift.get().begun() && shift.get().since().isBefore(latest));
+                    Optional<Shift> status = statuses.get(member);
+                    return status.isEmpty()
+                            || (status.get().begun() && status.get().since().isBefore(latest));
                 });
     }
 
@@ -116,6 +116,6 @@ public final class Duty implements Peers {
     @Override
     public void watch(Runnable listener) {
         peers.watch(listener);
-        shifts.watch((_, _, _) -> listener.run());
+        statuses.watch((_, _, _) -> listener.run());
     }
 }

@@ -8,18 +8,18 @@ import tocsin.replica.MapSchema;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The replicated map `duty`: by the names of members, whether and since when they tell.
+/// The replicated map `duty`: the readiness of each member.
 public final class DutySchema implements MapSchema<String, DutySchema.Shift> {
     private static final int VERSION = 2;
 
-    /// After that a member that lives has been telling for longer than anybody asks.
+    /// A live member without an entry counts as ready.
     private static final Duration KEPT = Duration.ofDays(1);
 
-    /// What a member says of itself.
+    /// A member's status.
     ///
-    /// @param begun whether it tells already, and does not only listen yet
-    /// @param since when that is so
-    /// @param routes a hash of how it forms groups; 0 when it does not say
+    /// @param begun whether it is ready to send
+    /// @param since when `begun` last changed
+    /// @param routes a hash of its routing tree, or 0 if unknown
     public record Shift(boolean begun, Instant since, int routes) {}
 
     @Override
@@ -57,7 +57,7 @@ public final class DutySchema implements MapSchema<String, DutySchema.Shift> {
         };
     }
 
-    /// Members of 0.1 and before do not know it.
+    /// Older members may lack this map.
     @Override
     public boolean isAwaited() {
         return false;

@@ -2,15 +2,13 @@ package tocsin.notify;
 
 import tocsin.nflog.LogKey;
 
-/// One way in which a receiver is told.
+/// One integration of a receiver.
 ///
-/// @param name the kind, as in metrics and in the notification log: `webhook`
-/// @param index its place among those of the same kind in its receiver
-/// @param sendResolved whether it hears of ends
-/// @param closesIncidents whether an alert that was told here as firing is told as resolved even
-///   when it has been silenced meanwhile, because somebody's incident would stay open for ever
-/// @param settings a number that is another when its settings are, most of the time: what is known
-///   of a destination holds only for where it was
+/// @param name the type, as in metrics and the notification log: `webhook`
+/// @param index its position among the receiver's integrations of that type
+/// @param closesIncidents whether it opens incidents, which must be closed even if their alerts are
+///   muted
+/// @param settings a hash of its configuration. Pauses apply only while it is unchanged
 public record Integration(
         String name,
         int index,
@@ -18,12 +16,12 @@ public record Integration(
         boolean closesIncidents,
         int settings,
         Notifier notifier) {
-    /// One that follows upstream: what is silenced when it ends is not told.
+    /// An integration that does not open incidents.
     public Integration(String name, int index, boolean sendResolved, Notifier notifier) {
         this(name, index, sendResolved, false, 0, notifier);
     }
 
-    /// Its place in the notification log, for a group and the receiver that it belongs to.
+    /// Its notification log key for a group and receiver.
     public LogKey key(String group, String receiver) {
         return new LogKey(group, receiver, name, index);
     }

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The stages that mute, in upstream's order: an alert goes by the first that mutes it.
+/// The mute stages, in Alertmanager's order. The first that mutes an alert is its cause.
 public final class Muting {
     private final List<MuteStage> stages;
 
-    /// Why an alert is not told.
+    /// Why an alert is muted.
     public enum Cause {
         /// Another alert.
         INHIBITION("inhibition"),
@@ -37,9 +37,9 @@ public final class Muting {
             return word;
         }
 
-        /// What mutes, for people.
+        /// Describes the cause.
         ///
-        /// @param by names of intervals, ids of silences or fingerprints of alerts
+        /// @param by interval names, silence IDs or alert fingerprints
         public String words(List<String> by) {
             String how =
                     switch (this) {
@@ -54,13 +54,13 @@ public final class Muting {
 
     /// One reason to mute.
     public interface MuteStage {
-        /// What it says when it mutes.
+        /// The cause that this stage reports.
         Cause cause();
 
-        /// What mutes an alert, such as ids of silences; empty when nothing does.
+        /// What mutes an alert, such as silence IDs; empty if nothing does.
         ///
-        /// @param nominal the flush's instant, for the calendar
-        /// @param wall the time on the wall
+        /// @param nominal the scheduled time of the flush, for time intervals
+        /// @param wall the current time
         List<String> mutedBy(Alert alert, Route route, Instant nominal, Instant wall);
     }
 
@@ -75,7 +75,7 @@ public final class Muting {
         this.stages = List.copyOf(stages);
     }
 
-    /// Lets alerts through that nothing mutes.
+    /// Separates the muted alerts of a flush from the others.
     public Result apply(Flush flush, Instant wall) {
         List<Alert> left = flush.alerts();
         var muted = new EnumMap<Cause, Map<List<String>, List<Alert>>>(Cause.class);

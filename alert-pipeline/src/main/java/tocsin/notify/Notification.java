@@ -7,18 +7,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// What an integration shall tell: a group's alerts at one instant, after everything that mutes has
-/// passed.
+/// The unmuted alerts of a group at one instant, for one integration.
 ///
-/// @param groupKey the group as upstream writes it: `{}/{team="x"}:{alertname="y"}`
-/// @param receiver the receiver's name
-/// @param groupLabels the labels the group was formed by
-/// @param routeLabels the labels of the route
-/// @param alerts in upstream's order; each fires or is resolved at `now`
-/// @param reason why this is sent, in upstream's word: `first notification`
-/// @param now the flush's one instant
-/// @param receiverData what the last delivery left for this one
-/// @param idempotencyKey equal on all members for one event; providers that can, drop a second
+/// @param groupKey in Alertmanager's format: `{}/{team="x"}:{alertname="y"}`
+/// @param alerts in Alertmanager's order; each is firing or resolved at `now`
+/// @param reason in Alertmanager's wording: `first notification`
+/// @param receiverData the state that the last delivery returned
+/// @param idempotencyKey equal on all members and retries, and different for each occurrence and
+///   repeat
 public record Notification(
         String groupKey,
         String receiver,
@@ -36,7 +32,7 @@ public record Notification(
         receiverData = Map.copyOf(receiverData);
     }
 
-    /// The same about other alerts.
+    /// A copy with other alerts.
     public Notification with(List<Alert> others) {
         return new Notification(
                 groupKey,

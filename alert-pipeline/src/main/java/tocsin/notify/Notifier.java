@@ -1,9 +1,9 @@
 package tocsin.notify;
 
-/// One integration of a receiver: a way to reach people. Implementations live in `notifiers`.
+/// Sends notifications to one integration. The implementations are in `notifiers`.
 public interface Notifier {
-    /// Tells somebody. Blocks, on a virtual thread of its own, as long as its own time-outs let it.
-    /// Expected failures are answers; nothing is thrown but bugs.
+    /// Makes one attempt. Runs on its own virtual thread and may block until its timeout. Expected
+    /// failures are returned, not thrown.
     Delivery send(Notification notification) throws InterruptedException;
 
     /// Whether the target depends on the notification, as with a templated URL. Each target is then

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The instruments of notification, under upstream's names.
+/// Notification metrics, with Alertmanager's names where it has them.
 public final class NotifyMetrics {
     private static final String INTEGRATION = "integration";
     private static final String RECEIVER = "receiver_name";
@@ -27,7 +27,7 @@ public final class NotifyMetrics {
     private final Counter overflow;
     private final Counter inMinority;
 
-    /// Instruments in a registry.
+    /// Registers the metrics.
     public NotifyMetrics(PrometheusRegistry registry) {
         this(registry, false);
     }
@@ -35,25 +35,25 @@ public final class NotifyMetrics {
     NotifyMetrics(PrometheusRegistry registry, boolean namesReceivers) {
         this.namesReceivers = namesReceivers;
         String[] names = labels(INTEGRATION, RECEIVER);
-        notifications = counter(registry, "notifications_total", "Notifications begun.", names);
+        notifications = counter(registry, "notifications_total", "Notifications started.", names);
         failed =
                 counter(
                         registry,
                         "notifications_failed_total",
-                        "Notifications given up.",
+                        "Notifications that failed.",
                         labels(INTEGRATION, RECEIVER, "reason"));
         suppressed =
                 counter(
                         registry,
                         "notifications_suppressed_total",
-                        "Alerts not told because something muted them.",
+                        "Alerts left out of notifications because they were muted.",
                         "reason");
-        requests = counter(registry, "notification_requests_total", "Attempts to tell.", names);
+        requests = counter(registry, "notification_requests_total", "Notification requests.", names);
         requestsFailed =
                 counter(
                         registry,
                         "notification_requests_failed_total",
-                        "Attempts to tell that failed.",
+                        "Notification requests that failed.",
                         names);
         latency = latency(registry, names);
         leases =
@@ -73,12 +73,12 @@ public final class NotifyMetrics {
                 own(
                         registry,
                         "claims_unheard_total",
-                        "Claims that no other member had heard of in time.");
+                        "Send leases that no peer confirmed; each risks a duplicate.");
         inMinority =
                 own(
                         registry,
                         "notifications_held_in_minority_total",
-                        "Notifications delayed for want of a majority in sight (minority_hold).",
+                        "Notifications delayed by minority_hold.",
                         INTEGRATION);
         for (Muting.Cause cause : Muting.Cause.values()) {
             suppressed.initLabelValues(cause.word());
@@ -88,7 +88,7 @@ public final class NotifyMetrics {
     private static Histogram latency(PrometheusRegistry registry, String... names) {
         return Histogram.builder()
                 .name("alertmanager_notification_latency_seconds")
-                .help("How long an attempt took.")
+                .help("Duration of notification requests.")
                 .labelNames(names)
                 .classicUpperBounds(1, 5, 10, 15, 20)
                 .register(registry);

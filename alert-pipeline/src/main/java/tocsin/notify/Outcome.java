@@ -1,12 +1,11 @@
 package tocsin.notify;
 
-/// What became of a flush, over all integrations.
+/// The result of a flush, over all integrations.
 public enum Outcome {
-    /// Everything that had to be told was told, by this member or another; or nothing had to be; or
-    /// what has ended could not be told in time, and lies among the dead letters.
+    /// Nothing is left to send, or only resolved alerts that have become dead letters.
     DONE,
-    /// Somebody was not told; the next flush tries again.
+    /// A delivery failed; the next flush will try again.
     FAILED,
-    /// A newer flush of the group made this one needless.
+    /// A newer flush superseded this one.
     OVERTAKEN
 }

@@ -18,8 +18,7 @@ public interface Peers extends ClusterView {
         return live();
     }
 
-    /// Whether a member has just become ready to send, or is about to. Other members may not wait
-    /// for it yet.
+    /// Whether a member has just become ready to send, or is about to. Delivery no longer depends on it.
     default boolean isAnyBeginning() {
         return false;
     }

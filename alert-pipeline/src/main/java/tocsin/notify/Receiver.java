@@ -4,9 +4,9 @@ import tocsin.labels.Labels;
 
 import java.util.List;
 
-/// Where a route leads: a name and the ways in which it is told.
+/// A named set of integrations.
 ///
-/// @param labels by which the API filters, the label `name` among them
+/// @param labels for filtering in the API; includes `name`
 public record Receiver(String name, Labels labels, List<Integration> integrations) {
     /// Copies the integrations.
     public Receiver {

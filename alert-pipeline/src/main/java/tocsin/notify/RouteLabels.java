@@ -8,11 +8,11 @@ import java.util.Map;
 /// notifiers, so this is a port.
 @FunctionalInterface
 public interface RouteLabels {
-    /// Takes values as they stand, for trees that use no templates.
+    /// Uses the values without rendering them.
     RouteLabels VERBATIM = (values, _) -> Labels.of(values);
 
-    /// Renders the values; one that fails is left out. Does not block and does not throw.
+    /// Renders the values and omits those that fail. Must not block or throw.
     ///
-    /// @param about the notification that is in the making, without route labels yet
+    /// @param about the notification, still without route labels
     Labels render(Map<String, String> values, Notification about);
 }

@@ -15,54 +15,50 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntSupplier;
 
-/// The queue before one destination. It lets visitors through in the order they came, no faster
-/// than the pace, not while the destination asks to be left alone, and no more at once than it
-/// bears: each failure halves how many, each success doubles it again, so that a destination that
-/// is down is asked by one visitor at a time. When it is back, everybody who had stepped aside is
-/// called at once.
+/// The queue of one destination. It grants permits within the rate limit, `Retry-After` pauses and
+/// an adaptive concurrency limit. Each failure halves that limit and each success doubles it, so a
+/// destination that is down gets one request at a time. Its recovery ends all backoffs.
 ///
-/// When a destination asks to be left alone, or goes down or is back, the desks of the other
-/// members hear of it, and so does this member's after a crash.
+/// Pauses and outages are replicated and survive restarts. Each group is queued at most once.
+/// Confined to the pipeline's loop.
 ///
-/// There is at most one visitor for each group, so the queue ends where groups do. Confined to the
-/// pipeline's loop.
-///
-/// @param <V> who visits
+/// @param <V> a queued delivery
 public final class Desk<V extends Desk.Visitor> {
-    /// Groups that one digest tells.
-    private static final int MOST_IN_DIGEST = 1_000;
+    /// The maximum number of groups in a digest.
+    private static final int MAX_IN_DIGEST = 1_000;
 
-    /// From so many failures in a row on a destination counts as down.
-    private static final int DOWN = 3;
+    /// Consecutive failures after which a destination counts as down.
+    private static final int DOWN_AFTER_FAILURES = 3;
 
     /// A digest takes no further group beyond this many alerts.
     private static final int MAX_DIGEST_ALERTS = 2_000;
 
     private final Place place;
     private Place address;
-    private final With<V> with;
+    private final With<V> context;
     private final WaitingList<V> queue = new WaitingList<>();
-    private final Set<V> aside = new LinkedHashSet<>();
+    private final Set<V> backingOff = new LinkedHashSet<>();
     private Terms terms;
-    private @Nullable Pace pace;
+    private @Nullable RateLimiter limiter;
     private Health health = Health.UNKNOWN;
     private Instant pausedUntil = Instant.EPOCH;
     private Instant manualRetryAt = Instant.MIN;
-    private int width;
-    private int inside;
+    private int concurrency;
+    private int inFlight;
     private int failures;
     private boolean serving;
     private @Nullable Timer timer;
 
-    /// Somebody with something to tell.
+    /// A delivery that can be queued.
     public interface Visitor {
-        /// It is its turn. Leads to one call of [Desk#left], at once or later.
+        /// Grants a permit. Return it with one call of [Desk#left], [Desk#succeeded],
+        /// [Desk#refused], [Desk#failed] or [Desk#throttled].
         void served();
 
-        /// The destination is back; who stepped aside may queue again.
+        /// The destination has recovered, so a backoff may end.
         void called();
 
-        /// Whether what it has to tell may be part of a digest.
+        /// Whether it may be part of a digest.
         boolean mayBeDigested();
 
         /// The number of alerts that it would add to a digest.
@@ -71,11 +67,9 @@ public final class Desk<V extends Desk.Visitor> {
         }
     }
 
-    /// What a desk stands on.
+    /// Dependencies.
     ///
-    /// @param pauses what members tell each other of destinations
-    /// @param members how many members tell
-    /// @param digester tells for many visitors at once; leads to one call of [Desk#left]
+    /// @param members the number of members that share the rate limit
     public record With<V extends Visitor>(
             EventLoop loop,
             OutboxMetrics metrics,
@@ -83,74 +77,74 @@ public final class Desk<V extends Desk.Visitor> {
             IntSupplier members,
             Digester<V> digester) {}
 
-    /// Tells for many.
+    /// Sends several deliveries as one digest.
     public interface Digester<V extends Visitor> {
-        /// Begins.
+        /// Grants one permit for all of them.
         void digest(Desk<V> desk, List<V> visitors);
     }
 
-    /// A desk with nobody before it.
+    /// Creates an empty queue.
     ///
-    /// @param address where members note how the destination does
-    public Desk(Place place, Place address, Terms terms, With<V> with) {
+    /// @param address the destination's key in [Pauses]
+    public Desk(Place place, Place address, Terms terms, With<V> context) {
         this.place = place;
         this.address = address;
-        this.with = with;
+        this.context = context;
         this.terms = terms;
-        this.width = terms.atOnce();
+        this.concurrency = terms.atOnce();
         use(terms);
-        with.pauses().of(address).ifPresent(this::heard);
+        context.pauses().of(address).ifPresent(this::heard);
     }
 
-    /// Where members note how the destination does.
+    /// The destination's key in [Pauses].
     public Place address() {
         return address;
     }
 
-    /// Speaks to another destination from now on, of which nothing is known that was known of the
-    /// one before.
+    /// Switches to a reconfigured destination, and drops the pause and failure count of the old
+    /// one.
     public void move(Place newAddress) {
         if (!newAddress.equals(address)) {
             address = newAddress;
             pausedUntil = Instant.EPOCH;
-            back();
-            width = terms.atOnce();
-            with.pauses().of(address).ifPresent(this::heard);
+            recover();
+            concurrency = terms.atOnce();
+            context.pauses().of(address).ifPresent(this::heard);
             serve();
         }
     }
 
-    /// Somebody wants it to be tried now, whatever the destination asked for.
+    /// Ends all pauses, for a manual retry.
     public void hurry() {
-        manualRetryAt = with.loop().now();
+        manualRetryAt = context.loop().now();
         pausedUntil = Instant.EPOCH;
         serve();
     }
 
-    /// Learns what this member, before a crash, or another has written down. That it is down is
-    /// believed by who has not reached it himself of late: there may be more than one way to it.
+    /// Applies a recovered or replicated pause. A member with a recent success ignores a reported
+    /// outage, because its network path may differ.
     public void heard(Pause pause) {
-        Instant now = with.loop().now();
+        Instant now = context.loop().now();
         boolean reached =
                 health.lastSuccess()
                         .filter(at -> at.plus(OutboxLimits.TRUST_OWN_SUCCESS).isAfter(now))
                         .isPresent();
-        if (pause.down() && failures < DOWN && !reached) {
-            failures = DOWN;
-            width = 1;
-        } else if (!pause.down() && failures >= DOWN) {
-            back();
+        if (pause.down() && failures < DOWN_AFTER_FAILURES && !reached) {
+            failures = DOWN_AFTER_FAILURES;
+            concurrency = 1;
+        } else if (!pause.down() && failures >= DOWN_AFTER_FAILURES) {
+            recover();
         }
         pause(pause.end(now));
     }
 
-    /// Replaces the terms.
+    /// Replaces the delivery policy.
     public void use(Terms newTerms) {
-        boolean same = pace != null && newTerms.rate().equals(terms.rate());
+        boolean same = limiter != null && newTerms.rate().equals(terms.rate());
         if (!same) {
-            pace = newTerms.rate().map(Pace::new).orElse(null);
+            limiter = newTerms.rate().map(RateLimiter::new).orElse(null);
         }
-        width = failures < DOWN ? newTerms.atOnce() : 1;
+        concurrency = failures < DOWN_AFTER_FAILURES ? newTerms.atOnce() : 1;
         terms = newTerms;
         serve();
     }
@@ -160,55 +154,54 @@ public final class Desk<V extends Desk.Visitor> {
         return place;
     }
 
-    /// How it is spoken to.
+    /// The delivery policy.
     public Terms terms() {
         return terms;
     }
 
-    /// How it does.
+    /// The results of this member's attempts.
     public Health health() {
         return health;
     }
 
-    /// How many wait for their turn.
+    /// The number of queued deliveries.
     public int queued() {
         return queue.size();
     }
 
-    /// Until when the destination wants to be left alone; past when it does not.
+    /// The end of a `Retry-After` pause; in the past if there is none.
     public Instant pausedUntil() {
         return pausedUntil;
     }
 
-    /// Whether it lets fewer through than it might, for the destination failed of late. The desks
-    /// of all members do so then, and open at the same time.
+    /// Whether recent failures have lowered the concurrency limit.
     public boolean isNarrow() {
-        return width < terms.atOnce();
+        return concurrency < terms.atOnce();
     }
 
-    /// Joins the end of the queue.
-    public void queue(V visitor) {
-        aside.remove(visitor);
-        queue.add(visitor, with.loop().now());
+    /// Queues a delivery.
+    public void queue(V delivery) {
+        backingOff.remove(delivery);
+        queue.add(delivery, context.loop().now());
         serve();
     }
 
-    /// Steps aside for a while; is called when the destination is back.
-    public void stepAside(V visitor) {
-        queue.remove(visitor);
-        aside.add(visitor);
+    /// Removes a delivery for its backoff. It is called back when the destination recovers.
+    public void stepAside(V delivery) {
+        queue.remove(delivery);
+        backingOff.add(delivery);
     }
 
-    /// Goes away.
-    public void leave(V visitor) {
-        queue.forget(visitor);
-        aside.remove(visitor);
-        with.metrics().queued(place, queue.size());
+    /// Removes a finished delivery.
+    public void leave(V delivery) {
+        queue.forget(delivery);
+        backingOff.remove(delivery);
+        context.metrics().queued(place, queue.size());
     }
 
     /// Sets whether a delivery has a firing alert. Those without one are served last.
-    public void prioritize(V visitor, boolean firing) {
-        queue.prioritize(visitor, firing);
+    public void prioritize(V delivery, boolean firing) {
+        queue.prioritize(delivery, firing);
     }
 
     /// Whether too many deliveries without a firing alert are pending.
@@ -222,23 +215,23 @@ public final class Desk<V extends Desk.Visitor> {
         }
         serving = true;
         try {
-            while (!queue.isEmpty() && inside < width) {
-                Instant now = with.loop().now();
+            while (!queue.isEmpty() && inFlight < concurrency) {
+                Instant now = context.loop().now();
                 Duration wait = wait(now);
                 if (wait.isPositive()) {
                     arm(wait);
                     break;
                 }
-                if (pace != null) {
-                    pace.take(now, with.members().getAsInt());
+                if (limiter != null) {
+                    limiter.take(now, context.members().getAsInt());
                 }
-                inside++;
+                inFlight++;
                 next(now);
             }
         } finally {
             serving = false;
-            with.metrics().queued(place, queue.size());
-            with.metrics().paused(place, pausedUntil.isAfter(with.loop().now()));
+            context.metrics().queued(place, queue.size());
+            context.metrics().paused(place, pausedUntil.isAfter(context.loop().now()));
         }
     }
 
@@ -247,7 +240,7 @@ public final class Desk<V extends Desk.Visitor> {
         List<V> many = isDigestDue(now) ? digestible() : List.of();
         if (many.size() > 1) {
             many.forEach(queue::remove);
-            with.digester().digest(this, many);
+            context.digester().digest(this, many);
         } else {
             queue.remove(first);
             first.served();
@@ -265,14 +258,14 @@ public final class Desk<V extends Desk.Visitor> {
         var many = new ArrayList<V>();
         int alerts = 0;
         for (Iterator<V> waiting = queue.inOrder();
-                waiting.hasNext() && many.size() < MOST_IN_DIGEST; ) {
-            V visitor = waiting.next();
-            alerts += visitor.alertCount();
+                waiting.hasNext() && many.size() < MAX_IN_DIGEST; ) {
+            V delivery = waiting.next();
+            alerts += delivery.alertCount();
             if (alerts > MAX_DIGEST_ALERTS) {
                 break;
             }
-            if (visitor.mayBeDigested()) {
-                many.add(visitor);
+            if (delivery.mayBeDigested()) {
+                many.add(delivery);
             }
         }
         return many;
@@ -282,7 +275,7 @@ public final class Desk<V extends Desk.Visitor> {
         if (pausedUntil.isAfter(now)) {
             return Duration.between(now, pausedUntil);
         }
-        return pace == null ? Duration.ZERO : pace.wait(now, with.members().getAsInt());
+        return limiter == null ? Duration.ZERO : limiter.wait(now, context.members().getAsInt());
     }
 
     private void arm(Duration wait) {
@@ -290,7 +283,7 @@ public final class Desk<V extends Desk.Visitor> {
             timer.cancel();
         }
         timer =
-                with.loop()
+                context.loop()
                         .after(
                                 wait,
                                 () -> {
@@ -299,72 +292,72 @@ public final class Desk<V extends Desk.Visitor> {
                                 });
     }
 
-    /// Somebody who was served leaves without having told anything.
+    /// Returns an unused permit.
     public void left() {
-        if (pace != null) {
-            pace.giveBack();
+        if (limiter != null) {
+            limiter.giveBack();
         }
-        out();
+        releasePermit();
     }
 
-    private void out() {
-        inside--;
+    private void releasePermit() {
+        inFlight--;
         serve();
     }
 
-    /// Somebody who was served has told.
+    /// Returns a permit after a success.
     public void succeeded(Duration took) {
-        health = health.succeeded(with.loop().now(), took);
+        health = health.succeeded(context.loop().now(), took);
         isUp();
-        out();
+        releasePermit();
     }
 
-    /// Somebody's message was refused, by a destination that is there.
+    /// Returns a permit after a rejection, which shows that the destination is up.
     public void refused(Health.Failure failure, Duration took) {
         health = health.failed(failure, took);
         isUp();
-        out();
+        releasePermit();
     }
 
     private void isUp() {
-        if (failures >= DOWN) {
-            back();
+        if (failures >= DOWN_AFTER_FAILURES) {
+            recover();
             write();
         } else {
             failures = 0;
-            widen();
+            raiseConcurrency();
         }
     }
 
-    private void back() {
+    private void recover() {
         failures = 0;
-        widen();
-        List<V> called = List.copyOf(aside);
-        aside.clear();
+        raiseConcurrency();
+        List<V> called = List.copyOf(backingOff);
+        backingOff.clear();
         called.forEach(Visitor::called);
     }
 
-    private void widen() {
-        width = Math.min(terms.atOnce(), width * 2);
+    private void raiseConcurrency() {
+        concurrency = Math.min(terms.atOnce(), concurrency * 2);
     }
 
     private void write() {
-        with.pauses().write(address, new Pause(with.loop().now(), pausedUntil, failures >= DOWN));
+        context.pauses().write(address, new Pause(context.loop().now(), pausedUntil, failures >= DOWN_AFTER_FAILURES));
     }
 
-    /// Somebody who was served could not tell.
+    /// Returns a permit after a retryable failure.
     ///
-    /// @param pause for how long the destination wants to be left alone, by everybody
+    /// @param pause how long no member may send to the destination
     public void failed(Health.Failure failure, Duration took, Duration pause) {
         health = health.failed(failure, took);
         failures++;
-        width = Math.max(1, width / 2);
-        pause(with.loop().now().plus(pause));
-        Instant written = with.pauses().of(address).map(Pause::until).orElse(Instant.EPOCH);
-        if (failures == DOWN || pausedUntil.isAfter(written.plus(OutboxLimits.PAUSE_RESOLUTION))) {
+        concurrency = Math.max(1, concurrency / 2);
+        pause(context.loop().now().plus(pause));
+        Instant written = context.pauses().of(address).map(Pause::until).orElse(Instant.EPOCH);
+        if (failures == DOWN_AFTER_FAILURES || pausedUntil.isAfter(written.plus(OutboxLimits.PAUSE_RESOLUTION))) {
             write();
         }
-        out();
+        releasePermit();
     }
 
     /// Returns a permit after one target of a templated destination asked for a pause. Other
@@ -372,17 +365,17 @@ public final class Desk<V extends Desk.Visitor> {
     public void throttled(String target, Health.Failure failure, Duration took, Duration pause) {
         health = health.failed(failure, took);
         if (pause.compareTo(targetPause(target)) > 0) {
-            Instant now = with.loop().now();
-            with.pauses().write(address.withTarget(target), new Pause(now, now.plus(pause), false));
+            Instant now = context.loop().now();
+            context.pauses().write(address.withTarget(target), new Pause(now, now.plus(pause), false));
         }
-        out();
+        releasePermit();
     }
 
     /// The remaining pause of one target, or zero. A pause written by a clock that is far ahead is
     /// ignored.
     public Duration targetPause(String target) {
-        Instant now = with.loop().now();
-        return with.pauses()
+        Instant now = context.loop().now();
+        return context.pauses()
                 .of(address.withTarget(target))
                 .filter(pause ->
                         pause.at().isAfter(manualRetryAt)
@@ -393,11 +386,11 @@ public final class Desk<V extends Desk.Visitor> {
     }
 
     private void pause(Instant until) {
-        Instant now = with.loop().now();
+        Instant now = context.loop().now();
         if (until.isAfter(now) && until.isAfter(pausedUntil)) {
             pausedUntil = until;
             arm(Duration.between(now, until));
         }
-        with.metrics().paused(place, pausedUntil.isAfter(now));
+        context.metrics().paused(place, pausedUntil.isAfter(now));
     }
 }

@@ -4,11 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// How a destination does, as this member has seen it.
+/// The results of this member's attempts at a destination.
 ///
-/// @param attempts how many there were
-/// @param failures how many have failed since the last success
-/// @param latency how long the last attempt took
+/// @param failures the number since the last success
+/// @param latency the duration of the last attempt
 public record Health(
         Optional<Instant> lastSuccess,
         Optional<Failure> lastFailure,
@@ -21,8 +20,8 @@ public record Health(
 
     /// A failed attempt.
     ///
-    /// @param reason in the words of upstream's metric
-    /// @param cause in the provider's words, without secrets
+    /// @param reason the value of the metric label `reason`
+    /// @param cause the provider's error, without secrets
     public record Failure(Instant at, String reason, String cause) {}
 
     Health succeeded(Instant at, Duration took) {

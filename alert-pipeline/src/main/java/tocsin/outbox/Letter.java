@@ -10,21 +10,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What is still to be told to one integration about one group. There is at most one for both: a
-/// newer state of the group takes the place of the older, so that a backlog merges by itself.
+/// An outbox entry: the undelivered notification of one group to one integration. A newer state of
+/// the group replaces it.
 ///
-/// What fires is kept by the alert store as long as it fires, so a letter only names it. What has
-/// ended the store forgets after a while, so the letter keeps the ends that are owed because the
-/// beginnings were told.
-///
-/// @param since when it was first to be told
-/// @param lastAt when it last changed
-/// @param attempts how often it was tried
-/// @param firing what was to be told as firing
-/// @param resolved what was to be told as ended
-/// @param reason in the words of upstream's metric
-/// @param cause in the provider's words, without secrets
-/// @param ends the alerts whose end is owed; those that fit
+/// @param since when the notification became due
+/// @param lastAt when the entry last changed
+/// @param firing the alerts to send as firing, including those that resolved while they waited
+/// @param resolved the alerts to send as resolved
+/// @param reason the value of the metric label `reason`
+/// @param cause the provider's error, without secrets
+/// @param ends copies of resolved alerts, which the alert store keeps only for hours; as many as
+///   fit
 public record Letter(
         State state,
         Instant since,
@@ -35,34 +31,34 @@ public record Letter(
         String reason,
         String cause,
         List<Alert> ends) {
-    private static final int LONGEST_CAUSE = 1000;
-    private static final int MOST_NAMED = 10_000;
-    private static final int MOST_BYTES_OF_ENDS = 128 << 10;
+    private static final int MAX_CAUSE_LENGTH = 1000;
+    private static final int MAX_NAMED = 10_000;
+    private static final int MAX_COPY_BYTES = 128 << 10;
 
-    /// Cuts what is too long.
+    /// Applies the size limits.
     public Letter {
-        if (cause.length() > LONGEST_CAUSE) {
-            cause = cause.substring(0, LONGEST_CAUSE) + "…";
+        if (cause.length() > MAX_CAUSE_LENGTH) {
+            cause = cause.substring(0, MAX_CAUSE_LENGTH) + "…";
         }
-        firing = firing.size() > MOST_NAMED ? Set.of() : Set.copyOf(firing);
-        resolved = resolved.size() > MOST_NAMED ? Set.of() : Set.copyOf(resolved);
+        firing = firing.size() > MAX_NAMED ? Set.of() : Set.copyOf(firing);
+        resolved = resolved.size() > MAX_NAMED ? Set.of() : Set.copyOf(resolved);
         ends = fitting(ends);
     }
 
-    /// Where a letter stands.
+    /// The state of an entry.
     public enum State {
         /// It will be tried again.
         PENDING,
-        /// Somebody asked for it to be tried now.
+        /// An operator asked for a retry.
         ASKED,
-        /// The other side refused it, or it could not be told in time.
+        /// It was rejected or missed its deadline.
         DEAD,
-        /// It was told at last, or there is nothing left to tell.
+        /// It was delivered, or nothing is left to send.
         SETTLED,
-        /// Somebody decided that it need not be told.
+        /// An operator discarded it.
         DROPPED;
 
-        /// The word of API, command line and metrics.
+        /// The name in the API, CLI and metrics.
         public String word() {
             return switch (this) {
                 case PENDING, ASKED -> "pending";
@@ -73,7 +69,7 @@ public record Letter(
         }
     }
 
-    /// Whether somebody still waits for it.
+    /// Whether it is pending or a dead letter.
     public boolean isOpen() {
         return switch (state) {
             case PENDING, ASKED, DEAD -> true;
@@ -81,7 +77,7 @@ public record Letter(
         };
     }
 
-    /// Whether it was dropped, and this is nothing else, and not yet to be repeated.
+    /// Whether a drop covers these alerts. A drop lasts for one repeat interval.
     public boolean silences(
             Set<Fingerprint> fires, Set<Fingerprint> ended, Duration repeat, Instant now) {
         return state == State.DROPPED
@@ -120,7 +116,7 @@ public record Letter(
 
     private static List<Alert> fitting(List<Alert> all) {
         var fitting = new ArrayList<Alert>(all.size());
-        int left = MOST_BYTES_OF_ENDS;
+        int left = MAX_COPY_BYTES;
         for (Alert alert : all) {
             left -= size(alert);
             if (left < 0) {

@@ -18,32 +18,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/// The letters of all members. Confined to the loop of its map.
+/// The outbox of the cluster. Confined to the loop of its map.
 ///
-/// A letter is written when something could not be told at once, and again when what is known of it
-/// changed, or was tried twice as often: a receiver that is away for hours costs a dozen writes for
-/// each group, not one for each attempt.
+/// An entry is written when a notification cannot be delivered at once, when its contents change,
+/// and when its attempts double. An outage of hours thus costs about a dozen writes for each group.
 public final class Letters {
-    /// Dead letters that this member keeps; the oldest beyond are dropped, and counted.
-    private static final int MOST_DEAD = 10_000;
+    /// The limit on dead letters. The oldest are evicted and counted.
+    private static final int MAX_DEAD = 10_000;
 
     private final ReplicatedMap<LogKey, Letter> map;
     private final EventLoop loop;
     private final OutboxMetrics metrics;
     private final List<BiConsumer<LogKey, Letter>> listeners = new ArrayList<>();
 
-    /// A letter and what it is about.
+    /// An entry with its key.
     public record Entry(LogKey key, Letter letter) {}
 
-    /// What a letter is about.
-    ///
-    /// @param ends those whose end is owed
+    /// The alerts of an entry; see [Letter].
     public record Contents(Set<Fingerprint> firing, Set<Fingerprint> resolved, List<Alert> ends) {}
 
     /// How an attempt failed.
     public record Failure(State state, Instant since, int attempts, String reason, String cause) {}
 
-    /// The letters that a map recovered.
+    /// Creates the outbox with the entries that the map recovered.
     public Letters(ReplicatedMap<LogKey, Letter> map, EventLoop loop, PrometheusRegistry registry) {
         this.map = map;
         this.loop = loop;
@@ -56,27 +53,27 @@ public final class Letters {
         });
     }
 
-    /// The instruments.
+    /// The outbox metrics.
     public OutboxMetrics metrics() {
         return metrics;
     }
 
-    /// Adds someone to be told of letters, of this member's and of others'.
+    /// Adds a listener for local and replicated changes.
     public void listen(BiConsumer<LogKey, Letter> listener) {
         listeners.add(listener);
     }
 
-    /// The letter about a group and an integration, whatever became of it.
+    /// The entry of a key, in any state.
     public Optional<Letter> of(LogKey key) {
         return map.get(key);
     }
 
-    /// The letter, if somebody waits for it.
+    /// The entry of a key, if it is pending or dead.
     public Optional<Letter> open(LogKey key) {
         return map.get(key).filter(Letter::isOpen);
     }
 
-    /// Writes down that something waits for its turn at the destination.
+    /// Stores a waiting notification, or updates the alerts of its entry.
     public void waits(LogKey key, Instant since, Contents contents) {
         Letter before = open(key).orElse(null);
         if (before == null) {
@@ -95,7 +92,7 @@ public final class Letters {
         }
     }
 
-    /// Writes down that an attempt failed.
+    /// Records a failed attempt.
     public void failed(LogKey key, Failure failure, Contents contents) {
         Optional<Letter> before = open(key);
         boolean asBefore =
@@ -112,7 +109,7 @@ public final class Letters {
         if (!asBefore) {
             write(key, failure, contents);
         }
-        if (failure.state() == State.DEAD && metrics.dead() > MOST_DEAD) {
+        if (failure.state() == State.DEAD && metrics.dead() > MAX_DEAD) {
             forgetOldestDead();
         }
     }
@@ -135,28 +132,24 @@ public final class Letters {
     private void forgetOldestDead() {
         open().stream()
                 .filter(entry -> entry.letter().state() == State.DEAD)
-                .limit(MOST_DEAD / 10)
+                .limit(MAX_DEAD / 10)
                 .forEach(entry -> {
                     metrics.evicted();
                     close(entry.key(), State.SETTLED);
                 });
     }
 
-    /// Closes a letter that was told, or about which there is nothing left to tell.
+    /// Closes an entry that has nothing left to send.
     public void settle(LogKey key) {
         close(key, State.SETTLED);
     }
 
-    /// Decides that a letter need not be told.
-    ///
-    /// @return whether there was one
+    /// Discards an entry, and returns whether there was one.
     public boolean drop(LogKey key) {
         return close(key, State.DROPPED);
     }
 
-    /// Asks for a letter to be tried now, with a new deadline, by whatever member can.
-    ///
-    /// @return whether there is one
+    /// Asks all members to retry an entry now, with a new deadline. Returns whether there is one.
     public boolean retry(LogKey key) {
         return close(key, State.ASKED);
     }
@@ -167,7 +160,7 @@ public final class Letters {
         return letter.isPresent();
     }
 
-    /// The letters that somebody waits for, the oldest first.
+    /// The pending and dead entries, oldest first.
     public List<Entry> open() {
         var open = new ArrayList<Entry>();
         map.forEach((key, letter) -> {
@@ -181,7 +174,7 @@ public final class Letters {
         return open;
     }
 
-    /// How long the oldest letter to a destination has waited; zero when there is none.
+    /// The age of a destination's oldest entry, or zero.
     public Duration oldest(List<Entry> open, Place place) {
         return open.stream()
                 .filter(entry -> Place.of(entry.key()).equals(place))

@@ -7,7 +7,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The instruments of the outbox. Written on the pipeline's loop; read by whoever scrapes.
+/// Outbox metrics. Updated on the pipeline's loop.
 public final class OutboxMetrics {
     private static final String[] PLACE = {"receiver", "integration"};
 
@@ -22,25 +22,25 @@ public final class OutboxMetrics {
     private final Map<String, Integer> counts = new HashMap<>();
     private int dead;
 
-    /// Instruments in a registry.
+    /// Registers the metrics.
     OutboxMetrics(PrometheusRegistry registry) {
         letters =
                 Gauge.builder()
                         .name("tocsin_outbox_letters")
-                        .help("Notifications that are not told yet, on all members, by state.")
+                        .help("Undelivered notifications in the cluster, by state.")
                         .labelNames("receiver", "integration", "state")
                         .register(registry);
         queued =
-                gauge(registry, "queued", "Notifications of this member that wait for their turn.");
-        paused = gauge(registry, "paused", "Whether the destination asked to be left alone.");
-        merged = counter(registry, "merged", "Flushes that took the place of an older untold one.");
-        digests = counter(registry, "digests", "Messages that told a backlog at once.");
-        digested = counter(registry, "digested_groups", "Groups that were told by a digest.");
+                gauge(registry, "queued", "Notifications queued on this member.");
+        paused = gauge(registry, "paused", "1 while rate limited (429, Retry-After).");
+        merged = counter(registry, "merged", "Flushes that superseded an undelivered one.");
+        digests = counter(registry, "digests", "Digests delivered.");
+        digested = counter(registry, "digested_groups", "Groups delivered in digests.");
         fallbacks = counter(registry, "fallbacks", "Groups handed to a fallback receiver.");
         evicted =
                 Counter.builder()
                         .name("tocsin_outbox_dead_letters_evicted_total")
-                        .help("Dead letters forgotten because there were too many.")
+                        .help("Dead letters evicted at the limit.")
                         .register(registry);
     }
 
@@ -82,18 +82,18 @@ public final class OutboxMetrics {
         paused.labelValues(place.receiver(), place.integration()).set(is ? 1 : 0);
     }
 
-    /// A newer flush took the place of an older one.
+    /// Counts a flush that superseded an undelivered one.
     public void merged(Place place) {
         merged.labelValues(place.receiver(), place.integration()).inc();
     }
 
-    /// Many groups were told at once.
+    /// Counts a delivered digest.
     public void digested(Place place, int groups) {
         digests.labelValues(place.receiver(), place.integration()).inc();
         digested.labelValues(place.receiver(), place.integration()).inc(groups);
     }
 
-    /// A group is told to a fallback receiver.
+    /// Counts a group that was passed to a fallback receiver.
     public void fellBack(Place place) {
         fallbacks.labelValues(place.receiver(), place.integration()).inc();
     }

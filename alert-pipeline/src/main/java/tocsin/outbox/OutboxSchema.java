@@ -18,10 +18,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The replicated map `outbox`; the newest write wins. What is settled is kept for an hour, so that
-/// a member that was away does not bring it back.
+/// The replicated map `outbox`. The newest write wins. Settled entries are kept for an hour, so
+/// that a returning member does not restore them.
 public final class OutboxSchema implements MapSchema<LogKey, Letter> {
-    /// How long a letter that somebody waits for is kept: longer than any deadline.
+    /// The retention of open entries, which exceeds any deadline.
     public static final Duration KEEP_OPEN = Duration.ofDays(14);
 
     private static final int VERSION = 1;

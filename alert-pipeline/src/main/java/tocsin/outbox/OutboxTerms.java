@@ -5,11 +5,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// How all receivers are spoken to.
+/// The delivery policies of all receivers.
 ///
-/// @param standard holds for those that `byReceiver` does not name
+/// @param standard the policy of receivers that `byReceiver` lacks
 public record OutboxTerms(Terms standard, Map<String, Terms> byReceiver) {
-    /// What holds when nothing is said.
+    /// The default policy for every receiver.
     public static final OutboxTerms DEFAULT = new OutboxTerms(Terms.DEFAULT, Map.of());
 
     /// Copies the map.
@@ -17,12 +17,12 @@ public record OutboxTerms(Terms standard, Map<String, Terms> byReceiver) {
         byReceiver = Map.copyOf(byReceiver);
     }
 
-    /// How a receiver is spoken to.
+    /// The policy of a receiver.
     public Terms of(String receiver) {
         return byReceiver.getOrDefault(receiver, standard);
     }
 
-    /// The receivers that are told in place of others, or after them.
+    /// The fallback and escalation receivers.
     public Set<String> others() {
         return Stream.concat(Stream.of(standard), byReceiver.values().stream())
                 .flatMap(terms ->

@@ -12,7 +12,7 @@ import java.time.Instant;
 public final class PauseSchema implements MapSchema<Place, Pause> {
     private static final int VERSION = 1;
 
-    /// Longer than any pause, so that a member that was away for a while is told what it missed.
+    /// Longer than any pause, so that a returning member still receives it.
     private static final Duration KEPT = Duration.ofDays(1);
 
     @Override

@@ -5,16 +5,16 @@ import tocsin.replica.ReplicatedMap;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/// What all members know of how destinations want to be treated. Confined to the loop of its map.
+/// The replicated pauses and outages of destinations. Confined to the loop of its map.
 public final class Pauses {
     private final ReplicatedMap<Place, Pause> map;
 
-    /// What a map recovered.
+    /// Wraps the recovered map.
     public Pauses(ReplicatedMap<Place, Pause> map) {
         this.map = map;
     }
 
-    /// Adds someone to be told of what members write, this one's too.
+    /// Adds a listener for local and replicated changes.
     public void listen(BiConsumer<Place, Pause> listener) {
         map.watch((place, _, after) -> after.ifPresent(pause -> listener.accept(place, pause)));
     }

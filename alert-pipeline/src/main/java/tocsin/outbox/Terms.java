@@ -5,21 +5,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// How a receiver is spoken to, as `outbox` in `tocsin.yml` says.
+/// The delivery policy of a receiver, from `outbox` in `tocsin.yml`.
 ///
-/// @param rate how fast each of its integrations may be told, by all members together; empty is as
-///   fast as it answers
-/// @param atOnce how many notifications may be under way to one integration from one member; more
-///   costs memory and connections
-/// @param deadline how long what fails is tried again, from the first failure on. After that each
-///   flush of the group makes one attempt while something fires, and what has ended is given up
-/// @param digest when many groups are told in one message
-/// @param fallback who is told when this receiver cannot be
-/// @param escalations who is told when this receiver was, and nobody acknowledged; the soonest
-///   first
-/// @param minorityHold how long a member that sees no majority of the members waits before it
-///   tells, for the others may be telling the same; zero is not at all. It delays, and never
-///   suppresses
+/// @param rate the limit for each integration, across all members
+/// @param atOnce concurrent requests from one member to one integration
+/// @param deadline how long a notification is retried. After that, a group with firing alerts gets
+///   one attempt at each flush
+/// @param escalations earliest first
+/// @param minorityHold how long a member without a majority delays a notification; zero disables
+///   the delay
 public record Terms(
         Optional<Rate> rate,
         int atOnce,
@@ -28,7 +22,7 @@ public record Terms(
         Optional<Fallback> fallback,
         List<Escalation> escalations,
         Duration minorityHold) {
-    /// What holds for a receiver of which nothing is said.
+    /// The default policy.
     public static final Terms DEFAULT =
             new Terms(
                     Optional.empty(),
@@ -39,7 +33,7 @@ public record Terms(
                     List.of(),
                     Duration.ZERO);
 
-    /// Terms by which a minority does not hold back.
+    /// A policy without a minority hold.
     public Terms(
             Optional<Rate> rate,
             int atOnce,
@@ -50,20 +44,17 @@ public record Terms(
         this(rate, atOnce, deadline, digest, fallback, escalations, Duration.ZERO);
     }
 
-    /// Refuses what would stop everything, and puts escalations in order.
+    /// Validates the concurrency and sorts the escalations.
     public Terms {
         escalations = escalations.stream().sorted(Comparator.comparing(Escalation::after)).toList();
         if (atOnce < 1) {
-            throw new IllegalArgumentException("expected at least 1 at once, found " + atOnce);
+            throw new IllegalArgumentException("expected a concurrency of at least 1, found " + atOnce);
         }
     }
 
-    /// A bucket of tokens, one for each notification.
-    ///
-    /// @param perSecond how many come in a second
-    /// @param burst how many there may be
+    /// A token bucket with one token for each request.
     public record Rate(double perSecond, int burst) {
-        /// Refuses what would stop everything.
+        /// Rejects values that would block all sends.
         public Rate {
             if (!(perSecond > 0) || perSecond > 1e6 || burst < 1) {
                 throw new IllegalArgumentException(
@@ -75,19 +66,18 @@ public record Terms(
         }
     }
 
-    /// When a backlog is told as one message. Never where single incidents are opened and closed.
+    /// When a backlog is sent as one message. Never applies to integrations that open incidents.
     ///
-    /// @param above how many groups must wait for it; 0 is never
-    /// @param after how long the oldest of them must have waited
+    /// @param above more groups than this must be queued; 0 disables digests
+    /// @param after how long the oldest must have waited
     public record Digest(int above, Duration after) {
         /// No digests.
         public static final Digest NEVER = new Digest(0, Duration.ZERO);
     }
 
-    /// Another receiver, told when this one could not be for so long.
+    /// A receiver that is notified once a notification has been pending for `after`.
     public record Fallback(String receiver, Duration after) {}
 
-    /// Another receiver, told of alerts that this one was told of and that nobody acknowledged for
-    /// so long.
+    /// A receiver that gets alerts which are still unacknowledged `after` their first notification.
     public record Escalation(String receiver, Duration after) {}
 }

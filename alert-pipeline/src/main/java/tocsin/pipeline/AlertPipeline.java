@@ -78,11 +78,11 @@ public final class AlertPipeline {
     private Calendar calendar;
     private final Views views;
 
-    /// What a pipeline stands on.
+    /// Dependencies.
     ///
-    /// @param senders runs sends, which block
-    /// @param ids gives ids of silences, UUIDs
-    /// @param chance spreads pauses between attempts
+    /// @param senders runs the blocking sends
+    /// @param ids generates silence IDs
+    /// @param chance the source of backoff jitter
     public record Parts(
             EventLoop loop,
             Executor senders,
@@ -200,7 +200,7 @@ public final class AlertPipeline {
 
     /// Begins to flush groups; called once the mesh has settled.
     public void open() {
-        new Belief(loop, alerts, this::isOwedAnywhere, duty, () -> config.resolveTimeout()).begin();
+        new AlertExpiryGrace(loop, alerts, this::needsResolution, duty, () -> config.resolveTimeout()).begin();
         duty.begin();
         dispatcher.open();
         var unfinished = new HashSet<>(notifications.unfinished());
@@ -288,7 +288,7 @@ public final class AlertPipeline {
         };
     }
 
-    /// First in line, so that a source mutes before its target is flushed.
+    /// Registered first, so that a source inhibits before its target is flushed.
     private AlertStore.Listener observer() {
         return new AlertStore.Listener() {
             @Override
@@ -311,7 +311,7 @@ public final class AlertPipeline {
         };
     }
 
-    private boolean isOwedAnywhere(Alert alert) {
+    private boolean needsResolution(Alert alert) {
         return config.route().match(alert.labels()).stream()
                 .anyMatch(route ->
                         notifications.isOwed(
@@ -320,8 +320,7 @@ public final class AlertPipeline {
                                 alert.fingerprint()));
     }
 
-    /// Takes alerts in; the answer completes when they are safe, with how many of them were left
-    /// out because they are over a limit.
+    /// Stores alerts. Completes once they are durable, with the number that a limit rejected.
     ///
     /// @param posted with `updatedAt` set to now
     public CompletableFuture<Integer> put(List<Alert> posted) {
@@ -337,28 +336,28 @@ public final class AlertPipeline {
         } else if (!fires && wasFiring) {
             recorder.add(Event.of(now, Event.Kind.RESOLVED, posted.labels(), "by its sender"));
         } else if (fires && known != null && !known.annotations().equals(posted.annotations())) {
-            recorder.add(Event.of(now, Event.Kind.UPDATED, posted.labels(), "other annotations"));
+            recorder.add(Event.of(now, Event.Kind.UPDATED, posted.labels(), "annotations changed"));
         }
     }
 
-    /// Why somebody was, or was not, paged about an alert; empty when it is not known. What the
-    /// history says of it is handed in, oldest first, for to look there may block.
+    /// Explains why an alert was or was not notified; empty for an unknown alert. The caller passes
+    /// its history, oldest first, because reading that can block.
     public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
         return new Explainer(loop, views, dispatcher, notifications, escalations, this::current)
                 .explain(alert, events);
     }
 
-    /// What can be seen of it all.
+    /// Read-only views for the API.
     public Views views() {
         return views;
     }
 
-    /// What alerts say, each once; may be used by any thread.
+    /// The pool of interned labels and annotations. Thread-safe.
     public AlertPool pool() {
         return pool;
     }
 
-    /// Who looks after what.
+    /// The acknowledgements.
     public Acknowledgements acks() {
         return acks;
     }
@@ -368,12 +367,12 @@ public final class AlertPipeline {
         return silences;
     }
 
-    /// What is on its way out.
+    /// Delivery and the outbox.
     public Notifications notifications() {
         return notifications;
     }
 
-    /// What happened.
+    /// The alert history.
     public History history() {
         return history;
     }
@@ -383,7 +382,7 @@ public final class AlertPipeline {
         return config;
     }
 
-    /// How long an alert is believed in when nobody says when it ends.
+    /// The lifetime of an alert that is posted without an end time.
     public Duration resolveTimeout() {
         return config.resolveTimeout();
     }

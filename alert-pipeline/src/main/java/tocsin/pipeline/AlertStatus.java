@@ -14,7 +14,7 @@ public record AlertStatus(
     public static final AlertStatus ACTIVE =
             new AlertStatus(State.ACTIVE, List.of(), List.of(), List.of());
 
-    /// Where an alert stands.
+    /// The state of an alert.
     public enum State {
         /// No mute stage has looked at it yet.
         UNPROCESSED("unprocessed"),
@@ -29,7 +29,7 @@ public record AlertStatus(
             this.word = word;
         }
 
-        /// The word of API and metrics.
+        /// The name in the API and metrics.
         public String word() {
             return word;
         }

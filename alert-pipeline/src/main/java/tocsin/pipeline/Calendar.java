@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// When routes may speak, by the named time intervals of the configuration.
+/// Applies the configured time intervals to routes.
 final class Calendar {
     private final Map<String, List<TimeInterval>> intervals;
 
@@ -23,7 +23,7 @@ final class Calendar {
         return intervals.getOrDefault(name, List.of()).stream().anyMatch(each -> each.contains(at));
     }
 
-    /// The intervals that a route waits for; empty when it may speak.
+    /// The route's active intervals, if it is outside all of them.
     List<String> inactive(Route route, Instant at) {
         List<String> active = route.activeTimeIntervals();
         return active.stream().anyMatch(name -> isWithin(name, at)) ? List.of() : active;
@@ -34,13 +34,13 @@ final class Calendar {
         return route.muteTimeIntervals().stream().filter(name -> isWithin(name, at)).toList();
     }
 
-    /// What keeps a route from speaking, as the API shows it.
+    /// The intervals that mute or deactivate a route, as the API shows them.
     List<String> mutedBy(Route route, Instant at) {
         List<String> inactive = inactive(route, at);
         return inactive.isEmpty() ? mute(route, at) : inactive;
     }
 
-    /// The same for people; empty when the route may speak.
+    /// The same as text; empty if the route is active.
     String why(Route route, Instant at) {
         List<String> inactive = inactive(route, at);
         if (!inactive.isEmpty()) {

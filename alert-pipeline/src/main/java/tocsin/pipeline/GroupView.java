@@ -7,9 +7,7 @@ import java.util.List;
 
 /// An aggregation group as the API shows it.
 ///
-/// @param key as integrations know it
-/// @param nextFlush when it is looked at next
-/// @param version counts its flushes, on all members together
+/// @param version the number of flushes, across all members
 public record GroupView(
         String key,
         String routeId,

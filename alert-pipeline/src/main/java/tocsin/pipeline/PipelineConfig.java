@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What an `alertmanager.yml` says, as valid objects; a reload replaces it whole.
+/// A validated `alertmanager.yml`. A reload replaces all of it.
 ///
-/// @param receivers in order of the file
-/// @param timeIntervals by name; a moment is within when any of the list contains it
-/// @param resolveTimeout how long an alert is believed in when nobody says when it ends
-/// @param outbox how receivers are spoken to; from `tocsin.yml`
+/// @param receivers in file order
+/// @param timeIntervals by name; an instant matches if any element contains it
+/// @param resolveTimeout the lifetime of an alert that is posted without an end time
+/// @param outbox the delivery policies from `tocsin.yml`
 public record PipelineConfig(
         Route route,
         List<Receiver> receivers,
@@ -34,7 +34,7 @@ public record PipelineConfig(
 
     /// Copies the collections and checks that every name used is defined.
     ///
-    /// @throws IllegalArgumentException in upstream's words
+    /// @throws IllegalArgumentException with Alertmanager's message
     public PipelineConfig {
         receivers = List.copyOf(receivers);
         inhibitRules = List.copyOf(inhibitRules);
@@ -42,7 +42,7 @@ public record PipelineConfig(
         check(route, receivers, timeIntervals.keySet());
     }
 
-    /// One that says nothing of how receivers are spoken to.
+    /// A configuration with default delivery policies.
     public PipelineConfig(
             Route route,
             List<Receiver> receivers,
@@ -60,7 +60,7 @@ public record PipelineConfig(
                 OutboxTerms.DEFAULT);
     }
 
-    /// The same with other terms.
+    /// A copy with other delivery policies.
     public PipelineConfig with(OutboxTerms terms) {
         return new PipelineConfig(
                 route, receivers, inhibitRules, timeIntervals, resolveTimeout, routeLabels, terms);

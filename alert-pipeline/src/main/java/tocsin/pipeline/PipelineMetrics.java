@@ -20,12 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/// The pipeline's instruments, under upstream's names. What has to be counted is counted when
-/// somebody asks, some alerts at a time, so that nothing waits for it; a loop that is too busy to
-/// answer within a second shows what it showed before.
+/// Pipeline metrics, with Alertmanager's names. Alerts are counted during a scrape, in batches so
+/// that the loop is not blocked. If the loop does not respond within a second, the previous counts
+/// are reported.
 final class PipelineMetrics {
-    private static final long PATIENCE_MILLIS = 1_000;
-    private static final int AT_ONCE = 1_000;
+    private static final long TIMEOUT_MILLIS = 1_000;
+    private static final int BATCH_SIZE = 1_000;
 
     private final EventLoop loop;
     private final Views views;
@@ -45,7 +45,7 @@ final class PipelineMetrics {
         this.views = views;
         GaugeWithCallback.builder()
                 .name("alertmanager_alerts")
-                .help("Alerts that have not ended, by state.")
+                .help("Firing alerts by state.")
                 .labelNames(byGroup ? new String[] {"state", "group_key"} : new String[] {"state"})
                 .callback(byGroup ? this::reportGroups : this::reportAlerts)
                 .register(registry);
@@ -99,8 +99,8 @@ final class PipelineMetrics {
     private int suppressed(List<Alert> firing)
             throws InterruptedException, ExecutionException, TimeoutException {
         int muted = 0;
-        for (int from = 0; from < firing.size(); from += AT_ONCE) {
-            List<Alert> batch = firing.subList(from, Math.min(firing.size(), from + AT_ONCE));
+        for (int from = 0; from < firing.size(); from += BATCH_SIZE) {
+            List<Alert> batch = firing.subList(from, Math.min(firing.size(), from + BATCH_SIZE));
             muted += ask(() -> views.muted(batch));
         }
         return muted;
@@ -140,7 +140,7 @@ final class PipelineMetrics {
 
     private <T> T ask(Supplier<T> question)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return loop.ask(question).get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        return loop.ask(question).get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     void configured(PipelineConfig config) {

@@ -5,18 +5,15 @@ import tocsin.cluster.ClusterTiming;
 
 import java.time.Duration;
 
-/// What the command line says of the pipeline; it stays for the life of the process. A limit of
-/// zero is none.
+/// The pipeline's flags, fixed for the life of the process. A limit of zero means none.
 ///
-/// @param retention how long silences stay visible after their end, and notification log entries
-/// @param keepResolved how long a resolved alert is remembered, so that its end can be told after
-///   all members were down; costs memory for each resolved alert
-/// @param startDelay from the start of the pipeline to its first flush
-/// @param peerStep how long each member waits for the one before it
-/// @param alerts when new ones are refused
-/// @param maxGroups aggregation groups; alerts for new ones beyond are not grouped, and counted
-/// @param maxSilences silences, expired ones not yet forgotten included
-/// @param maxSilenceBytes the size of one silence
+/// @param retention for expired silences and notification log entries
+/// @param keepResolved how long resolved alerts stay in memory, so that they can be notified after
+///   a full outage
+/// @param startDelay the time before the first flush
+/// @param peerStep the peer timeout
+/// @param maxGroups alerts that need a further group are counted and not grouped
+/// @param maxSilences includes expired silences within their retention
 public record PipelineSettings(
         Duration retention,
         Duration keepResolved,
@@ -56,7 +53,7 @@ public record PipelineSettings(
                 new MetricLabels(false, false));
     }
 
-    /// Upstream's defaults where it has them; a million alerts, as memory has an end.
+    /// Alertmanager's defaults, and a limit of one million alerts.
     public static PipelineSettings defaults() {
         return new PipelineSettings(
                 Duration.ofHours(120),

@@ -1,7 +1,7 @@
 package tocsin.pipeline;
 
-/// Which alerts are asked for: those that nothing mutes, and those that are muted by this or that.
-/// One that is muted by several must be asked for in all of them, as upstream has it.
+/// Selects alerts by state. As in Alertmanager, an alert that is muted in several ways matches only
+/// if all of them are selected.
 ///
 /// @param muted by a time interval
 public record StateFilter(boolean active, boolean silenced, boolean inhibited, boolean muted) {

@@ -28,12 +28,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// What can be seen of the pipeline. Confined to its loop.
+/// Read-only views of the pipeline. Confined to its loop.
 ///
-/// With a hundred thousand alerts a view of all takes long enough to hold up those that arrive. So
-/// the large questions come in two steps: first the immutable alerts, which cost a copy of
-/// references and can be sorted and filtered by whoever asks; then, a part at a time, what mutes
-/// them.
+/// Listing 100,000 alerts at once would delay ingestion, so large listings take two steps. The
+/// caller first gets the immutable alerts, to sort and filter off the loop, and then asks for their
+/// status in batches.
 public final class Views {
     private final EventLoop loop;
     private final Parts parts;
@@ -41,10 +40,10 @@ public final class Views {
     private final FingerprintMap<List<String>> receivers = new FingerprintMap<>();
     private final Map<List<String>, List<String>> equals = new HashMap<>();
 
-    /// What is looked at.
+    /// The state that is viewed.
     record Parts(AlertStore alerts, Silences silences, Dispatcher dispatcher) {}
 
-    /// What the configuration in force made.
+    /// The objects built from the current configuration.
     record Current(PipelineConfig config, Inhibitor inhibitor, Calendar calendar) {}
 
     /// A group, before it is known what mutes its alerts.
@@ -66,7 +65,7 @@ public final class Views {
         this.current = current;
     }
 
-    /// The alerts that have not ended.
+    /// The firing alerts.
     public List<Alert> firing() {
         Instant now = loop.now();
         var found = new ArrayList<Alert>(parts.alerts().size());
@@ -80,14 +79,14 @@ public final class Views {
         return found;
     }
 
-    /// All alerts, ended ones that are still remembered included.
+    /// All stored alerts, including resolved ones.
     public List<Alert> all() {
         var found = new ArrayList<Alert>(parts.alerts().size());
         parts.alerts().forEach(each -> found.add(each.alert()));
         return found;
     }
 
-    /// Those of these alerts that lead to one of these receivers.
+    /// Selects the alerts that are routed to one of these receivers.
     public List<Alert> receivedBy(List<Alert> alerts, Set<String> wanted) {
         var answers = new IdentityHashMap<List<String>, Boolean>();
         var found = new ArrayList<Alert>();
@@ -102,7 +101,7 @@ public final class Views {
         return found;
     }
 
-    /// Those of these alerts that are wanted, with what mutes them and who receives them.
+    /// Selects alerts by state, and adds their status and receivers.
     public List<AlertView> of(List<Alert> alerts, StateFilter wanted) {
         Instant now = loop.now();
         var views = new ArrayList<AlertView>(alerts.size());
@@ -115,7 +114,7 @@ public final class Views {
         return views;
     }
 
-    /// The alerts whose labels pass and that have not ended, in order of their fingerprints.
+    /// The matching firing alerts, sorted by fingerprint.
     public List<AlertView> alerts(Predicate<Labels> wanted) {
         return of(
                 firing().stream()
@@ -125,7 +124,7 @@ public final class Views {
                 StateFilter.ALL);
     }
 
-    /// One alert, ended ones included.
+    /// An alert, firing or resolved.
     public Optional<AlertView> alert(Fingerprint id) {
         return Optional.ofNullable(parts.alerts().get(id)).map(this::view);
     }
@@ -134,8 +133,7 @@ public final class Views {
         return of(List.of(alert), StateFilter.ALL).getFirst();
     }
 
-    /// Whom an alert's routes lead to: by its labels and the configuration, so it is found once and
-    /// most alerts share one list.
+    /// The receivers of an alert. The result is cached, and equal lists are shared.
     private List<String> receivers(Alert alert) {
         List<String> known = receivers.get(alert.labels().fingerprintBits());
         if (known != null) {
@@ -149,7 +147,7 @@ public final class Views {
         return shared;
     }
 
-    /// The configuration is another: what was found by the old one is forgotten.
+    /// Clears the caches after a reload.
     void reloaded() {
         receivers.clear();
         equals.clear();
@@ -159,7 +157,7 @@ public final class Views {
         receivers.remove(alert.labels().fingerprintBits());
     }
 
-    /// What mutes an alert; null when it is not wanted. Nothing is asked that does not matter.
+    /// The status of an alert, or null as soon as the filter excludes it.
     private @Nullable AlertStatus status(
             Alert alert, List<String> mutedBy, StateFilter wanted, Instant now) {
         if (!mutedBy.isEmpty() && !wanted.muted()) {
@@ -178,7 +176,7 @@ public final class Views {
         return AlertStatus.of(silencedBy, source.map(List::of).orElse(List.of()), mutedBy);
     }
 
-    /// The groups whose receivers pass.
+    /// The groups of the matching receivers.
     public List<GroupStand> groups(Predicate<Receiver> wanted) {
         Instant now = loop.now();
         Current rules = current.get();
@@ -219,7 +217,7 @@ public final class Views {
                 group.state().version());
     }
 
-    /// The groups whose receivers pass, with those of their alerts that pass and have not ended.
+    /// The groups of the matching receivers, with their matching firing alerts.
     public List<GroupView> groups(Predicate<Labels> wanted, Predicate<Receiver> wantedReceivers) {
         Instant now = loop.now();
         List<GroupStand> stands = groups(wantedReceivers);
@@ -259,7 +257,7 @@ public final class Views {
         return List.copyOf(all);
     }
 
-    /// How many of these something mutes.
+    /// The number of these alerts that are silenced or inhibited.
     int muted(List<Alert> alerts) {
         Instant now = loop.now();
         Inhibitor inhibitor = current.get().inhibitor();

@@ -1,5 +1,4 @@
-/// The pipeline as one thing: its configuration, its front door and what it shows of itself. Start
-/// at `AlertPipeline`.
+/// The assembled pipeline, with its configuration and views. Start at `AlertPipeline`.
 @NullMarked
 package tocsin.pipeline;
 

@@ -40,7 +40,7 @@ public final class Route {
 
     /// Makes the tree of a root as written.
     ///
-    /// @throws IllegalArgumentException in upstream's words, when it cannot be a tree
+    /// @throws IllegalArgumentException with Alertmanager's message, when it cannot be a tree
     public static Route tree(RouteSpec root) {
         checkRoot(root);
         return new Route(root, Optional.empty(), 0, new HashMap<>());
@@ -200,7 +200,7 @@ public final class Route {
         return groupInterval;
     }
 
-    /// After how long the same is said again.
+    /// The time after which an unchanged notification is repeated.
     public Duration repeatInterval() {
         return repeatInterval;
     }

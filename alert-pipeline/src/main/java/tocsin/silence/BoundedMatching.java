@@ -9,21 +9,21 @@ import tocsin.labels.Matcher;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Says which alerts a silence is about, within bounds: a long expression and a long label could
-/// keep the loop, and with it all pages, for a minute. A silence of which that cannot be said soon
-/// does not mute the alert, and is logged once until it is changed. Confined to one loop.
+/// Matches silences against alerts with a work limit, because a long expression and a long label
+/// could block the loop for a minute. Over the limit the silence does not apply, and this is logged
+/// once. Confined to one loop.
 final class BoundedMatching {
     private static final Logger LOG = LoggerFactory.getLogger(BoundedMatching.class);
 
-    /// A second or so at the worst. Lists of hosts, which are long and quickly told apart, pass.
-    private static final long MOST_STEPS = 1L << 25;
+    /// About one second at worst. Long lists of hosts stay below it.
+    private static final long MAX_STEPS = 1L << 25;
 
     private final Set<String> logged = new HashSet<>();
 
     boolean matches(Silence silence, Labels alert) {
         for (Matcher matcher : silence.matchers()) {
             String value = alert.get(matcher.name());
-            if (matcher.mostSteps(value) > MOST_STEPS) {
+            if (matcher.mostSteps(value) > MAX_STEPS) {
                 warn(silence, matcher, alert);
                 return false;
             }
@@ -46,7 +46,7 @@ final class BoundedMatching {
         }
     }
 
-    /// Forgets a silence that is gone, or another one now.
+    /// Resets the warning of a changed or removed silence.
     void changed(String id) {
         logged.remove(id);
     }

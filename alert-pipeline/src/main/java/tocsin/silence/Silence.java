@@ -6,11 +6,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// A person's word that alerts with certain labels shall be quiet for a while.
+/// Mutes matching alerts for a time.
 ///
 /// @param matchers all must match
-/// @param updatedAt when a member last changed it
-/// @param expired set once somebody ended it early; it then stays ended, whatever clocks say
+/// @param expired whether it was expired early; it then stays expired regardless of clocks
 public record Silence(
         String id,
         List<Matcher> matchers,
@@ -28,16 +27,16 @@ public record Silence(
         annotations = Map.copyOf(annotations);
     }
 
-    /// Where a silence stands.
+    /// The state of a silence.
     public enum State {
         /// It has not begun.
         PENDING,
         /// It mutes.
         ACTIVE,
-        /// It is over.
+        /// It has ended.
         EXPIRED;
 
-        /// The word of API and metrics.
+        /// The name in the API and metrics.
         public String word() {
             return switch (this) {
                 case PENDING -> "pending";
@@ -47,7 +46,7 @@ public record Silence(
         }
     }
 
-    /// Where it stands at a moment; at its end it is over.
+    /// The state at an instant. The end time is exclusive.
     public State state(Instant at) {
         if (expired || !at.isBefore(endsAt)) {
             return State.EXPIRED;

@@ -1,14 +1,13 @@
 package tocsin.silence;
 
-/// What became of a request for a silence.
+/// The result of a request to create or update a silence.
 public sealed interface SilenceAnswer {
-    /// It is kept, under this id: the one asked for if it could be changed in place, else a new
-    /// one.
+    /// Stored under this ID, which is new unless the silence could be updated in place.
     record Stored(String id) implements SilenceAnswer {}
 
-    /// There is none of the id asked for.
+    /// No silence has the requested ID.
     record Unknown() implements SilenceAnswer {}
 
-    /// It cannot be; the text says why, in upstream's words.
+    /// The request is invalid. The reason has Alertmanager's wording.
     record Invalid(String reason) implements SilenceAnswer {}
 }

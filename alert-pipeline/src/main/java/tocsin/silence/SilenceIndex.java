@@ -14,42 +14,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Finds the silences that may be about an alert without looking at all of them. Most name a label
-/// and its value, or a few values, and stand under these; the others are always looked at. Confined
-/// to one loop.
+/// Finds the silences that may match an alert. Those that require one of a few values of a label
+/// are indexed by them; the rest are always candidates. Confined to one loop.
 final class SilenceIndex {
-    private static final int MOST_VALUES = 16;
+    private static final int MAX_VALUES = 16;
 
     private final Map<String, Placed> byId = new HashMap<>();
     private final Map<String, Map<String, Map<String, Placed>>> byLabel = new HashMap<>();
     private final Map<String, Placed> others = new LinkedHashMap<>();
 
-    /// A silence in the order of changes.
+    /// A silence with the sequence number of its last change.
     ///
-    /// @param under the matcher under whose values it stands, if there is one
-    private record Placed(String id, long place, @Nullable Matcher under) {}
+    /// @param under the matcher that indexes it, if any
+    private record Placed(String id, long sequence, @Nullable Matcher under) {}
 
     boolean isEmpty() {
         return byId.isEmpty();
     }
 
-    /// Adds a silence at a place behind all others.
-    void put(Silence silence, long place) {
-        var placed = new Placed(silence.id(), place, under(silence));
+    /// Adds a silence. The sequence number must be the highest so far.
+    void put(Silence silence, long sequence) {
+        var placed = new Placed(silence.id(), sequence, under(silence));
         byId.put(silence.id(), placed);
-        shelves(placed).forEach(shelf -> shelf.put(placed.id(), placed));
+        buckets(placed).forEach(bucket -> bucket.put(placed.id(), placed));
     }
 
-    /// The matcher of the fewest values, and of these the one whose shelf is the emptiest.
+    /// The matcher with the fewest values; ties go to the smallest buckets.
     private @Nullable Matcher under(Silence silence) {
         Matcher best = null;
         int load = Integer.MAX_VALUE;
         for (Matcher matcher : silence.matchers()) {
             Set<String> values = matcher.onlyValues();
-            if (values.isEmpty() || values.size() > MOST_VALUES || values.contains("")) {
+            if (values.isEmpty() || values.size() > MAX_VALUES || values.contains("")) {
                 continue;
             }
-            int there = values.stream().mapToInt(value -> shelf(matcher.name(), value)).sum();
+            int there = values.stream().mapToInt(value -> bucket(matcher.name(), value)).sum();
             int cost = values.size() * 1_000 + Math.min(there, 999);
             if (cost < load) {
                 load = cost;
@@ -59,11 +58,11 @@ final class SilenceIndex {
         return best;
     }
 
-    private int shelf(String name, String value) {
+    private int bucket(String name, String value) {
         return byLabel.getOrDefault(name, Map.of()).getOrDefault(value, Map.of()).size();
     }
 
-    private Collection<Map<String, Placed>> shelves(Placed placed) {
+    private Collection<Map<String, Placed>> buckets(Placed placed) {
         Matcher under = placed.under();
         if (under == null) {
             return List.of(others);
@@ -80,7 +79,7 @@ final class SilenceIndex {
         if (placed == null) {
             return;
         }
-        shelves(placed).forEach(shelf -> shelf.remove(id));
+        buckets(placed).forEach(bucket -> bucket.remove(id));
         Matcher under = placed.under();
         if (under != null) {
             tidy(under);
@@ -99,23 +98,23 @@ final class SilenceIndex {
         }
     }
 
-    /// Those changed behind a place that may be about an alert, in order of change.
-    List<String> since(long place, Labels alert) {
+    /// The candidates for an alert that changed after a sequence number, in order.
+    List<String> since(long sequence, Labels alert) {
         var found = new ArrayList<Placed>(0);
-        add(others, place, found);
+        add(others, sequence, found);
         byLabel.forEach((name, values) -> {
-            Map<String, Placed> shelf = values.get(alert.get(name));
-            if (shelf != null) {
-                add(shelf, place, found);
+            Map<String, Placed> bucket = values.get(alert.get(name));
+            if (bucket != null) {
+                add(bucket, sequence, found);
             }
         });
-        found.sort(Comparator.comparingLong(Placed::place));
+        found.sort(Comparator.comparingLong(Placed::sequence));
         return found.stream().map(Placed::id).toList();
     }
 
-    private static void add(Map<String, Placed> shelf, long place, List<Placed> into) {
-        for (Placed placed : shelf.values()) {
-            if (placed.place() > place) {
+    private static void add(Map<String, Placed> bucket, long sequence, List<Placed> into) {
+        for (Placed placed : bucket.values()) {
+            if (placed.sequence() > sequence) {
                 into.add(placed);
             }
         }

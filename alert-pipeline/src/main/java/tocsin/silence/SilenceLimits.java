@@ -2,7 +2,9 @@ package tocsin.silence;
 
 import java.time.Duration;
 
-/// How many silences there may be, ended ones that are still shown included, how large one may be
-/// in bytes as kept, and for how long it is shown after its end. Zero is no limit of the first two,
-/// but for what a log takes (4 MiB).
+/// Limits on silences. Zero means no limit, but a silence never exceeds 4 MiB.
+///
+/// @param silences includes expired silences that are still shown
+/// @param bytes the encoded size of one silence
+/// @param shownFor how long an expired silence is shown
 public record SilenceLimits(int silences, int bytes, Duration shownFor) {}

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A silence as somebody asks for it.
+/// A request to create or update a silence.
 ///
-/// @param id of the silence to change; empty for a new one
+/// @param id empty for a new silence
 /// @param startsAt empty for now
 public record SilenceRequest(
         Optional<String> id,

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a silence must be, in upstream's words.
+/// Validates silences, with Alertmanager's messages.
 final class SilenceRules {
     private SilenceRules() {}
 
@@ -34,15 +34,15 @@ final class SilenceRules {
                                 .formatted(i, name));
             }
         }
-        if (matchers.stream().allMatch(SilenceRules::takesAbsence)) {
+        if (matchers.stream().allMatch(SilenceRules::matchesEmpty)) {
             return Optional.of(
                     "matcher set 0: at least one matcher must not match the empty string");
         }
         return Optional.empty();
     }
 
-    /// Negative matchers count as ones that want something, as upstream has it.
-    private static boolean takesAbsence(Matcher matcher) {
+    /// As in Alertmanager, a negative matcher never counts as matching the empty string.
+    private static boolean matchesEmpty(Matcher matcher) {
         return (matcher.type() == MatchType.EQUAL || matcher.type() == MatchType.MATCHES)
                 && matcher.matches("");
     }

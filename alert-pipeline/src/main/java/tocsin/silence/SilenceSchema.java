@@ -14,9 +14,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The replicated map `silences`. The newest write wins, except that an early end is one-way: it
-/// beats an extension made at the same time elsewhere, for a page too many is better than one that
-/// somebody believes to have turned on again and that stays away.
+/// The replicated map `silences`. The newest write wins, but an early expiry beats a concurrent
+/// extension: an extra page is better than an alert that stays muted unnoticed.
 public final class SilenceSchema implements MapSchema<String, Silence> {
     private static final int VERSION = 1;
 
@@ -66,7 +65,7 @@ public final class SilenceSchema implements MapSchema<String, Silence> {
         return new Versioned<>(newest.value().endedAt(end), newest.stamp());
     }
 
-    /// The earliest of the ends that somebody set; at least one is.
+    /// The earliest end among the silences that were expired early; at least one was.
     private static Instant earliestEnd(Silence a, Silence b) {
         if (!a.expired()) {
             return b.endsAt();

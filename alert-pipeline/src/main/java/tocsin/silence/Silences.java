@@ -19,17 +19,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// All silences, and which of them mute an alert. Confined to the loop of its map.
+/// Stores silences and finds those that mute an alert. Confined to the loop of its map.
 ///
-/// For each alert seen, the silences that match its labels are remembered together with how far in
-/// the order of changes they were looked at; asking again costs the changes since that may be about
-/// it. A change gives a silence a new place in that order, so that an extension which arrives late
-/// is looked at again.
+/// Each alert's matches are cached with the sequence number of the last change checked, so a query
+/// checks only newer changes. Every change gets a new number, so a late extension is checked again.
 public final class Silences {
-    /// No log and no peer takes what is much larger.
-    private static final int MOST_BYTES = 4 << 20;
+    /// The log and peers reject much larger entries.
+    private static final int MAX_BYTES = 4 << 20;
 
-    /// By how much a question may be older than the one before it while the clock goes right.
+    /// A larger backward step between queries means that the clock was corrected.
     private static final Duration OLDER = Duration.ofMinutes(1);
 
     private final ReplicatedMap<String, Silence> map;
@@ -38,12 +36,12 @@ public final class Silences {
     private final SilenceLimits limits;
     private final SilenceIndex index = new SilenceIndex();
     private final BoundedMatching matching = new BoundedMatching();
-    private FingerprintMap<Looked> looked = new FingerprintMap<>();
+    private FingerprintMap<CachedMatches> cache = new FingerprintMap<>();
     private final List<Runnable> listeners = new ArrayList<>();
     private long lastPlace;
     private Instant latest = Instant.MIN;
 
-    private static final class Looked {
+    private static final class CachedMatches {
         private long upTo;
         private List<String> matching = List.of();
     }
@@ -71,7 +69,7 @@ public final class Silences {
         listeners.forEach(Runnable::run);
     }
 
-    /// Adds someone to be told when any silence changed.
+    /// Adds a listener for changes to any silence.
     public void listen(Runnable listener) {
         listeners.add(listener);
     }
@@ -82,31 +80,31 @@ public final class Silences {
             return List.of();
         }
         noteTime(now);
-        Looked memory = looked.get(alert.fingerprintBits());
+        CachedMatches memory = cache.get(alert.fingerprintBits());
         if (memory == null) {
-            memory = new Looked();
-            looked.put(alert.fingerprintBits(), memory);
+            memory = new CachedMatches();
+            cache.put(alert.fingerprintBits(), memory);
         }
         if (memory.upTo == lastPlace && memory.matching.isEmpty()) {
             return memory.matching;
         }
-        look(memory, alert, now);
+        refresh(memory, alert, now);
         return memory.matching.isEmpty()
                 ? List.of()
                 : memory.matching.stream().filter(id -> isActive(id, now)).toList();
     }
 
-    /// Silences that are over are not remembered; when the clock was ahead, they are not over.
+    /// Clears the cache when the clock steps back, because expired silences may be active again.
     private void noteTime(Instant now) {
         if (now.isAfter(latest)) {
             latest = now;
         } else if (now.isBefore(latest.minus(OLDER))) {
-            looked = new FingerprintMap<>();
+            cache = new FingerprintMap<>();
             latest = now;
         }
     }
 
-    private void look(Looked memory, Labels alert, Instant now) {
+    private void refresh(CachedMatches memory, Labels alert, Instant now) {
         boolean someAreOver =
                 memory.matching.stream()
                         .anyMatch(id -> map.get(id).filter(each -> !isOver(each, now)).isEmpty());
@@ -134,12 +132,12 @@ public final class Silences {
         return map.get(id).filter(s -> s.state(now) == Silence.State.ACTIVE).isPresent();
     }
 
-    /// Forgets what was remembered of an alert that is gone.
+    /// Removes an alert from the cache.
     public void forget(Fingerprint alert) {
-        looked.remove(alert.bits());
+        cache.remove(alert.bits());
     }
 
-    /// Makes or changes a silence, as upstream's `Set` does. The answer comes when it is safe.
+    /// Creates or updates a silence by Alertmanager's rules. Completes when the write is durable.
     public CompletionStage<SilenceAnswer> put(SilenceRequest wanted) {
         Instant now = loop.now();
         Instant start = wanted.startsAt().orElse(now);
@@ -185,7 +183,7 @@ public final class Silences {
 
     private Optional<String> tooLarge(Silence silence) {
         int size = SilenceSchema.size(silence);
-        int most = limits.bytes() > 0 ? Math.min(limits.bytes(), MOST_BYTES) : MOST_BYTES;
+        int most = limits.bytes() > 0 ? Math.min(limits.bytes(), MAX_BYTES) : MAX_BYTES;
         return size <= most
                 ? Optional.empty()
                 : Optional.of(
@@ -207,8 +205,7 @@ public final class Silences {
                 false);
     }
 
-    /// Ends a silence now. The answer says whether there is one of this id; one that has ended
-    /// stays as it is.
+    /// Expires a silence unless it has ended. Completes with whether the ID exists.
     public CompletionStage<Boolean> expire(String id) {
         Optional<Silence> known = get(id);
         if (known.isEmpty()) {
@@ -221,7 +218,7 @@ public final class Silences {
         return map.put(id, known.get().updated(now).endedAt(now)).thenApply(_ -> true);
     }
 
-    /// Whether people still see a silence; members remember it longer.
+    /// Whether the API still shows a silence. The map keeps it longer.
     private boolean isShown(Silence silence, Instant now) {
         return silence.endsAt().plus(limits.shownFor()).isAfter(now);
     }
@@ -231,7 +228,7 @@ public final class Silences {
         return map.get(id).filter(silence -> isShown(silence, loop.now()));
     }
 
-    /// All, those that were over lately included, by id.
+    /// All silences, including recently expired ones, sorted by ID.
     public List<Silence> all() {
         Instant now = loop.now();
         var all = new ArrayList<Silence>(map.size());

@@ -1,4 +1,4 @@
-/// What people muted, by matchers and for a time.
+/// Silences.
 @NullMarked
 package tocsin.silence;
 

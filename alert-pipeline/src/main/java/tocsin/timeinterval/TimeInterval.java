@@ -8,15 +8,14 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 
-/// A stretch of the calendar. A moment is within when every field that is given has an element that
-/// holds it; a field that is not given always does, one given as an empty list never.
+/// A recurring time interval. An instant matches if every given field has a range that contains it.
+/// An absent field always matches, and an empty list never does.
 ///
-/// Everything is judged by the clock on the wall at `location`: on a day with a change to or from
-/// summer time, an hour is missing or there twice, as on the wall.
+/// Fields use local time at `location`, so daylight saving time skips or repeats an hour.
 ///
-/// @param times minutes since midnight, the end not included
+/// @param times minutes since midnight; the end is exclusive
 /// @param weekdays Sunday is 0
-/// @param daysOfMonth negative days count from the month's end: -1 is its last
+/// @param daysOfMonth negative days count from the end: -1 is the last
 /// @param months January is 1
 public record TimeInterval(
         Optional<List<Range>> times,
@@ -45,7 +44,7 @@ public record TimeInterval(
         years = years.map(List::copyOf);
     }
 
-    /// Whether a moment is within.
+    /// Whether the interval contains an instant.
     public boolean contains(Instant at) {
         ZonedDateTime wall = at.atZone(location);
         return within(years, wall.getYear())

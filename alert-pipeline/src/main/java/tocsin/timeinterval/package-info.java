@@ -1,4 +1,4 @@
-/// When a route may speak: named stretches of the calendar.
+/// Time intervals that mute or activate routes.
 @NullMarked
 package tocsin.timeinterval;
 

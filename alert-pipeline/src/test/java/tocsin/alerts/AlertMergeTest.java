@@ -38,32 +38,31 @@ class AlertMergeTest {
     }
 
     @Test
-    void theLaterAccountOfOneAlertStands() {
+    void theNewerVersionWins() {
         assertThat(isOver(fires(START, START), ended(END))).isTrue();
         assertThat(isOver(ended(END), fires(START, END.plusSeconds(20)))).isFalse();
     }
 
     @Test
-    void anEndStandsAgainstAMemberWhoseClockIsALittleAhead() {
+    void aResolutionWinsAgainstASlightlyFastClock() {
         assertThat(isOver(ended(END), fires(START, END.plusSeconds(3)))).isTrue();
     }
 
-    /// Who is behind hears of an end that is still to come, and knows better once its time has
-    /// come.
+    /// To a slow clock the end time is in the future at first.
     @Test
-    void anEndHeardElsewhereStandsThoughTheClockHereIsBehind() {
+    void aPeersResolutionWinsWhenTheLocalClockIsSlow() {
         Alert last = fires(START, END.minusSeconds(3));
         Alert merged = AlertMerge.of(List.of(last, ended(END.plusSeconds(3))), START);
         assertThat(merged.endsAt()).isEqualTo(END);
     }
 
     @Test
-    void whatFiresAnewAfterItsEndFires() {
+    void aNewOccurrenceWinsAgainstAResolution() {
         assertThat(isOver(ended(END), fires(END.plusSeconds(1), END.plusSeconds(1)))).isFalse();
     }
 
     @Test
-    void whoHearsItFireAfterItsEndKnowsBetter() {
+    void anAlertPostedAfterItsResolutionFires() {
         Alert again = AlertMerge.after(ended(END), fires(START, END.plusSeconds(3)), NOW);
         assertThat(isOver(ended(END), again)).isFalse();
     }

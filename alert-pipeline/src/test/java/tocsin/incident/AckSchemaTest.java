@@ -19,7 +19,7 @@ final class AckSchemaTest {
 
     private final AckSchema schema = new AckSchema(Duration.ofDays(5));
 
-    /// Few different ones, so that all kinds of ties come up.
+    /// Few distinct values, so that all kinds of ties occur.
     private static Versioned<Acknowledgement> ack(int choice) {
         var value =
                 new Acknowledgement(
@@ -34,7 +34,7 @@ final class AckSchemaTest {
     }
 
     @Property(seed = "1")
-    void theOrderInWhichWordsArriveDoesNotMatter(
+    void mergeOrderDoesNotMatter(
             @ForAll @IntRange(max = 127) int a,
             @ForAll @IntRange(max = 127) int b,
             @ForAll @IntRange(max = 127) int c) {
@@ -48,7 +48,7 @@ final class AckSchemaTest {
     }
 
     @Property(seed = "1")
-    void whatIsWrittenIsRead(@ForAll @IntRange(max = 127) int choice) {
+    void encodingRoundTrips(@ForAll @IntRange(max = 127) int choice) {
         Acknowledgement value = ack(choice).value();
         assertThat(schema.values().decode(schema.values().encode(value))).isEqualTo(value);
         var alert = new Fingerprint(choice * 0x9e3779b97f4a7c15L);

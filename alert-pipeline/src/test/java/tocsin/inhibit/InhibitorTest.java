@@ -53,7 +53,7 @@ final class InhibitorTest {
     }
 
     @Test
-    void whatMatchesBothSidesIsMutedOnlyByWhatMatchesTheSourceSideAlone() {
+    void anAlertMatchingBothSidesIsInhibitedOnlyByAPureSource() {
         Tracked source = alert("alertname", "A", "severity", "critical", "cluster", "x");
         Tracked other = alert("alertname", "B", "severity", "critical", "cluster", "x");
         inhibitor.observe(source, NOW);
@@ -70,7 +70,7 @@ final class InhibitorTest {
     }
 
     @Test
-    void aSourceWhoseTimeHasRunOutMutesNothing() {
+    void anExpiredSourceInhibitsNothing() {
         inhibitor.observe(
                 alert(Duration.ofSeconds(1), "alertname", "A", "severity", "critical"), NOW);
         Labels target = Labels.of("alertname", "C");

@@ -27,7 +27,7 @@ class SharedEntryTest {
         return new LogEntry(at, firing, resolved, Set.of(), Map.of(), at.plusSeconds(3600));
     }
 
-    /// The same after the group let go of all ends.
+    /// The entry after all its alerts resolved while muted.
     private static LogEntry letGo(LogEntry word) {
         return word.saying(word.firing(), word.firing());
     }
@@ -37,14 +37,14 @@ class SharedEntryTest {
         return new Versioned<>(entry, Stamp.of(millis, 0, member));
     }
 
-    /// What a member holds after it has written on top of what it held.
+    /// A member's value after it has replaced the previous one.
     private static Versioned<SharedEntry> next(
             Versioned<SharedEntry> held, LogEntry word, String member) {
         return SCHEMA.merge(held, written(SharedEntry.after(held, word), member));
     }
 
     @Test
-    void aWordTakesThePlaceOfWhatItsWriterKnew() {
+    void aWriteReplacesTheVersionsItsWriterKnew() {
         var first = written(SharedEntry.first(word(1, Set.of(X), Set.of())), "a");
         var second = next(first, word(2, Set.of(Y), Set.of()), "b");
         assertThat(second.value().together().firing()).containsExactly(Y);
@@ -52,7 +52,7 @@ class SharedEntryTest {
     }
 
     @Test
-    void whatBothSidesOfADivisionSaidToFireFires() {
+    void firingAlertsOfBothSidesOfAPartitionAreKept() {
         var common = written(SharedEntry.first(word(1, Set.of(), Set.of(X))), "a");
         var left = next(common, word(10, Set.of(X), Set.of()), "a");
         var right = next(common, word(20, Set.of(Y), Set.of()), "b");
@@ -64,7 +64,7 @@ class SharedEntryTest {
     }
 
     @Test
-    void anEndStandsOnlyIfItIsClearlyTheLaterWord() {
+    void aConcurrentResolutionWinsOnlyIfClearlyLater() {
         var common = written(SharedEntry.first(word(1, Set.of(X), Set.of())), "a");
         var ended = next(common, word(20, Set.of(), Set.of(X)), "a");
         var before = next(common, word(10, Set.of(X), Set.of()), "b");
@@ -74,7 +74,7 @@ class SharedEntryTest {
     }
 
     @Test
-    void anEndThatWasLetGoIsAwaitedOnlyIfSomebodySaysOtherwise() {
+    void aMutedResolutionIsOutstandingOnlyIfAConcurrentVersionNeedsIt() {
         LogEntry told = word(1, Set.of(X), Set.of());
         var common = written(SharedEntry.first(told), "a");
         var left = next(common, letGo(word(2, Set.of(X), Set.of())), "a");
@@ -83,12 +83,12 @@ class SharedEntryTest {
         assertThat(both.firing()).containsExactly(X);
         assertThat(both.standing()).isEmpty();
         assertThat(both.awaited()).isEmpty();
-        var anew = next(common, word(3, Set.of(X), Set.of()), "b");
-        assertThat(SCHEMA.merge(left, anew).value().together().standing()).containsExactly(X);
+        var refired = next(common, word(3, Set.of(X), Set.of()), "b");
+        assertThat(SCHEMA.merge(left, refired).value().together().standing()).containsExactly(X);
     }
 
     @Test
-    void inWhateverOrderMembersHearOfEachOtherTheyComeToTheSame() {
+    void membersConvergeInAnyMergeOrder() {
         for (long seed = 0; seed < 500; seed++) {
             var chance = new SplittableRandom(seed);
             List<Versioned<SharedEntry>> seen = history(chance);
@@ -106,7 +106,7 @@ class SharedEntryTest {
         }
     }
 
-    /// All that three members ever held, who write, and hear of each other now and then.
+    /// Every value held by three members that write and merge at random.
     private static List<Versioned<SharedEntry>> history(SplittableRandom chance) {
         var begin = written(SharedEntry.first(word(0, Set.of(X), Set.of())), "a");
         var held = new ArrayList<>(List.of(begin, begin, begin));
@@ -130,7 +130,7 @@ class SharedEntryTest {
     }
 
     @Test
-    void itIsReadAsItWasWritten() {
+    void encodingRoundTrips() {
         var chance = new SplittableRandom(1);
         for (Versioned<SharedEntry> each : history(chance)) {
             byte[] bytes = SCHEMA.values().encode(each.value());

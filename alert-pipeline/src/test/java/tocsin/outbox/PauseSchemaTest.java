@@ -13,7 +13,7 @@ final class PauseSchemaTest {
     private final PauseSchema schema = new PauseSchema();
 
     @Test
-    void whatIsWrittenIsRead() {
+    void encodingRoundTrips() {
         var place = new Place("pager", "webhook", 3);
         var pause = new Pause(NOW, NOW.plusSeconds(17), true);
         assertThat(schema.keys().decode(schema.keys().encode(place))).isEqualTo(place);

@@ -22,21 +22,21 @@ final class AlertPipelineTest {
     private final World world = new World();
 
     @Test
-    void aGroupWaitsGathersAndIsToldOnceWithEverythingInIt() {
+    void aGroupIsSentOnceAfterGroupWait() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(4);
         a.post(world.firing("Down", "2"));
         world.advance(5);
-        assertThat(world.told).isEmpty();
+        assertThat(world.sent).isEmpty();
         world.advance(1);
-        assertThat(world.told).containsExactly("10s pager, first notification: +1 +2");
+        assertThat(world.sent).containsExactly("10s pager, first notification: +1 +2");
         world.advance(100);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
     }
 
     @Test
-    void whatIsNewIsToldAtTheNextIntervalAndWhatIsOldAtTheRepeat() {
+    void changesFollowGroupIntervalAndRepeatsFollowRepeatInterval() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(15);
@@ -46,7 +46,7 @@ final class AlertPipelineTest {
             a.post(world.firing("Down", "1"), world.firing("Down", "2"));
             world.advance(30);
         }
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1",
                         "40s pager, new alerts added: +1 +2",
@@ -54,7 +54,7 @@ final class AlertPipelineTest {
     }
 
     @Test
-    void anEndIsToldAndTheNextBeginningIsAFirst() {
+    void anAlertAfterAResolutionIsAFirstNotification() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"), world.firing("Down", "2"));
         world.advance(15);
@@ -64,7 +64,7 @@ final class AlertPipelineTest {
         world.advance(60);
         a.post(world.firing("Down", "1"));
         world.advance(11);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1 +2",
                         "40s pager, some alerts resolved: -1 +2",
@@ -74,11 +74,11 @@ final class AlertPipelineTest {
     }
 
     @Test
-    void anAlertThatIsNotHeardOfAgainEndsByItself() {
+    void anAlertExpiresWithoutARefresh() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(400);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1",
                         "160s pager, repeat interval elapsed: +1",
@@ -93,7 +93,7 @@ final class AlertPipelineTest {
         world.advance(20);
         a.pipeline.silences().expire(id);
         world.advance(30);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "11s pager, first notification: +2", "41s pager, new alerts added: +1 +2");
     }
@@ -110,12 +110,12 @@ final class AlertPipelineTest {
         a.post(world.firing("High", "1", "severity", "warn"));
         a.post(world.firing("Down", "1", "severity", "page"));
         world.advance(12);
-        assertThat(world.told).containsExactly("10s pager, first notification: +1");
+        assertThat(world.sent).containsExactly("10s pager, first notification: +1");
         assertThat(a.pipeline.views().alerts(labels -> labels.get("severity").equals("warn")))
                 .allMatch(view -> view.status().inhibitedBy().size() == 1);
         a.post(world.resolved("Down", "1", "severity", "page"));
         world.advance(30);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactlyInAnyOrder(
                         "10s pager, first notification: +1",
                         "40s pager, all alerts resolved: -1",
@@ -130,13 +130,13 @@ final class AlertPipelineTest {
         world.advance(11);
         world.answer = _ -> new Delivery.Refused(Reason.CLIENT_ERROR, "400");
         world.advance(3);
-        int tries = world.told.size();
+        int tries = world.sent.size();
         assertThat(tries).isGreaterThanOrEqualTo(3);
         world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
         world.advance(20);
-        assertThat(world.told).hasSize(tries);
+        assertThat(world.sent).hasSize(tries);
         world.advance(10);
-        assertThat(world.told.getLast()).isEqualTo("40s pager, first notification: +1");
+        assertThat(world.sent.getLast()).isEqualTo("40s pager, first notification: +1");
         assertThat(
                         a.pipeline.history().find(_ -> true, 100).stream()
                                 .map(event -> event.kind().word())
@@ -153,7 +153,7 @@ final class AlertPipelineTest {
         world.advance(30);
         a.pipeline.use(world.config(World.groupedByName()));
         world.advance(60);
-        assertThat(world.told).containsExactly("10s pager, first notification: +1");
+        assertThat(world.sent).containsExactly("10s pager, first notification: +1");
     }
 
     private PipelineConfig timings(int wait, int interval) {
@@ -174,20 +174,20 @@ final class AlertPipelineTest {
         world.advance(1);
         b.pipeline.use(timings(10, 600));
         world.advance(19);
-        assertThat(world.told).containsExactly("30s pager, first notification: +1");
+        assertThat(world.sent).containsExactly("30s pager, first notification: +1");
         b.post(world.firing("Down", "2"));
         world.advance(20);
         b.pipeline.use(timings(10, 5));
         world.advance(1);
         a.pipeline.use(timings(10, 5));
         world.advance(19);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "30s pager, first notification: +1", "65s pager, new alerts added: +1 +2");
     }
 
     @Test
-    void aSilencedEndIsToldWhereAnIncidentWouldStayOpen() {
+    void aSilencedResolutionClosesAnIncident() {
         world.closesIncidents = true;
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
@@ -195,7 +195,7 @@ final class AlertPipelineTest {
         a.silence(Duration.ofHours(1), Matcher.equal("instance", "1"));
         a.post(world.resolved("Down", "1"));
         world.advance(60);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1", "40s pager, all alerts resolved: -1");
     }
@@ -213,11 +213,11 @@ final class AlertPipelineTest {
         }
         a.post(world.resolved("Down", "1"));
         world.advance(60);
-        assertThat(world.told).hasSize(2).last().asString().endsWith("all alerts resolved: -1");
+        assertThat(world.sent).hasSize(2).last().asString().endsWith("all alerts resolved: -1");
     }
 
     @Test
-    void thatASilencedEndIsToldIsSaidBeforeAndAfter() {
+    void explainAndHistoryReportASilencedResolution() {
         world.closesIncidents = true;
         var a = world.start("a");
         Alert down = world.firing("Down", "1");
@@ -247,7 +247,7 @@ final class AlertPipelineTest {
     }
 
     @Test
-    void aSilencedEndIsNotToldInAChatNorLaterWhenTheSilenceIsOver() {
+    void aSilencedResolutionIsNeverSentToAChat() {
         var a = world.start("a");
         Alert down = world.firing("Down", "1");
         a.post(down, world.firing("Down", "2"));
@@ -266,12 +266,12 @@ final class AlertPipelineTest {
         world.advance(60);
         a.pipeline.use(world.config(World.groupedByName()));
         world.advance(300);
-        assertThat(world.told.stream().filter(told -> told.contains("-1"))).isEmpty();
-        assertThat(world.told).last().asString().endsWith("all alerts resolved: -2");
+        assertThat(world.sent.stream().filter(sent -> sent.contains("-1"))).isEmpty();
+        assertThat(world.sent).last().asString().endsWith("all alerts resolved: -2");
     }
 
     @Test
-    void anEndIsToldWhenItsRouteIsThereAgain() {
+    void aResolutionIsSentWhenItsReceiverIsRestored() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(15);
@@ -280,11 +280,11 @@ final class AlertPipelineTest {
         world.advance(60);
         a.pipeline.use(world.config(World.groupedByName()));
         world.advance(60);
-        assertThat(world.told).last().asString().endsWith("pager, all alerts resolved: -1");
+        assertThat(world.sent).last().asString().endsWith("pager, all alerts resolved: -1");
     }
 
     @Test
-    void whatFiresAnewLongAfterAnEndThatWasLostIsAFirst() {
+    void anAlertLongAfterALostResolutionIsAFirstNotification() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(15);
@@ -296,7 +296,7 @@ final class AlertPipelineTest {
         world.advance(15);
         a.post(world.resolved("Down", "1"));
         world.advance(60);
-        assertThat(world.told.stream().filter(told -> told.contains("pager")))
+        assertThat(world.sent.stream().filter(sent -> sent.contains("pager")))
                 .containsExactly(
                         "10s pager, first notification: +1",
                         "14415s pager, first notification: +1",
@@ -304,7 +304,7 @@ final class AlertPipelineTest {
     }
 
     @Test
-    void anAlertShowsWhereItStands() {
+    void viewsShowStatusAndGroup() {
         var a = world.start("a");
         String id = a.silence(Duration.ofHours(1), Matcher.equal("instance", "2"));
         a.post(world.firing("Down", "1"), world.firing("Down", "2"));
@@ -318,7 +318,7 @@ final class AlertPipelineTest {
     }
 
     @Test
-    void anEndThatNobodySpokeOfIsToldApart() {
+    void expiryIsDistinguishedFromResolution() {
         var a = world.start("a");
         Alert silent = world.firing("Down", "1");
         a.post(silent);

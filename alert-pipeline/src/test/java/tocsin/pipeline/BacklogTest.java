@@ -133,7 +133,7 @@ final class BacklogTest {
         world.advance(15);
         world.answer = _ -> OK;
         world.advance(15);
-        assertThat(world.tellers.values()).containsExactly(Set.of("a", "b"));
+        assertThat(world.senders.values()).containsExactly(Set.of("a", "b"));
         String first = world.requests.getFirst().idempotencyKey();
         assertThat(world.requests).extracting(Notification::idempotencyKey).containsOnly(first);
         a.post(world.resolved("Down", "1"));

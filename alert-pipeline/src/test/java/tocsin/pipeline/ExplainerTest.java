@@ -50,7 +50,7 @@ final class ExplainerTest {
         a.pipeline.silences().expire(id);
         a.post(world.resolved("Down", "1"));
         world.advance(60);
-        assertThat(world.told).last().asString().endsWith("all alerts resolved: -2");
+        assertThat(world.sent).last().asString().endsWith("all alerts resolved: -2");
         assertThat(World.why(a, muted))
                 .isEqualTo(
                         "the end is not told: the alert was told as firing at 2026-01-01T00:00:10Z,"
@@ -149,7 +149,7 @@ final class ExplainerTest {
         world.advance(30);
         a.post(world.firing("Down", "3"));
         world.advance(30);
-        assertThat(world.told).last().asString().endsWith("new alerts added: +2 +3");
+        assertThat(world.sent).last().asString().endsWith("new alerts added: +2 +3");
         assertThat(World.why(a, down)).isEqualTo("the end was told at 2026-01-01T00:00:40Z");
     }
 
@@ -167,6 +167,6 @@ final class ExplainerTest {
                         "the end is told only along with others of its group, at"
                                 + " 2026-01-01T00:00:40Z: the alert was not told as firing");
         world.advance(30);
-        assertThat(world.told).last().asString().endsWith("some alerts resolved: +1 -2");
+        assertThat(world.sent).last().asString().endsWith("some alerts resolved: +1 -2");
     }
 }

@@ -25,7 +25,7 @@ final class IncidentsTest {
 
     private final World world = new World();
 
-    /// After five minutes without anybody, `chat` is told of what `pager` was told.
+    /// Escalates from `pager` to `chat` after five minutes.
     private void escalate() {
         var terms =
                 new Terms(
@@ -62,20 +62,20 @@ final class IncidentsTest {
     }
 
     @Test
-    void whatSomebodyLooksAfterIsNotSaidAgainUntilItIsOver() {
+    void anAcknowledgementStopsRepeatsUntilItExpires() {
         var a = world.start("a");
         Alert alert = world.firing("Down", "1");
         keepFiring(a, alert, 1);
         take(a, alert);
         keepFiring(a, alert, 55);
-        assertThat(world.told).containsExactly("10s pager, first notification: +1");
+        assertThat(world.sent).containsExactly("10s pager, first notification: +1");
         keepFiring(a, alert, 10);
-        assertThat(world.told).hasSizeGreaterThan(2);
-        assertThat(world.told.get(1)).contains("repeat interval elapsed");
+        assertThat(world.sent).hasSizeGreaterThan(2);
+        assertThat(world.sent.get(1)).contains("repeat interval elapsed");
     }
 
     @Test
-    void newsIsToldAllTheSameAndSoIsTheEnd() {
+    void anAcknowledgementDoesNotStopChangesOrResolution() {
         var a = world.start("a");
         Alert alert = world.firing("Down", "1");
         keepFiring(a, alert, 1);
@@ -84,7 +84,7 @@ final class IncidentsTest {
         world.advance(60);
         a.post(world.resolved("Down", "1"), world.resolved("Down", "2"));
         world.advance(60);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1",
                         "70s pager, new alerts added: +1 +2",
@@ -92,7 +92,7 @@ final class IncidentsTest {
     }
 
     @Test
-    void anAlertThatFiresAnewIsNotAcknowledged() {
+    void aNewOccurrenceIsNotAcknowledged() {
         var a = world.start("a");
         Alert alert = world.firing("Down", "1");
         keepFiring(a, alert, 1);
@@ -100,15 +100,15 @@ final class IncidentsTest {
         assertThat(a.pipeline.acks().of(alert)).isPresent();
         a.post(world.resolved("Down", "1"));
         world.advance(60);
-        Alert anew = world.firing("Down", "1");
-        a.post(anew);
+        Alert refired = world.firing("Down", "1");
+        a.post(refired);
         world.advance(60);
-        assertThat(a.pipeline.acks().of(anew)).isEmpty();
+        assertThat(a.pipeline.acks().of(refired)).isEmpty();
         assertThat(a.pipeline.acks().all()).isEmpty();
     }
 
     @Test
-    void whoTakesAnAlertBackIsHeardWhereverItWasTaken() {
+    void anyMemberCanWithdrawAnAcknowledgement() {
         var a = world.start("a");
         var b = world.start("b");
         Alert alert = world.firing("Down", "1");
@@ -125,14 +125,14 @@ final class IncidentsTest {
     }
 
     @Test
-    void whatNobodyAcknowledgesIsToldToTheNextInTimeAndToTheEnd() {
+    void anUnacknowledgedAlertEscalatesAndIsResolvedThere() {
         escalate();
         var a = world.start("a");
         Alert alert = world.firing("Down", "1");
         keepFiring(a, alert, 6);
         a.post(world.resolved("Down", "1"));
         world.advance(60);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1",
                         "160s pager, repeat interval elapsed: +1",
@@ -143,20 +143,20 @@ final class IncidentsTest {
     }
 
     @Test
-    void whatSomebodyLooksAfterIsNotEscalated() {
+    void anAcknowledgedAlertDoesNotEscalate() {
         escalate();
         var a = world.start("a");
         Alert alert = world.firing("Down", "1");
         keepFiring(a, alert, 4);
         take(a, alert);
         keepFiring(a, alert, 30);
-        assertThat(world.told).noneMatch(line -> line.contains("chat"));
+        assertThat(world.sent).noneMatch(line -> line.contains("chat"));
         a.pipeline.acks().withdraw(alert, "ann");
         keepFiring(a, alert, 1);
-        assertThat(world.told).anyMatch(line -> line.contains("chat, first notification: +1"));
+        assertThat(world.sent).anyMatch(line -> line.contains("chat, first notification: +1"));
     }
 
-    /// Posts an alert, and its end once it was told and silenced.
+    /// Posts an alert, and resolves it once it is notified and silenced.
     private void endUnderSilence(Member member) {
         member.post(world.firing("Down", "1"));
         world.advance(15);
@@ -166,14 +166,14 @@ final class IncidentsTest {
     }
 
     @Test
-    void whatFiresAnewAfterAMutedEndIsToldInItsOrder() {
+    void escalationRestartsAfterAMutedResolution() {
         escalate();
         var a = world.start("a");
         var b = world.start("b");
         endUnderSilence(a);
         world.advance(44);
         keepFiring(b, world.firing("Down", "1"), 7);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1",
                         "71s pager, first notification: +1",
@@ -184,7 +184,7 @@ final class IncidentsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
-    void aMutedEndIsRememberedWhicheverMemberFallsSilentThen(String victim) {
+    void aMutedResolutionIsRecordedWhicheverMemberFails(String victim) {
         var members = Map.of("a", world.start("a"), "b", world.start("b"));
         endUnderSilence(members.get("a"));
         world.network.silence(victim, true);
@@ -192,11 +192,11 @@ final class IncidentsTest {
         members.get(victim).kill();
         world.advance(4);
         keepFiring(members.get(victim.equals("a") ? "b" : "a"), world.firing("Down", "1"), 1);
-        assertThat(world.told).hasSize(2).last().asString().endsWith("first notification: +1");
+        assertThat(world.sent).hasSize(2).last().asString().endsWith("first notification: +1");
     }
 
     @Test
-    void whatEndsAndFiresBetweenTwoFlushesIsNotToldAgain() {
+    void aFlapBetweenFlushesIsNotNotified() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(15);
@@ -204,11 +204,11 @@ final class IncidentsTest {
         world.advance(5);
         a.post(world.firing("Down", "1"));
         world.advance(100);
-        assertThat(world.told).containsExactly("10s pager, first notification: +1");
+        assertThat(world.sent).containsExactly("10s pager, first notification: +1");
     }
 
     @Test
-    void theDeathOfTheMemberThatToldItStopsNoEscalation() {
+    void escalationSurvivesTheLossOfTheSender() {
         escalate();
         var a = world.start("a");
         var b = world.start("b");
@@ -216,7 +216,7 @@ final class IncidentsTest {
         keepFiring(a, alert, 2);
         a.kill();
         keepFiring(b, alert, 5);
-        assertThat(world.told.stream().filter(line -> line.contains("chat, first")))
+        assertThat(world.sent.stream().filter(line -> line.contains("chat, first")))
                 .singleElement()
                 .asString()
                 .startsWith("31");
@@ -234,13 +234,13 @@ final class IncidentsTest {
             a.post(again(first), again(second));
             world.advance(60);
         }
-        assertThat(world.told.stream().filter(line -> line.contains("chat")))
+        assertThat(world.sent.stream().filter(line -> line.contains("chat")))
                 .singleElement()
                 .asString()
                 .endsWith("chat, first notification: +2");
     }
 
-    /// Its answer was lost, as behind a gateway that gives up.
+    /// The response is lost, as after a gateway timeout.
     @Test
     void anIncidentThatWasPerhapsOpenedIsClosed() {
         world.closesIncidents = true;
@@ -252,6 +252,6 @@ final class IncidentsTest {
         world.advance(1);
         world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
         world.advance(60);
-        assertThat(world.told).last().asString().contains("all alerts resolved: -1");
+        assertThat(world.sent).last().asString().contains("all alerts resolved: -1");
     }
 }

@@ -17,13 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What happens at the limits of alerts, groups and silences: what is new is left out, what is
-/// known goes on.
+/// At the limits, new alerts, groups and silences are rejected and existing ones keep working.
 class LimitsTest {
     private final World world = new World();
 
     @Test
-    void newAlertsBeyondTheLimitAreLeftOutAndKnownOnesGoOn() {
+    void theAlertLimitRejectsOnlyNewAlerts() {
         world.maxAlerts = 2;
         var a = world.start("a");
         var first =
@@ -40,7 +39,7 @@ class LimitsTest {
                         world.firing("Down", "4"));
         a.post(world.resolved("Down", "1"));
         world.advance(30);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1 +2",
                         "40s pager, some alerts resolved: -1 +2");
@@ -51,7 +50,7 @@ class LimitsTest {
     }
 
     @Test
-    void whileTheHeapIsFullNewAlertsAreLeftOutAndKnownOnesGoOn() {
+    void aFullHeapRejectsOnlyNewAlerts() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"), world.firing("Down", "2"));
         world.advance(15);
@@ -67,7 +66,7 @@ class LimitsTest {
         var later = a.submit(world.firing("Down", "3"));
         world.advance(30);
         assertThat(later).isCompletedWithValue(0);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1 +2",
                         "40s pager, some alerts resolved: -1 +2",
@@ -75,7 +74,7 @@ class LimitsTest {
     }
 
     @Test
-    void whatHasEndedLeavesRoomForTheNextOutages() {
+    void resolvedAlertsDoNotCountTowardsTheLimit() {
         world.maxAlerts = 2;
         var a = world.start("a");
         a.post(world.firing("Down", "1"), world.firing("Down", "2"), world.firing("Down", "3"));
@@ -89,7 +88,7 @@ class LimitsTest {
                         world.firing("Slow", "3"));
         world.advance(15);
         assertThat(next).isCompletedWithValue(1);
-        assertThat(world.told).last().isEqualTo("85s pager, first notification: +1 +2");
+        assertThat(world.sent).last().isEqualTo("85s pager, first notification: +1 +2");
         a.post(world.resolved("Slow", "1"), world.resolved("Slow", "2"));
         world.advance(60);
         var third = a.submit(world.firing("Late", "1"));
@@ -107,7 +106,7 @@ class LimitsTest {
         world.advance(1);
         a.post(world.firing("Down", "2"));
         world.advance(30);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactlyInAnyOrder(
                         "10s pager, first notification: +1",
                         "10s pager, first notification: +1",
@@ -122,17 +121,17 @@ class LimitsTest {
         world.advance(15);
         a.post(world.resolved("Down", "1"));
         world.advance(90);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1", "40s pager, all alerts resolved: -1");
         a.post(world.firing("Slow", "2"));
         world.advance(15);
-        // At once, for it has waited longer than group_wait.
-        assertThat(world.told).last().isEqualTo("105s pager, first notification: +2");
+        // At once, because it has waited longer than group_wait.
+        assertThat(world.sent).last().isEqualTo("105s pager, first notification: +2");
     }
 
     @Test
-    void whatIsOverTheLimitOfAllIsCountedApartFromWhatIsOverThatOfItsName() {
+    void totalAndPerNameRejectionsAreCountedSeparately() {
         world.maxAlerts = 3;
         world.alertsPerName = 1;
         var a = world.start("a");
@@ -149,7 +148,7 @@ class LimitsTest {
     }
 
     @Test
-    void byNameIsCountedWhatIsOverTheLimitOfItsNameWhenThatIsAskedFor() {
+    void rejectionsCanBeCountedByName() {
         world.namesInMetrics = true;
         world.alertsPerName = 1;
         var a = world.start("a");
@@ -165,7 +164,7 @@ class LimitsTest {
     }
 
     @Test
-    void namesThatAreCountedOneByOneHaveAnEnd() {
+    void namesInMetricsAreLimited() {
         world.namesInMetrics = true;
         world.alertsPerName = 1;
         var a = world.start("a");
@@ -186,7 +185,7 @@ class LimitsTest {
                 .toList();
     }
 
-    /// It would keep everybody from being paged while the expression runs, for a minute.
+    /// Evaluating the expression would block all pages for a minute.
     @Test
     void aSilenceWhoseExpressionIsTooLongForAnAlertDoesNotMuteIt() {
         var a = world.start("a");
@@ -194,12 +193,12 @@ class LimitsTest {
         a.silence(Duration.ofHours(1), Matcher.of(MatchType.MATCHES, "instance", expression));
         a.post(world.firing("Down", "xxx"), world.firing("Down", "x".repeat(20_000)));
         world.advance(15);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly("11s pager, first notification: +" + "x".repeat(20_000));
     }
 
     @Test
-    void aSilenceThatNoLogTakesIsRefused() {
+    void anOversizedSilenceIsRejected() {
         var a = world.start("a");
         var wanted =
                 new SilenceRequest(

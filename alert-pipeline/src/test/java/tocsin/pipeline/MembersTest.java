@@ -24,22 +24,22 @@ final class MembersTest {
     private final Member c = world.start("c");
 
     @Test
-    void oneMemberHearsAndOneTells() {
+    void anAlertPostedToOneMemberIsSentOnce() {
         for (int i = 0; i < 20; i++) {
             List.of(a, b, c).get(i % 3).post(world.firing("Down" + i, "x" + i));
         }
         world.advance(15);
-        assertThat(world.told).hasSize(20).doesNotHaveDuplicates();
+        assertThat(world.sent).hasSize(20).doesNotHaveDuplicates();
         for (int i = 0; i < 20; i++) {
             List.of(a, b, c).get((i + 1) % 3).post(world.resolved("Down" + i, "x" + i));
         }
         world.advance(90);
-        assertThat(world.told).hasSize(40).doesNotHaveDuplicates();
+        assertThat(world.sent).hasSize(40).doesNotHaveDuplicates();
         assertThat(a.pipeline.views().groups(_ -> true, _ -> true)).isEmpty();
     }
 
     @Test
-    void allMembersHearTheSameAndOneTells() {
+    void anAlertPostedToAllMembersIsSentOnce() {
         for (Member member : List.of(a, b, c)) {
             member.post(world.firing("Down", "1"));
             world.loop.advance(Duration.ofMillis(3));
@@ -50,13 +50,12 @@ final class MembersTest {
             world.loop.advance(Duration.ofMillis(3));
         }
         world.advance(60);
-        assertThat(world.told).hasSize(2);
+        assertThat(world.sent).hasSize(2);
     }
 
-    /// With a `group_wait` of nothing, that a group was flushed is known elsewhere before what is
-    /// in it.
+    /// With a `group_wait` of zero, a group's timer can reach a peer before its alerts.
     @Test
-    void whoHearsOfAnAlertAfterItsGroupWasFlushedTellsInItsTurn() {
+    void aMemberThatGetsAnAlertAfterItsFlushSendsOnTime() {
         var quick = new World();
         quick.peerStep = Duration.ofSeconds(15);
         quick.network.delay("alerts", Duration.ofMillis(200));
@@ -74,14 +73,14 @@ final class MembersTest {
             one.post(quick.firing("Down" + i, "x" + i));
         }
         quick.advance(2);
-        assertThat(quick.told).hasSize(20).allMatch(line -> line.startsWith("10s"));
+        assertThat(quick.sent).hasSize(20).allMatch(line -> line.startsWith("10s"));
         quick.advance(280);
-        assertThat(quick.told).hasSize(20);
+        assertThat(quick.sent).hasSize(20);
     }
 
-    /// A refresh that says nothing new is not worth a write to all, its end is.
+    /// Refreshes are not replicated, but the final expiry is.
     @Test
-    void allAgreeOnTheEndOfAnAlertThatOneHearsOf() {
+    void membersAgreeOnARefreshedExpiry() {
         for (int round = 0; round < 2; round++) {
             for (int i = 0; i < 20; i++) {
                 a.post(world.firing("Down" + i, "x" + i));
@@ -89,21 +88,21 @@ final class MembersTest {
             world.advance(100);
         }
         world.advance(190);
-        assertThat(world.told).hasSizeGreaterThan(20).noneMatch(line -> line.contains("-"));
+        assertThat(world.sent).hasSizeGreaterThan(20).noneMatch(line -> line.contains("-"));
         world.advance(60);
-        assertThat(world.told.stream().filter(line -> line.contains("resolved: -"))).hasSize(20);
-        int told = world.told.size();
+        assertThat(world.sent.stream().filter(line -> line.contains("resolved: -"))).hasSize(20);
+        int sent = world.sent.size();
         world.advance(200);
-        assertThat(world.told).hasSize(told);
+        assertThat(world.sent).hasSize(sent);
     }
 
     @Test
-    void whatFiresAnewBeginsAnewWhoeverHeardWhat() {
+    void aNewOccurrenceHasItsOwnStartOnAllMembers() {
         a.post(world.firing("Down", "1"));
         world.advance(20);
         b.post(world.resolved("Down", "1"));
         world.advance(31);
-        assertThat(world.told).hasSize(2);
+        assertThat(world.sent).hasSize(2);
         Instant again = world.loop.now();
         b.post(world.firing("Down", "1"));
         world.advance(5);
@@ -112,18 +111,18 @@ final class MembersTest {
                     .singleElement()
                     .matches(alert -> alert.startsAt().equals(again));
         }
-        assertThat(world.told).as("waits for its group").hasSize(2);
+        assertThat(world.sent).as("waits for its group").hasSize(2);
         world.advance(6);
-        assertThat(world.told).hasSize(3);
+        assertThat(world.sent).hasSize(3);
     }
 
     @Test
-    void anEndLongPastIsToldWhicheverMemberHearsOfIt() {
+    void aResolutionWithAnOldEndTimeIsSent() {
         a.post(world.firing("Down", "1"));
         world.advance(15);
         b.post(world.resolvedAt("Down", "1", world.start.minus(Duration.ofDays(2000))));
         world.advance(31);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1", "40s pager, all alerts resolved: -1");
     }
@@ -138,7 +137,7 @@ final class MembersTest {
         slow.refuses = name -> name.equals(first("{}:{alertname=\"Down\"}"));
         one.post(slow.firing("Down", "1"));
         slow.advance(100);
-        assertThat(slow.told.stream().filter(line -> !line.contains("failed"))).hasSize(1);
+        assertThat(slow.sent.stream().filter(line -> !line.contains("failed"))).hasSize(1);
     }
 
     private static String first(String key) {
@@ -150,7 +149,7 @@ final class MembersTest {
     }
 
     @Test
-    void whoeverWasToSendMayDie() {
+    void anyMemberMayCrashBeforeTheFlush() {
         for (Member victim : List.of(a, b, c)) {
             var fresh = new World();
             Map<String, Member> members =
@@ -159,7 +158,7 @@ final class MembersTest {
             fresh.advance(9);
             members.get(name(victim)).kill();
             fresh.advance(30);
-            assertThat(fresh.told).hasSize(1);
+            assertThat(fresh.sent).hasSize(1);
         }
     }
 
@@ -173,33 +172,33 @@ final class MembersTest {
         world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
         a.post(world.firing("Down", "1"));
         world.advance(11);
-        assertThat(world.told).isEmpty();
+        assertThat(world.sent).isEmpty();
         Member sender = senders().getFirst();
         sender.kill();
         world.advance(10);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
     }
 
     @Test
-    void whoLeavesWhileItTellsIsNotFollowedByAnother() {
+    void aShutdownDuringASendCausesNoDuplicate() {
         world.sendTakes = Duration.ofSeconds(3);
         a.post(world.firing("Down", "1"));
         world.advance(11);
         Member sender = senders().getFirst();
         sender.pipeline.notifications().leave().thenRun(sender::kill);
         world.advance(30);
-        assertThat(world.told).containsExactly("13s pager, first notification: +1");
+        assertThat(world.sent).containsExactly("13s pager, first notification: +1");
     }
 
     @Test
-    void whoLeavesBeginsToTellNothingAndOthersDo() {
+    void aMemberThatIsShuttingDownLeavesNewSendsToPeers() {
         a.post(world.firing("Down", "1"));
         world.advance(5);
         Member first = Map.of("a", a, "b", b, "c", c).get(first("{}:{alertname=\"Down\"}"));
         var left = first.pipeline.notifications().leave().toCompletableFuture();
         world.advance(10);
         assertThat(left).isCompleted();
-        assertThat(world.told).containsExactly("12s pager, first notification: +1");
+        assertThat(world.sent).containsExactly("12s pager, first notification: +1");
     }
 
     private List<Member> senders() {
@@ -218,13 +217,13 @@ final class MembersTest {
     }
 
     @Test
-    void aFailingReceiverIsRetriedByOneMemberAndToldOnce() {
+    void aRetriedNotificationIsDeliveredOnce() {
         world.answer = _ -> new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "503");
         a.post(world.firing("Down", "1"));
         world.advance(25);
         world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
         world.advance(30);
-        assertThat(world.told.stream().filter(line -> !line.contains("failed"))).hasSize(1);
+        assertThat(world.sent.stream().filter(line -> !line.contains("failed"))).hasSize(1);
     }
 
     @Test
@@ -233,17 +232,17 @@ final class MembersTest {
         a.kill();
         b.post(world.firing("Down", "1"));
         world.advance(60);
-        assertThat(world.told).isEmpty();
+        assertThat(world.sent).isEmpty();
         c.pipeline.silences().expire(id);
         world.advance(31);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
     }
 
     @Test
-    void allMayDieAndNothingIsForgottenOrToldTwice() {
+    void aFullRestartLosesAndRepeatsNothing() {
         a.post(world.firing("Down", "1"), world.firing("Slow", "1"));
         world.advance(12);
-        assertThat(world.told).hasSize(2);
+        assertThat(world.sent).hasSize(2);
         a.post(world.firing("Late", "1"));
         world.advance(2);
         List.of(a, b, c).forEach(Member::kill);
@@ -251,14 +250,14 @@ final class MembersTest {
         Member again = world.start("a");
         world.start("b");
         world.advance(40);
-        assertThat(world.told).hasSize(3).anyMatch(line -> line.startsWith("22s"));
+        assertThat(world.sent).hasSize(3).anyMatch(line -> line.startsWith("22s"));
         again.post(world.resolved("Down", "1"));
         world.advance(60);
-        assertThat(world.told).hasSize(4);
+        assertThat(world.sent).hasSize(4);
     }
 
     @Test
-    void anEndThatFellDueWhileAllWereDeadIsTold() {
+    void aResolutionDueDuringAFullOutageIsSent() {
         a.post(world.firing("Down", "1"));
         world.advance(12);
         a.post(world.resolved("Down", "1"));
@@ -268,13 +267,13 @@ final class MembersTest {
         world.start("b");
         world.start("c");
         world.advance(60);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .hasSize(2)
                 .anyMatch(line -> line.contains("all alerts resolved: -1"));
     }
 
     @Test
-    void whatRanOutWhileAllWereDeadIsNoEndAndNoNewBeginning() {
+    void anExpiryDuringAFullOutageGetsAGracePeriod() {
         a.post(world.firing("Down", "1"), world.firing("Gone", "1"));
         world.advance(12);
         List.of(a, b, c).forEach(Member::kill);
@@ -284,26 +283,26 @@ final class MembersTest {
         world.advance(45);
         again.post(world.firing("Down", "1"));
         world.advance(100);
-        assertThat(world.told)
-                .as("no end and no new beginning of Down")
+        assertThat(world.sent)
+                .as("Down neither resolves nor fires again")
                 .noneMatch(line -> line.contains("-1"))
                 .noneMatch(line -> line.startsWith("9") && line.contains("first"));
         world.advance(200);
-        assertThat(world.told.stream().filter(line -> line.contains("all alerts resolved: -1")))
-                .as("the end of Gone, of which nobody spoke again")
+        assertThat(world.sent.stream().filter(line -> line.contains("all alerts resolved: -1")))
+                .as("Gone expires")
                 .hasSize(1);
     }
 
-    /// The others would have heard it.
+    /// The other members would have received a refresh.
     @Test
-    void whatRanOutWhileOneWasAwayIsOver() {
+    void anExpiryWhileOneMemberIsDownResolves() {
         a.post(world.firing("Gone", "1"));
         world.advance(12);
         a.kill();
         world.advance(290);
         world.start("a");
         world.advance(600);
-        assertThat(world.told.stream().filter(line -> !line.contains("repeat")))
+        assertThat(world.sent.stream().filter(line -> !line.contains("repeat")))
                 .hasSize(2)
                 .last()
                 .asString()
@@ -312,23 +311,23 @@ final class MembersTest {
     }
 
     @Test
-    void whoStoodStillBelievesInWhatItCouldNotHear() {
+    void anExpiryDuringAProcessPauseGetsAGracePeriod() {
         var lonely = new World();
         Member alone = lonely.start("a");
         alone.post(lonely.firing("Down", "1"));
         lonely.advance(12);
-        alone.standStill(Duration.ofMinutes(6));
+        alone.pause(Duration.ofMinutes(6));
         lonely.advance(361);
         alone.post(lonely.firing("Down", "1"));
         lonely.advance(60);
-        assertThat(lonely.told).hasSizeGreaterThan(1).noneMatch(line -> line.contains("-1"));
+        assertThat(lonely.sent).hasSizeGreaterThan(1).noneMatch(line -> line.contains("-1"));
         lonely.advance(400);
-        assertThat(lonely.told).last().asString().contains("all alerts resolved: -1");
+        assertThat(lonely.sent).last().asString().contains("all alerts resolved: -1");
     }
 
-    /// While the receiver was away.
+    /// The alert resolves during a receiver outage.
     @Test
-    void whatNobodyWasToldOfIsToldAsFiringThoughItIsOverAndThenItsEnd() {
+    void anUndeliveredAlertIsSentAsFiringBeforeItsResolution() {
         world.answer = _ -> new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "503");
         a.post(world.firing("Down", "1"));
         world.advance(13);
@@ -336,26 +335,26 @@ final class MembersTest {
         world.advance(1);
         world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
         world.advance(300);
-        List<String> told = world.told.stream().filter(line -> !line.contains("failed")).toList();
-        assertThat(told).hasSize(2);
-        assertThat(told.getFirst()).contains("first notification: +1");
-        assertThat(told.getLast()).contains("all alerts resolved: -1");
+        List<String> sent = world.sent.stream().filter(line -> !line.contains("failed")).toList();
+        assertThat(sent).hasSize(2);
+        assertThat(sent.getFirst()).contains("first notification: +1");
+        assertThat(sent.getLast()).contains("all alerts resolved: -1");
     }
 
     @Test
-    void whatWasToldAndIsOverIsNotToldAsFiringAgain() {
+    void aRetryDoesNotRepeatAResolvedAlertAsFiring() {
         a.post(world.firing("Down", "1"));
         world.advance(15);
         world.answer = _ -> new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "503");
         a.post(world.firing("Down", "2"));
-        for (int i = 0; i < 60 && world.told.size() < 2; i++) {
+        for (int i = 0; i < 60 && world.sent.size() < 2; i++) {
             world.advance(1);
         }
         a.post(world.resolved("Down", "1"));
         world.advance(1);
         world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
         world.advance(60);
-        assertThat(world.told.stream().filter(line -> !line.contains("failed")))
+        assertThat(world.sent.stream().filter(line -> !line.contains("failed")))
                 .hasSize(2)
                 .last()
                 .asString()
@@ -364,17 +363,17 @@ final class MembersTest {
     }
 
     @Test
-    void eachSideOfAPartitionTellsAndAfterwardsTheyAgree() {
+    void bothSidesOfAPartitionSendAndThenConverge() {
         world.network.cutOff("c", true);
         a.post(world.firing("Down", "1"));
         c.post(world.firing("Down", "1"));
         world.advance(15);
-        assertThat(world.told).hasSize(2);
+        assertThat(world.sent).hasSize(2);
         world.network.cutOff("c", false);
         world.advance(80);
-        assertThat(world.told).hasSize(2);
+        assertThat(world.sent).hasSize(2);
         c.post(world.resolved("Down", "1"));
         world.advance(60);
-        assertThat(world.told).hasSize(3);
+        assertThat(world.sent).hasSize(3);
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// `minority_hold`: who sees no majority tells late, and always tells.
+/// With `minority_hold`, a member without a majority sends late, but always sends.
 final class MinorityTest {
     private static final String HELD = "tocsin_notifications_held_in_minority";
 
@@ -45,15 +45,15 @@ final class MinorityTest {
     }
 
     @Test
-    void aPartitionThatHealsInTimeTellsOnce() {
+    void aPartitionThatHealsInTimeCausesNoDuplicate() {
         world.network.cutOff("c", true);
         a.post(world.firing("Down", "1"));
         c.post(world.firing("Down", "1"));
         world.advance(30);
-        assertThat(world.told).containsExactly("10s pager, first notification: +1");
+        assertThat(world.sent).containsExactly("10s pager, first notification: +1");
         world.network.cutOff("c", false);
         world.advance(100);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
     }
 
     @Test
@@ -61,14 +61,14 @@ final class MinorityTest {
         world.network.cutOff("c", true);
         c.post(world.firing("Down", "1"));
         world.advance(69);
-        assertThat(world.told).isEmpty();
+        assertThat(world.sent).isEmpty();
         assertThat(why(c))
                 .contains("not told yet")
                 .contains("no majority")
                 .contains("minority_hold");
         assertThat(held(c)).isEqualTo(1);
         world.advance(2);
-        assertThat(world.told).containsExactly("70s pager, first notification: +1");
+        assertThat(world.sent).containsExactly("70s pager, first notification: +1");
         assertThat(held(a)).isZero();
     }
 
@@ -77,24 +77,24 @@ final class MinorityTest {
         c.kill();
         a.post(world.firing("Down", "1"));
         world.advance(15);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
         b.kill();
         a.post(world.firing("Slow", "1"));
         world.advance(60);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
         world.advance(15);
-        assertThat(world.told).hasSize(2);
+        assertThat(world.sent).hasSize(2);
     }
 
     @Test
-    void whoIsCutOffAndHasNotNoticedWaitsForAnybodyToHearOfItsClaim() {
+    void anUnconfirmedLeaseStartsTheHold() {
         world.advance(1);
         world.network.silence("c", true);
         c.post(world.firing("Down", "1"));
         world.advance(60);
-        assertThat(world.told).isEmpty();
+        assertThat(world.sent).isEmpty();
         world.advance(20);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
     }
 
     private String why(Member member) {

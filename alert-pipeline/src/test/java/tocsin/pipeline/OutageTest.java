@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a receiver hears that was away for longer than Prometheus predicts: it says of each alert
-/// that it ends in four minutes, and says so anew each minute.
+/// Receiver outages that outlast an alert's expiry. Prometheus sets it four minutes ahead and
+/// refreshes it each minute.
 final class OutageTest {
     private static final Delivery OK = new Delivery.Delivered(Map.of(), "ok");
     private static final Delivery DOWN =
@@ -48,20 +48,20 @@ final class OutageTest {
     }
 
     private List<String> successes() {
-        return world.told.stream().filter(line -> !line.contains("failed")).toList();
+        return world.sent.stream().filter(line -> !line.contains("failed")).toList();
     }
 
     @Test
-    void whatFiresIsTriedAllTheTimeAndToldAsFiringWhenTheReceiverIsBack() {
+    void aFiringAlertIsRetriedThroughoutAnOutage() {
         Member a = startWithDefaultTimings("a");
         world.answer = _ -> DOWN;
         firing.add(world.firing("Down", "1"));
         minutes(10, a);
         world.answer = _ -> OK;
         minutes(10, a);
-        assertThat(world.told).allMatch(line -> line.contains("pager, first notification: +1"));
+        assertThat(world.sent).allMatch(line -> line.contains("pager, first notification: +1"));
         assertThat(successes()).hasSize(1);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .as("tried between the predicted end and the next flush")
                 .anyMatch(line -> {
                     int second = Integer.parseInt(line.split("s ", 2)[0]);
@@ -70,7 +70,7 @@ final class OutageTest {
     }
 
     @Test
-    void whatWasToldAsFiringBeforeIsNotToldAsResolved() {
+    void anOutageCausesNoFalseResolution() {
         Member a = startWithDefaultTimings("a");
         firing.add(world.firing("Down", "1"));
         minutes(1, a);
@@ -84,7 +84,7 @@ final class OutageTest {
     }
 
     @Test
-    void whoTakesOverFromAMemberThatReachesNobodyTellsItAsFiringToo() {
+    void aTakeoverDuringAnOutageSendsTheAlertAsFiring() {
         Member a = startWithDefaultTimings("a");
         Member b = startWithDefaultTimings("b");
         world.answer = _ -> DOWN;
@@ -97,23 +97,23 @@ final class OutageTest {
         Member again = startWithDefaultTimings("b");
         world.answer = _ -> OK;
         minutes(10, again);
-        assertThat(world.told).allMatch(line -> line.contains("pager, first notification: +1"));
+        assertThat(world.sent).allMatch(line -> line.contains("pager, first notification: +1"));
         assertThat(successes()).hasSize(1);
     }
 
     @Test
-    void whoseSenderIsSilentIsResolvedByTheNextFlush() {
+    void anExpiredAlertIsResolvedAtTheNextFlush() {
         Member a = startWithDefaultTimings("a");
         firing.add(world.firing("Down", "1"));
         minutes(1, a);
         world.advance(600);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "30s pager, first notification: +1", "330s pager, all alerts resolved: -1");
     }
 
     @Test
-    void whoDoesNotHearOfEndsGetsNoEmptyMessageWhenAllEndsInTheQueue() {
+    void withoutSendResolvedNoEmptyMessageIsSent() {
         world.sendResolved = false;
         world.outbox = World.outbox(Optional.of(new Terms.Rate(0.01, 1)), Optional.empty());
         Member a = world.start("a");
@@ -123,16 +123,16 @@ final class OutageTest {
         world.advance(30);
         a.post(world.resolved("Down", "1"), world.resolved("Down", "2"));
         world.advance(200);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .containsExactly(
                         "10s pager, first notification: +1", "110s pager, new alerts added: +2");
         a.post(world.firing("Down", "1"));
         world.advance(11);
-        assertThat(world.told).last().isEqualTo("255s pager, first notification: +1");
+        assertThat(world.sent).last().isEqualTo("255s pager, first notification: +1");
     }
 
     @Test
-    void whoStoodInHearsOnlyTheEndOfWhatItWasToldOf() {
+    void afterRecoveryAFallbackGetsOnlyItsResolutions() {
         var fallback = new Terms.Fallback("chat", Duration.ofSeconds(60));
         world.outbox = World.outbox(Optional.empty(), Optional.of(fallback));
         world.answer = notification -> notification.receiver().equals("chat") ? OK : DOWN;

@@ -36,7 +36,7 @@ final class OutboxTest {
     private final World world = new World();
 
     @BeforeEach
-    void everybodyAnswers() {
+    void receiversAreHealthy() {
         world.answer = _ -> OK;
     }
 
@@ -66,11 +66,11 @@ final class OutboxTest {
     }
 
     private List<String> successes() {
-        return world.told.stream().filter(line -> !line.contains("failed")).toList();
+        return world.sent.stream().filter(line -> !line.contains("failed")).toList();
     }
 
     @Test
-    void whatFailsIsToldOnceAsItStandsWhenTheReceiverIsBack() {
+    void flushesDuringAnOutageAreMerged() {
         var a = world.start("a");
         world.answer = _ -> DOWN;
         a.post(world.firing("Down", "1"));
@@ -90,14 +90,14 @@ final class OutboxTest {
     }
 
     @Test
-    void aReceiverThatIsAwayForHoursIsNotForgottenWhateverTheGroupInterval() {
+    void aResolutionIsRetriedForHours() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(15);
         world.answer = _ -> DOWN;
         a.post(world.resolved("Down", "1"));
         world.advance(5 * 3600);
-        assertThat(world.told.size()).isBetween(200, 1_000);
+        assertThat(world.sent.size()).isBetween(200, 1_000);
         world.answer = _ -> OK;
         world.advance(120);
         assertThat(successes()).hasSize(2);
@@ -121,7 +121,7 @@ final class OutboxTest {
     }
 
     @Test
-    void aCrashWithinASendIsMadeUpForAtTheStartAndNotAtTheNextInterval() {
+    void aSendInterruptedByACrashIsRetriedAtStartup() {
         var a = world.start("a");
         world.sendTakes = Duration.ofSeconds(3);
         a.post(world.firing("Down", "1"));
@@ -131,13 +131,13 @@ final class OutboxTest {
         world.sendTakes = Duration.ZERO;
         world.start("a");
         world.advance(1);
-        assertThat(world.told).containsExactly("13s pager, first notification: +1");
+        assertThat(world.sent).containsExactly("13s pager, first notification: +1");
         world.advance(60);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
     }
 
     @Test
-    void aCrashAmidRetriesIsMadeUpForToo() {
+    void retriesResumeAfterACrash() {
         var a = world.start("a");
         world.answer = _ -> DOWN;
         a.post(world.firing("Down", "1"));
@@ -151,14 +151,14 @@ final class OutboxTest {
     }
 
     @Test
-    void anEndThatTheStoreHasForgottenIsInTheLetter() {
+    void theOutboxKeepsAResolvedAlertThatTheStoreHasDropped() {
         Alert ended = world.resolved("Down", "1");
         var key = new LogKey("{}:{alertname=\"Down\"}", "pager", "webhook", 0);
         Set<Fingerprint> firing = Set.of(ended.fingerprint());
         Instant end = world.start.plus(Duration.ofDays(1));
-        var told = new LogEntry(world.start, firing, Set.of(), Set.of(), Map.of(), end);
+        var sent = new LogEntry(world.start, firing, Set.of(), Set.of(), Map.of(), end);
         var before = world.network.start("a");
-        before.open(new LogSchema(), world.loop).put(key, SharedEntry.first(told));
+        before.open(new LogSchema(), world.loop).put(key, SharedEntry.first(sent));
         before.open(new OutboxSchema(), world.loop)
                 .put(
                         key,
@@ -175,7 +175,7 @@ final class OutboxTest {
         world.advance(1);
         Member a = world.start("a");
         world.advance(10);
-        assertThat(world.told)
+        assertThat(world.sent)
                 .singleElement()
                 .asString()
                 .endsWith("s pager, all alerts resolved: -1");
@@ -183,18 +183,18 @@ final class OutboxTest {
     }
 
     @Test
-    void aDestinationIsToldNoFasterThanItsPace() {
+    void theRateLimitIsEnforced() {
         world.outbox = rate(0.5, 2, Terms.Digest.NEVER);
         var a = world.start("a");
         for (int i = 0; i < 6; i++) {
             a.post(world.firing("Down" + i, "x" + i));
         }
         world.advance(15);
-        assertThat(world.told.stream().map(line -> line.split("s ", 2)[0]))
+        assertThat(world.sent.stream().map(line -> line.split("s ", 2)[0]))
                 .containsExactly("10", "10", "12", "14");
         assertThat(letters(a)).hasSize(2);
         world.advance(5);
-        assertThat(world.told).hasSize(6).doesNotHaveDuplicates();
+        assertThat(world.sent).hasSize(6).doesNotHaveDuplicates();
     }
 
     @Test
@@ -208,11 +208,11 @@ final class OutboxTest {
         a.kill();
         world.start("a");
         world.advance(9);
-        assertThat(world.told).hasSize(6).doesNotHaveDuplicates();
+        assertThat(world.sent).hasSize(6).doesNotHaveDuplicates();
     }
 
     @Test
-    void membersShareThePace() {
+    void membersShareTheRateLimit() {
         world.outbox = rate(1, 1, Terms.Digest.NEVER);
         var a = world.start("a");
         world.start("b");
@@ -220,13 +220,13 @@ final class OutboxTest {
             a.post(world.firing("Down" + i, "x" + i));
         }
         world.advance(30);
-        assertThat(world.told.size()).isBetween(15, 23);
+        assertThat(world.sent.size()).isBetween(15, 23);
         world.advance(60);
-        assertThat(world.told).hasSize(40).doesNotHaveDuplicates();
+        assertThat(world.sent).hasSize(40).doesNotHaveDuplicates();
     }
 
     @Test
-    void whoAsksToBeLeftAloneIsLeftAloneByAll() {
+    void retryAfterPausesAllGroups() {
         world.answer =
                 _ -> new Delivery.TryLater(Duration.ofSeconds(20), Reason.RATE_LIMITED, "429");
         var a = world.start("a");
@@ -234,32 +234,32 @@ final class OutboxTest {
         world.advance(11);
         a.post(world.firing("Down2", "2"));
         world.advance(18);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
         world.answer = _ -> OK;
         world.advance(2);
         assertThat(successes()).hasSize(2);
     }
 
     @Test
-    void aBacklogIsToldInOneMessageAndEachGroupIsWrittenDown() {
+    void aDigestIsRecordedForEachGroup() {
         world.outbox = rate(0.1, 1, new Terms.Digest(10, Duration.ofSeconds(5)));
         var a = world.start("a");
         for (int i = 0; i < 30; i++) {
             a.post(world.firing("Down" + i, "x" + i));
         }
         world.advance(25);
-        assertThat(world.told).hasSize(2);
-        assertThat(world.told.getLast()).startsWith("20s pager, digest of 29 groups: ");
+        assertThat(world.sent).hasSize(2);
+        assertThat(world.sent.getLast()).startsWith("20s pager, digest of 29 groups: ");
         world.advance(60);
-        assertThat(world.told).hasSize(2);
+        assertThat(world.sent).hasSize(2);
         assertThat(letters(a)).isEmpty();
         a.post(world.resolved("Down3", "x3"));
         world.advance(60);
-        assertThat(world.told.getLast()).endsWith("pager, all alerts resolved: -x3");
+        assertThat(world.sent.getLast()).endsWith("pager, all alerts resolved: -x3");
     }
 
     @Test
-    void incidentsAreNeverToldInOneMessage() {
+    void incidentsAreNeverDigested() {
         world.closesIncidents = true;
         world.outbox = rate(1, 1, new Terms.Digest(10, Duration.ofSeconds(5)));
         var a = world.start("a");
@@ -267,11 +267,11 @@ final class OutboxTest {
             a.post(world.firing("Down" + i, "x" + i));
         }
         world.advance(60);
-        assertThat(world.told).hasSize(30);
+        assertThat(world.sent).hasSize(30);
     }
 
     @Test
-    void anotherReceiverStandsInAndIsToldOfTheEndToo() {
+    void aFallbackGetsTheAlertAndItsResolution() {
         world.outbox =
                 terms(
                         Optional.empty(),
@@ -299,7 +299,7 @@ final class OutboxTest {
     }
 
     @Test
-    void whatEndsUntoldAfterTheDeadlineIsDeadAndMayBeTriedAgain() {
+    void aResolutionPastItsDeadlineIsADeadLetterThatCanBeRetried() {
         world.outbox = deadline(Duration.ofSeconds(100));
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
@@ -307,9 +307,9 @@ final class OutboxTest {
         world.answer = _ -> DOWN;
         a.post(world.resolved("Down", "1"));
         world.advance(200);
-        int tries = world.told.size();
+        int tries = world.sent.size();
         world.advance(600);
-        assertThat(world.told).hasSize(tries);
+        assertThat(world.sent).hasSize(tries);
         assertThat(a.pipeline.views().groups(_ -> true, _ -> true)).isEmpty();
         Letters.Entry dead = letters(a).getFirst();
         assertThat(dead.letter().state()).isEqualTo(Letter.State.DEAD);
@@ -322,13 +322,13 @@ final class OutboxTest {
     }
 
     @Test
-    void whatFiresIsTriedAtEachFlushHoweverDeadItsLetter() {
+    void aFiringDeadLetterIsRetriedAtEachFlush() {
         world.outbox = deadline(Duration.ofSeconds(10));
         var a = world.start("a");
         world.answer = _ -> NO;
         a.post(world.firing("Down", "1"));
         world.advance(45);
-        assertThat(world.told).hasSize(2);
+        assertThat(world.sent).hasSize(2);
         assertThat(letters(a).getFirst().letter().state()).isEqualTo(Letter.State.DEAD);
         world.answer = _ -> OK;
         world.advance(30);
@@ -337,7 +337,7 @@ final class OutboxTest {
     }
 
     @Test
-    void whatIsDroppedIsNotToldUnlessItChangesOrIsToBeRepeated() {
+    void aDroppedNotificationIsNotSentUntilItChanges() {
         var a = world.start("a");
         world.answer = _ -> NO;
         a.post(world.firing("Down", "1"));
@@ -375,9 +375,9 @@ final class OutboxTest {
         world.advance(50);
         a.post(world.firing("Down", "2"));
         world.advance(65);
-        assertThat(world.told).containsExactly("110s pager, first notification: +1");
+        assertThat(world.sent).containsExactly("110s pager, first notification: +1");
         world.advance(100);
-        assertThat(world.told.getLast()).isEqualTo("210s pager, new alerts added: +1 +2");
+        assertThat(world.sent.getLast()).isEqualTo("210s pager, new alerts added: +1 +2");
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// What a destination asked for, and how it does, is known to all members and after a crash.
+/// A destination's pauses and outages apply on all members and survive a crash.
 final class PausesTest {
     private static final Delivery OK = new Delivery.Delivered(Map.of(), "ok");
     private static final Delivery DOWN =
@@ -27,7 +27,7 @@ final class PausesTest {
     private final World world = new World();
 
     private List<String> startsWith(String prefix) {
-        return world.told.stream().filter(line -> line.startsWith(prefix)).toList();
+        return world.sent.stream().filter(line -> line.startsWith(prefix)).toList();
     }
 
     private void postMany(Member member, int groups) {
@@ -37,7 +37,7 @@ final class PausesTest {
     }
 
     @Test
-    void whoAskedToBeLeftAloneIsLeftAloneAfterARestart() {
+    void retryAfterSurvivesARestart() {
         Member a = world.start("a");
         world.answer = _ -> ALONE;
         a.post(world.firing("Down", "1"));
@@ -48,21 +48,21 @@ final class PausesTest {
         world.advance(10);
         again.post(world.firing("Down", "1"), world.firing("Other", "1"));
         world.advance(200);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
         again.post(world.firing("Down", "1"), world.firing("Other", "1"));
         world.advance(90);
-        assertThat(world.told).hasSize(3);
+        assertThat(world.sent).hasSize(3);
         assertThat(startsWith("310s")).hasSize(2);
     }
 
     @Test
-    void whoAskedToBeLeftAloneIsLeftAloneByTheOthersAndByWhoTakesOver() {
+    void retryAfterAppliesToPeersAndSurvivesATakeover() {
         Member a = world.start("a");
         Member b = world.start("b");
         world.answer = _ -> ALONE;
         a.post(world.firing("Down", "1"));
         world.advance(60);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
         boolean aTold = health(a).attempts() > 0;
         (aTold ? a : b).kill();
         world.answer = _ -> OK;
@@ -71,9 +71,9 @@ final class PausesTest {
             left.post(world.firing("Down", "1"));
             world.advance(10);
         }
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
         world.advance(30);
-        assertThat(world.told).hasSize(2);
+        assertThat(world.sent).hasSize(2);
         assertThat(startsWith("310s")).hasSize(1);
     }
 
@@ -103,7 +103,7 @@ final class PausesTest {
     }
 
     @Test
-    void aReceiverThatWasTakenOutWhileItWasToldIsNotTriedAgain() {
+    void aReceiverRemovedDuringASendIsNotRetried() {
         Member a = world.start("a");
         world.sendTakes = Duration.ofSeconds(4);
         world.answer = _ -> DOWN;
@@ -111,16 +111,16 @@ final class PausesTest {
         world.advance(11);
         a.pipeline.use(world.config(World.to("chat", World.groupedByName())));
         world.advance(3);
-        assertThat(world.told).singleElement().asString().contains("pager").contains("(failed)");
+        assertThat(world.sent).singleElement().asString().contains("pager").contains("(failed)");
         world.answer = _ -> OK;
         world.advance(100);
-        assertThat(world.told).hasSize(2);
-        assertThat(world.told.getLast()).contains(" chat, first notification");
+        assertThat(world.sent).hasSize(2);
+        assertThat(world.sent.getLast()).contains(" chat, first notification");
         assertThat(a.pipeline.notifications().letters().open()).isEmpty();
     }
 
     @Test
-    void whatADestinationAskedForDoesNotHoldForTheOneInItsPlace() {
+    void reconfiguringADestinationEndsItsPause() {
         Member a = world.start("a");
         world.answer = _ -> ALONE;
         a.post(world.firing("Down", "1"));
@@ -128,20 +128,20 @@ final class PausesTest {
         world.answer = _ -> OK;
         a.pipeline.use(world.config(World.groupedByName()));
         world.advance(60);
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
         world.settings = 7;
         a.pipeline.use(world.config(World.groupedByName()));
         world.advance(1);
-        assertThat(world.told).hasSize(2);
+        assertThat(world.sent).hasSize(2);
         a.kill();
         Member again = world.start("a");
         again.post(world.firing("Other", "1"));
         world.advance(15);
-        assertThat(world.told).hasSize(3);
+        assertThat(world.sent).hasSize(3);
     }
 
     @Test
-    void whoeverAsksForAnotherTryNeedNotWait() {
+    void aManualRetryEndsAPause() {
         Member a = world.start("a");
         world.answer = _ -> ALONE;
         a.post(world.firing("Down", "1"));
@@ -150,11 +150,11 @@ final class PausesTest {
         var letters = a.pipeline.notifications().letters();
         letters.retry(letters.open().getFirst().key());
         world.advance(1);
-        assertThat(world.told).hasSize(2);
+        assertThat(world.sent).hasSize(2);
     }
 
     @Test
-    void aMemberWithAWrongClockHoldsNobodyBackForLong() {
+    void aPauseFromAWrongClockIsLimited() {
         world.network
                 .start("z")
                 .open(new PauseSchema(), world.loop)
@@ -167,7 +167,7 @@ final class PausesTest {
             a.post(world.firing("Down", "1"));
             world.advance(100);
         }
-        assertThat(world.told).hasSize(1);
+        assertThat(world.sent).hasSize(1);
         assertThat(startsWith("60")).hasSize(1);
     }
 
@@ -178,25 +178,25 @@ final class PausesTest {
         a.post(world.firing("Down", "1"));
         world.advance(270);
         a.kill();
-        int before = world.told.size();
+        int before = world.sent.size();
         world.start("a");
         world.advance(20);
-        assertThat(world.told.size() - before).isLessThanOrEqualTo(2);
+        assertThat(world.sent.size() - before).isLessThanOrEqualTo(2);
     }
 
     @Test
-    void aDestinationThatWasDownIsAskedByOneNotificationAfterARestart() {
+    void aDestinationThatWasDownGetsOneRequestAtATimeAfterARestart() {
         Member a = world.start("a");
         world.answer = _ -> DOWN;
         world.sendTakes = Duration.ofSeconds(2);
         postMany(a, 100);
         world.advance(60);
         a.kill();
-        int before = world.told.size();
+        int before = world.sent.size();
         Member again = world.start("a");
         postMany(again, 100);
         world.advance(21);
-        assertThat(world.told.size() - before).isBetween(1, 10);
+        assertThat(world.sent.size() - before).isBetween(1, 10);
     }
 
     @Test
@@ -205,14 +205,14 @@ final class PausesTest {
         Member b = world.start("b");
         postMany(a, 20);
         world.advance(20);
-        assertThat(world.told).hasSize(20);
+        assertThat(world.sent).hasSize(20);
         world.refuses = name -> name.equals("a");
-        world.told.clear();
+        world.sent.clear();
         for (int i = 20; i < 60; i++) {
             a.post(world.firing("Down" + i, "x" + i));
         }
         world.advance(20);
-        assertThat(world.told.stream().filter(line -> !line.endsWith("(failed)"))).hasSize(40);
+        assertThat(world.sent.stream().filter(line -> !line.endsWith("(failed)"))).hasSize(40);
         assertThat(health(b).failures()).isZero();
     }
 }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// What is left out early must be what would have been left out in the end.
+/// Filtering early gives the same result as filtering by the complete status.
 class ViewsTest {
     private static final InhibitRule RULE =
             new InhibitRule(
@@ -73,7 +73,7 @@ class ViewsTest {
     }
 
     @Test
-    void soAreThoseOfAGroupThatATimeIntervalMutes() {
+    void theStateFilterAppliesToTimeMutedGroups() {
         Views views = inAllStates(world.config(World.groupedByName(), RULE)).pipeline.views();
         List<Views.GroupStand> stands = views.groups(_ -> true);
         FingerprintMap<List<String>> holders = Views.holders(stands);
@@ -93,7 +93,7 @@ class ViewsTest {
     }
 
     @Test
-    void alertsAreFoundByWhoReceivesThem() {
+    void alertsCanBeFilteredByReceiver() {
         Views views = inAllStates(world.config(World.groupedByName(), RULE)).pipeline.views();
         List<Alert> all = views.firing();
         assertThat(views.receivedBy(all, Set.of("pager"))).isEqualTo(all);

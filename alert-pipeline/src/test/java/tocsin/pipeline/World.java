@@ -44,20 +44,20 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Members in virtual time, and a sink that writes down what it is told.
+/// Members in virtual time, and a receiver that records its requests.
 final class World {
     final SimLoop loop = new SimLoop();
     final Instant start = loop.now();
     final PeerNetwork network = new PeerNetwork(loop, Duration.ofMillis(5));
-    final List<String> told = new ArrayList<>();
+    final List<String> sent = new ArrayList<>();
 
-    /// By groups, the members that told of them.
-    final Map<String, Set<String>> tellers = new HashMap<>();
+    /// The members that sent each group.
+    final Map<String, Set<String>> senders = new HashMap<>();
 
     Function<Notification, Delivery> answer = _ -> new Delivery.Delivered(Map.of(), "ok");
     Duration sendTakes = Duration.ZERO;
 
-    /// Until a member that starts knows what the others know, and tells.
+    /// The time from a member's start until it is ready.
     Duration settling = Duration.ofMillis(20);
 
     Duration peerStep = Duration.ofSeconds(2);
@@ -78,7 +78,7 @@ final class World {
     OutboxTerms outbox = OutboxTerms.DEFAULT;
     Map<String, List<TimeInterval>> timeIntervals = Map.of();
 
-    /// Members that reach nobody.
+    /// Members that cannot reach the receiver.
     Predicate<String> refuses = _ -> false;
 
     private int ids;
@@ -120,8 +120,8 @@ final class World {
             return pipeline.put(List.of(alerts));
         }
 
-        /// Does nothing for a while, and then all that was to be done meanwhile.
-        void standStill(Duration span) {
+        /// Pauses the process. Overdue tasks run afterwards.
+        void pause(Duration span) {
             awakeAt = loop.now().plus(span);
         }
 
@@ -231,7 +231,7 @@ final class World {
         return new Member(name, config);
     }
 
-    /// How the pager is spoken to.
+    /// A delivery policy for `pager`.
     static OutboxTerms outbox(Optional<Terms.Rate> rate, Optional<Terms.Fallback> fallback) {
         var pager =
                 new Terms(rate, 128, Duration.ofHours(24), Terms.Digest.NEVER, fallback, List.of());
@@ -247,7 +247,7 @@ final class World {
                 children);
     }
 
-    /// The same with timings of one's own; upstream's where there are none.
+    /// The same with other intervals. Empty means Alertmanager's default.
     static RouteSpec groupedByName(
             Optional<Duration> wait,
             Optional<Duration> interval,
@@ -341,8 +341,8 @@ final class World {
                 refuses.test(sender)
                         ? new Delivery.TryLater(Duration.ZERO, Delivery.Reason.OTHER, "no route")
                         : answer.apply(notification);
-        tellers.computeIfAbsent(notification.groupKey(), _ -> new HashSet<>()).add(sender);
-        told.add(
+        senders.computeIfAbsent(notification.groupKey(), _ -> new HashSet<>()).add(sender);
+        sent.add(
                 "%ss %s, %s: %s%s"
                         .formatted(
                                 seconds(),
@@ -365,7 +365,7 @@ final class World {
 
     /// The accepted notifications, without their times.
     List<String> delivered() {
-        return told.stream()
+        return sent.stream()
                 .filter(line -> !line.endsWith("(failed)"))
                 .map(line -> line.split("s ", 2)[1])
                 .toList();
@@ -375,7 +375,7 @@ final class World {
         return Duration.between(start, loop.now()).toSeconds();
     }
 
-    /// Lets time pass; each minute all members forget what is over.
+    /// Advances time, and expires map entries each minute.
     void advance(long seconds) {
         for (long left = seconds; left > 0; left -= 60) {
             loop.advance(Duration.ofSeconds(Math.min(left, 60)));
@@ -383,7 +383,7 @@ final class World {
         }
     }
 
-    /// An alert that fires for the next five minutes unless heard of again.
+    /// An alert that expires in five minutes.
     Alert firing(String name, String instance, String... more) {
         Instant now = loop.now();
         return new Alert(
@@ -396,13 +396,13 @@ final class World {
                 true);
     }
 
-    /// The end of an alert.
+    /// An alert that resolves now.
     Alert resolved(String name, String instance, String... more) {
         Instant now = loop.now();
         return new Alert(labels(name, instance, more), Labels.EMPTY, start, now, now, "", false);
     }
 
-    /// The same, with an end of one's own.
+    /// An alert that resolves at `end`.
     Alert resolvedAt(String name, String instance, Instant end) {
         return new Alert(labels(name, instance), Labels.EMPTY, end, end, loop.now(), "", false);
     }
@@ -419,7 +419,7 @@ final class World {
         return ears(member, alert).getFirst().why();
     }
 
-    /// How it stands with all who are told, or may be.
+    /// The explanation for each target of the alert's first route.
     static List<Ear> ears(Member member, Alert alert) {
         return member.pipeline
                 .explain(

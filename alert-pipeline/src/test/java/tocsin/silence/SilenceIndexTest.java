@@ -19,7 +19,7 @@ final class SilenceIndexTest {
     private static final List<String> NAMES = List.of("a", "b", "c");
     private static final List<String> VALUES = List.of("", "x", "y", "x|y", "x|", "x.*", ".+", "z");
 
-    /// What really matches is always among what is to be looked at, in order of change.
+    /// The candidates include every match, in order of change.
     @Test
     void nothingThatMatchesIsOverlooked() {
         for (int seed = 0; seed < 300; seed++) {

@@ -10,17 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// A short story of alerts, in which a member dies before one of its steps, whichever is asked for,
-/// and comes back; or all die at once. Afterwards: was everybody told of everything, and once?
+/// Runs a fixed sequence of alerts, kills one or all members before a chosen step, and checks that
+/// each notification arrives once.
 ///
-/// A step is one task of the member's loop. Whatever the pipeline does is done in such tasks, so
-/// that dying before each of them in turn is dying between any two things it does. What was not yet
-/// safe on a disk is lost from some point on, as in a power cut.
+/// A step is one task of the member's loop, so trying every step covers every crash point. A crash
+/// loses a suffix of the unsynced writes, as a power cut does.
 public final class CrashTrial {
     private static final Duration END = Duration.ofSeconds(110);
 
-    /// How long what is on its way may be: to the receiver and back, to the disk, to a peer.
-    private static final Duration UNDER_WAY = Duration.ofMillis(500);
+    /// The longest time for a request, a disk write and its replication.
+    private static final Duration IN_FLIGHT = Duration.ofMillis(500);
 
     private final Plan plan;
     private final PipelineCluster cluster;
@@ -28,23 +27,21 @@ public final class CrashTrial {
     private Optional<Instant> crashed = Optional.empty();
     private String lastSeen = "";
 
-    /// Who dies and when.
+    /// Which member crashes, and when.
     ///
-    /// @param victim the member whose step it is
-    /// @param all whether the others die with it
-    /// @param step before which it dies; 0 is never
-    /// @param away how long the dead are dead
+    /// @param all whether the other members crash with it
+    /// @param step the step that the crash replaces; 0 for none
+    /// @param away the downtime
     public record Plan(
             long seed, int members, String victim, boolean all, long step, Duration away) {}
 
-    /// What became of it.
+    /// The result of a trial.
     ///
-    /// @param died whether the step came
-    /// @param steps what the victim did in its first life, by number; tasks that did nothing that
-    ///   another or a later life could see are left out
-    /// @param doing what its history said last when it died
-    /// @param copies pages told twice that the crash explains
-    /// @param problem what was broken, if anything
+    /// @param died whether the step was reached
+    /// @param steps the victim's steps that wrote or sent something before the crash
+    /// @param doing its last history event before the crash
+    /// @param copies the number of duplicates
+    /// @param problem the violation, if any
     public record Verdict(
             boolean died,
             Map<Long, String> steps,
@@ -57,7 +54,7 @@ public final class CrashTrial {
         this.cluster = new PipelineCluster(plan.seed(), plan.members());
     }
 
-    /// Tells the story once.
+    /// Runs one trial.
     public static Verdict run(Plan plan) {
         var trial = new CrashTrial(plan);
         return trial.run();
@@ -104,31 +101,31 @@ public final class CrashTrial {
 
     private static String doing(PipelineMember member) {
         var last = member.history().find(_ -> true, 1);
-        return last.isEmpty() ? "nothing" : last.getFirst().kind().word();
+        return last.isEmpty() ? "nothing" : last.getFirst().kind().state();
     }
 
     private Optional<String> problem(Pages pages) {
         for (Episode episode : episodes) {
             if (pages.first(episode.begins()).isEmpty()) {
-                return Optional.of(episode + ": nobody was told");
+                return Optional.of(episode + ": not notified");
             }
             if (pages.first(episode.ends()).isEmpty()) {
-                return Optional.of(episode + ": its end was not told");
+                return Optional.of(episode + ": resolution not sent");
             }
             if (pages.cameBack(episode)) {
-                return Optional.of(episode + " fires after its end was told");
+                return Optional.of(episode + " sent as firing after its resolution");
             }
         }
         List<Copy> copies = pages.copies();
         boolean explained = copies.size() <= 1 && copies.stream().allMatch(this::isExplained);
-        return explained ? Optional.empty() : Optional.of("told twice: " + copies);
+        return explained ? Optional.empty() : Optional.of("duplicates: " + copies);
     }
 
-    /// A page that arrived when its sender died may not have been written down.
+    /// A page that arrived as its sender crashed may not have been recorded.
     private boolean isExplained(Copy copy) {
         Instant arrived = copy.first().at();
-        return crashed.filter(at -> arrived.isAfter(at.minus(UNDER_WAY)))
-                .filter(at -> arrived.isBefore(at.plus(UNDER_WAY)))
+        return crashed.filter(at -> arrived.isAfter(at.minus(IN_FLIGHT)))
+                .filter(at -> arrived.isBefore(at.plus(IN_FLIGHT)))
                 .isPresent();
     }
 }

@@ -81,13 +81,13 @@ final class DeliveryScenario {
             }
         }
         this.routing = new RandomRouting(random.split());
-        this.invariants = new DeliveryInvariants(routing);
+        Set<String> legacy = enabled.contains(Fault.LEGACY_MEMBER) ? Set.of("a") : Set.of(); this.invariants = new DeliveryInvariants(routing, legacy);
         this.cluster =
                 new PipelineCluster(
                         random.nextLong(),
                         pick(List.of(1, 1, 2, 2, 3, 3, 3, 4)),
                         (member, _) -> config(member),
-                        enabled.contains(Fault.LEGACY_MEMBER) ? Set.of("a") : Set.of());
+                        legacy);
         if (enabled.contains(Fault.SLOW_NETWORK)) {
             cluster.network.slowest(Duration.ofMillis(200));
         }
@@ -232,16 +232,7 @@ final class DeliveryScenario {
         Episode alert = pick(List.copyOf(alerts.values()));
         trace.accept(List.of(now(), "silenced", alert));
         invariants.silenced(alert);
-        var request =
-                new SilenceRequest(
-                        Optional.empty(),
-                        List.of(Matcher.equal("instance", alert.labels().get("instance"))),
-                        Optional.empty(),
-                        now().plusSeconds(random.nextInt(10, 60)),
-                        "simulation",
-                        "maintenance",
-                        Map.of());
-        member.loop().execute(() -> member.pipeline().silences().put(request));
+        member.silence(Matcher.equal("instance", alert.labels().get("instance")), Duration.ofSeconds(random.nextInt(10, 60)), () -> {});
     }
 
     /// Members reload one after the other, within a round.
@@ -337,7 +328,7 @@ final class DeliveryScenario {
                         .filter(alert ->
                                 cluster.live().values().stream()
                                         .anyMatch(member -> fires(member, alert)))
-                        .forEach(cluster::say);
+                        .forEach(cluster::post);
                 Letters outbox =
                         pick(List.copyOf(cluster.live().values()))
                                 .pipeline()

@@ -7,16 +7,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// A stretch in which something is wrong, as its sender knows it, and when members acknowledged its
-/// beginning and its end.
+/// One occurrence of an alert at its source, and when the cluster accepted its start and end.
 final class Episode {
     private final String group;
     private final String instance;
     private final Instant start;
     private final Labels labels;
     private Instant end;
-    private Optional<Instant> beginHeard = Optional.empty();
-    private Optional<Instant> endHeard = Optional.empty();
+    private Optional<Instant> startAccepted = Optional.empty();
+    private Optional<Instant> endAccepted = Optional.empty();
 
     Episode(String group, String instance, Instant start) {
         this.group = group;
@@ -38,20 +37,20 @@ final class Episode {
         return end.isBefore(start.plus(Duration.ofDays(1)));
     }
 
-    /// A member acknowledged that it ends then.
-    void heard(Instant what, Instant at) {
+    /// Records that a member accepted the version with the end time `what`.
+    void accepted(Instant what, Instant at) {
         if (!what.equals(end)) {
-            beginHeard = beginHeard.or(() -> Optional.of(at));
+            startAccepted = startAccepted.or(() -> Optional.of(at));
         } else if (isOver()) {
-            endHeard = endHeard.or(() -> Optional.of(at));
+            endAccepted = endAccepted.or(() -> Optional.of(at));
         } else {
-            beginHeard = beginHeard.or(() -> Optional.of(at));
+            startAccepted = startAccepted.or(() -> Optional.of(at));
         }
     }
 
-    /// Whether how it stands was acknowledged.
-    boolean isHeard() {
-        return isOver() ? endHeard.isPresent() : beginHeard.isPresent();
+    /// Whether a member has accepted the current version.
+    boolean isAccepted() {
+        return isOver() ? endAccepted.isPresent() : startAccepted.isPresent();
     }
 
     Labels labels() {
@@ -62,12 +61,12 @@ final class Episode {
         return start;
     }
 
-    Optional<Instant> beginHeard() {
-        return beginHeard;
+    Optional<Instant> startAccepted() {
+        return startAccepted;
     }
 
-    Optional<Instant> endHeard() {
-        return endHeard;
+    Optional<Instant> endAccepted() {
+        return endAccepted;
     }
 
     String begins() {

@@ -7,21 +7,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/// Alerts begin and end while members die, are cut off, stand still and lose what their disks had
-/// not taken; then all is healed. Was every acknowledged alert told, does the last that was said of
-/// each hold, and is everything that was told twice explained by what was broken?
-///
-/// Each seed breaks things of some kinds only: who breaks everything always sees little.
+/// Fires and resolves alerts on one route under frequent crashes, partitions, pauses and clock
+/// skew. After healing, each alert's last notification must match its state, and each duplicate
+/// must follow a fault. A seed enables only some kinds of fault.
 public final class PageScenario {
     private static final int ROUNDS = 50;
     private static final int GROUPS = 4;
     private static final Duration ROUND = Duration.ofSeconds(2);
 
-    /// From the moment all is healed until everything must have been told.
+    /// The time allowed for delivery after healing.
     private static final Duration REST = Duration.ofMinutes(2);
 
     private final long seed;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final PipelineCluster cluster;
     private final boolean crashes;
     private final boolean cuts;
@@ -33,20 +31,19 @@ public final class PageScenario {
 
     private PageScenario(long seed) {
         this.seed = seed;
-        this.chance = new SplittableRandom(seed);
-        this.cluster = new PipelineCluster(chance.nextLong(), 1 + chance.nextInt(4));
-        this.crashes = chance.nextBoolean();
-        this.cuts = chance.nextBoolean();
-        this.clocks = chance.nextBoolean();
-        this.receivers = chance.nextBoolean();
+        this.random = new SplittableRandom(seed);
+        this.cluster = new PipelineCluster(random.nextLong(), 1 + random.nextInt(4));
+        this.crashes = random.nextBoolean();
+        this.cuts = random.nextBoolean();
+        this.clocks = random.nextBoolean();
+        this.receivers = random.nextBoolean();
     }
 
-    /// What became of a run.
+    /// The result of a run.
     ///
-    /// @param pages that were told
-    /// @param copies that said what another had said
-    /// @param lost an alert that fires and of which nobody was told
-    /// @param unfinished an end that was not told, or a copy without a cause
+    /// @param copies the number of duplicates
+    /// @param lost a firing alert that was not notified
+    /// @param unfinished a missing resolution, or a duplicate without a cause
     public record Verdict(
             long seed, int pages, int copies, Optional<String> lost, Optional<String> unfinished) {}
 
@@ -71,11 +68,11 @@ public final class PageScenario {
 
     private String anyone() {
         List<String> names = cluster.names();
-        return names.get(chance.nextInt(names.size()));
+        return names.get(random.nextInt(names.size()));
     }
 
     private void breakSomething() {
-        int what = chance.nextInt(12);
+        int what = random.nextInt(12);
         if (what < 2 && crashes) {
             broken();
             cluster.crash(anyone());
@@ -89,7 +86,7 @@ public final class PageScenario {
             cluster.isolate(anyone());
         } else if (what == 7 && cuts) {
             broken();
-            cluster.network.loss(chance.nextInt(3) * 0.1);
+            cluster.network.loss(random.nextInt(3) * 0.1);
         } else if (what == 8) {
             cluster.network.healAll();
             cluster.network.loss(0);
@@ -97,7 +94,7 @@ public final class PageScenario {
             broken();
             pauseOrSkew();
         } else if (what == 10 && receivers) {
-            cluster.receiver.away(Duration.ofMillis(chance.nextLong(100, 15_000)));
+            cluster.receiver.away(Duration.ofMillis(random.nextLong(100, 15_000)));
         }
     }
 
@@ -105,26 +102,26 @@ public final class PageScenario {
         broken.add(cluster.time.now());
     }
 
-    /// Clocks are only ahead. By upstream's rule, an end that lies in the future of who hears of it
-    /// gives way to a later one that was announced; senders say it again, and this one does not.
+    /// Clocks only run ahead. By Alertmanager's merge rule, a slow clock ignores a resolution until
+    /// it is resent, and this source does not resend.
     private void pauseOrSkew() {
         PipelineMember member = cluster.live().get(anyone());
         if (member == null) {
             return;
         }
-        if (chance.nextBoolean()) {
-            member.loop().pause(Duration.ofMillis(chance.nextLong(100, 8_000)));
+        if (random.nextBoolean()) {
+            member.loop().pause(Duration.ofMillis(random.nextLong(100, 8_000)));
         } else {
-            member.loop().skew(Duration.ofMillis(chance.nextLong(3_000)));
+            member.loop().skew(Duration.ofMillis(random.nextLong(3_000)));
         }
     }
 
     private void live(int round) {
-        if (chance.nextInt(4) == 0 && !open.isEmpty()) {
-            cluster.end(open.remove(chance.nextInt(open.size())));
+        if (random.nextInt(4) == 0 && !open.isEmpty()) {
+            cluster.end(open.remove(random.nextInt(open.size())));
         }
-        if (chance.nextInt(3) == 0) {
-            Episode episode = cluster.begin("Group" + chance.nextInt(GROUPS), "i" + round);
+        if (random.nextInt(3) == 0) {
+            Episode episode = cluster.begin("Group" + random.nextInt(GROUPS), "i" + round);
             open.add(episode);
             all.add(episode);
         }
@@ -136,14 +133,14 @@ public final class PageScenario {
         cluster.names().forEach(cluster::start);
         cluster.live().values().forEach(member -> member.loop().skew(Duration.ZERO));
         if (clocks) {
-            // By upstream's rule the later account of an alert stands, and by wrong clocks that may
-            // be the first. Senders say ends again and again.
-            all.stream().filter(each -> !open.contains(each)).forEach(cluster::say);
+            // With skewed clocks a firing version can look newer than its resolution. Real sources
+            // resend.
+            all.stream().filter(each -> !open.contains(each)).forEach(cluster::post);
         }
         cluster.advance(REST);
     }
 
-    /// What the members themselves say.
+    /// Each member's explanation.
     private String why(Episode episode) {
         var lines = new StringBuilder();
         cluster.live().values().forEach(member -> lines.append(member.why(episode)));
@@ -156,27 +153,26 @@ public final class PageScenario {
                 .formatted(seed, cluster.names().size(), crashes, cuts, clocks, receivers);
     }
 
-    /// Something that is wrong still, and of which nobody was told.
+    /// A firing alert that was not notified.
     private Optional<String> lost(Pages pages) {
         return all.stream()
-                .filter(episode -> !episode.isHeard() || open.contains(episode))
-                .filter(episode -> !pages.lastWord(episode).equals(Optional.of(episode.begins())))
+                .filter(episode -> !episode.isAccepted() || open.contains(episode))
+                .filter(episode -> !pages.lastState(episode).equals(Optional.of(episode.begins())))
                 .findFirst()
-                .map(episode -> episode + " goes on, and nobody was told" + why(episode));
+                .map(episode -> episode + " is firing but was not notified" + why(episode));
     }
 
-    /// Something that is over, and of which it was last said that it fires; or a page that came
-    /// twice though nothing was broken that could explain it.
+    /// A resolved alert that was last notified as firing, or a duplicate in a run without faults.
     private Optional<String> unfinished(Pages pages) {
         return all.stream()
                 .filter(episode -> !open.contains(episode))
-                .filter(episode -> pages.lastWord(episode).equals(Optional.of(episode.begins())))
+                .filter(episode -> pages.lastState(episode).equals(Optional.of(episode.begins())))
                 .findFirst()
-                .map(episode -> episode + " is over, and its end was not told" + why(episode))
+                .map(episode -> episode + " resolved without a notification" + why(episode))
                 .or(() ->
                         pages.copies().stream()
                                 .filter(_ -> broken.isEmpty())
                                 .findFirst()
-                                .map(copy -> "nothing was broken, and yet told twice: " + copy));
+                                .map(copy -> "duplicate without a fault: " + copy));
     }
 }

@@ -8,31 +8,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What somebody was paged, looked at afterwards.
+/// Queries over the received notifications.
 record Pages(List<Page> all) {
-    /// A page that says what one before it said.
+    /// Two pages with the same contents.
     record Copy(Page first, Page second) {}
 
-    Optional<Page> first(String word) {
-        return all.stream().filter(page -> page.tells(word)).findFirst();
+    Optional<Page> first(String state) {
+        return all.stream().filter(page -> page.contains(state)).findFirst();
     }
 
-    /// What was said last of an episode, if anything was.
-    Optional<String> lastWord(Episode episode) {
+    /// The last notified state of an occurrence.
+    Optional<String> lastState(Episode episode) {
         return all.reversed().stream()
-                .flatMap(page -> page.words().stream())
-                .filter(word -> word.equals(episode.begins()) || word.equals(episode.ends()))
+                .flatMap(page -> page.alerts().stream())
+                .filter(state -> state.equals(episode.begins()) || state.equals(episode.ends()))
                 .findFirst();
     }
 
-    /// Whether an episode was said to go on after it was said to be over.
+    /// Whether an occurrence was notified as firing after its resolution.
     boolean cameBack(Episode episode) {
         boolean over = false;
         for (Page page : all) {
-            if (over && page.tells(episode.begins())) {
+            if (over && page.contains(episode.begins())) {
                 return true;
             }
-            over |= page.tells(episode.ends());
+            over |= page.contains(episode.ends());
         }
         return false;
     }
@@ -41,7 +41,7 @@ record Pages(List<Page> all) {
         Map<String, Page> before = new HashMap<>();
         var copies = new ArrayList<Copy>();
         for (Page page : all) {
-            Page first = before.putIfAbsent(page.group() + page.words(), page);
+            Page first = before.putIfAbsent(page.group() + page.alerts(), page);
             if (first != null) {
                 copies.add(new Copy(first, page));
             }

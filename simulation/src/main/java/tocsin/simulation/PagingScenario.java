@@ -1,5 +1,6 @@
 package tocsin.simulation;
 
+import tocsin.labels.Matcher;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
@@ -16,39 +17,27 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/// Members with their whole pipeline, divided and brought together again. What one side told, or
-/// silenced, while the other had not heard of it, must not be told by the other when they meet:
-/// whichever of the maps is there first.
-///
-/// Alerts are posted while nothing changes about who sees whom, so that nothing excuses a page that
-/// comes twice, or not at all.
+/// Partitions and heals a cluster. What one side notified or silenced must not be sent by the other
+/// after healing, in whichever order the maps arrive. Alerts are posted while membership is stable,
+/// so no duplicate is excused.
 public final class PagingScenario {
     private static final int ROUNDS = 5;
 
-    private final SplittableRandom chance;
-    private final SimLoop loop = new SimLoop();
-    private final SimNetwork network;
-    private final Map<String, SimDisk> disks = new TreeMap<>();
-    private final Map<String, PagingMember> live = new TreeMap<>();
-    private final Map<String, List<String>> told = new TreeMap<>();
+    private final SplittableRandom random;
+    private final PipelineCluster cluster; private final SimNetwork network;
     private final Set<String> posted = new HashSet<>();
     private final Set<String> silenced = new HashSet<>();
     private int alerts;
 
     private PagingScenario(long seed) {
-        chance = new SplittableRandom(seed);
-        network = new SimNetwork(loop, chance.split());
-        network.noticeUnevenly();
-        for (String name : List.of("a", "b", "c", "d").subList(0, 2 + chance.nextInt(3))) {
-            disks.put(name, new SimDisk(loop, chance.split()));
-            start(name);
-        }
+        random = new SplittableRandom(seed);
+        cluster = new PipelineCluster(random.nextLong(), 2 + random.nextInt(3)); network = cluster.network; network.noticeUnevenly();
     }
 
-    /// What became of a run.
+    /// The result of a run.
     ///
-    /// @param pages that were due
-    /// @param problem what was broken, or null
+    /// @param pages the number that were due
+    /// @param problem the violation, or null
     public record Verdict(long seed, int pages, @Nullable String problem) {}
 
     /// Runs the scenario of a seed.
@@ -66,42 +55,21 @@ public final class PagingScenario {
         return new Verdict(seed, scenario.posted.size(), scenario.problem());
     }
 
-    private void start(String name) {
-        SimDisk disk = disks.get(name);
-        if (disk != null) {
-            live.put(
-                    name,
-                    new PagingMember(name, loop, network, disk, chance.split(), this::received));
-        }
-    }
+    private void advance(long millis) { cluster.advance(Duration.ofMillis(millis)); }
 
-    private void advance(long millis) {
-        loop.advance(Duration.ofMillis(millis));
-    }
+private List<SimReceiver.Page> pagesOf(String name) { return cluster.receiver.pages().stream().filter(page -> page.group().contains('"' + name + '"')).toList(); }
 
-    private void received(String teller, Notification notification) {
-        for (Alert alert : notification.alerts()) {
-            String state = alert.isResolved(notification.now()) ? "-" : "+";
-            String name = alert.labels().get("alertname") + state;
-            told.computeIfAbsent(name, _ -> new ArrayList<>())
-                    .add(teller + " at " + notification.now());
-        }
-    }
+private void fire(PipelineMember member, String name) { var alert = new Episode(name, name, cluster.time.now()); var _ = member.post(now -> alert.alert(alert.endsAt(), now)); }
 
-    /// Cuts the members in two, or kills some; now and then neither.
+    /// Partitions the cluster, kills some members, or does nothing.
     private void divide() {
-        var names = new ArrayList<>(disks.keySet());
-        Collections.shuffle(names, new java.util.Random(chance.nextLong()));
-        List<String> some = names.subList(0, 1 + chance.nextInt(names.size() - 1));
-        switch (chance.nextInt(5)) {
+        var names = new ArrayList<>(cluster.names());
+        Collections.shuffle(names, new java.util.Random(random.nextLong()));
+        List<String> some = names.subList(0, 1 + random.nextInt(names.size() - 1));
+        switch (random.nextInt(5)) {
             case 0 -> {}
             case 1 ->
-                    some.forEach(name -> {
-                        PagingMember member = live.remove(name);
-                        if (member != null) {
-                            member.crash();
-                        }
-                    });
+                    some.forEach(cluster::crash);
             default -> {
                 for (String one : some) {
                     for (String other : names.subList(some.size(), names.size())) {
@@ -114,36 +82,36 @@ public final class PagingScenario {
     }
 
     private void post() {
-        var members = List.copyOf(live.values());
-        for (int i = 1 + chance.nextInt(6); i > 0; i--) {
-            PagingMember member = members.get(chance.nextInt(members.size()));
+        var members = List.copyOf(cluster.live().values());
+        for (int i = 1 + random.nextInt(6); i > 0; i--) {
+            PipelineMember member = members.get(random.nextInt(members.size()));
             String name = "alert" + ++alerts;
-            if (chance.nextInt(3) == 0) {
+            if (random.nextInt(3) == 0) {
                 silenced.add(name);
-                member.silence(name, () -> member.post(name, true));
+                member.silence(Matcher.equal("alertname", name), Duration.ofHours(3), () -> fire(member, name));
             } else {
                 posted.add(name);
-                member.post(name, true);
+                fire(member, name);
             }
         }
     }
 
     private void unite() {
-        network.slowest(Duration.ofMillis(1 + chance.nextInt(200)));
+        network.slowest(Duration.ofMillis(1 + random.nextInt(200)));
         network.healAll();
-        disks.keySet().stream().filter(name -> !live.containsKey(name)).forEach(this::start);
+        cluster.names().forEach(cluster::start);
     }
 
     private @Nullable String problem() {
         for (String name : posted) {
-            List<String> pages = told.getOrDefault(name + "+", List.of());
+            List<SimReceiver.Page> pages = pagesOf(name);
             if (pages.size() != 1) {
-                return name + " was told " + pages.size() + " times: " + pages;
+                return name + " was sent " + pages.size() + " times: " + pages;
             }
         }
         for (String name : silenced) {
-            if (told.containsKey(name + "+")) {
-                return name + " was silenced, and told: " + told.get(name + "+");
+            if (!pagesOf(name).isEmpty()) {
+                return name + " was silenced but sent: " + pagesOf(name);
             }
         }
         return null;

@@ -19,17 +19,16 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 
-/// Members with pipelines and disks in virtual time, somebody who is paged, and a sender that says
-/// each thing until it is acknowledged, and then never again: what was acknowledged must not be
-/// lost.
+/// A cluster in virtual time with a receiver and an alert source. The source stops resending once a
+/// member accepts an alert, so the cluster must not lose it.
 final class PipelineCluster {
     static final Duration GROUP_WAIT = Duration.ofSeconds(2);
     static final Duration GROUP_INTERVAL = Duration.ofSeconds(5);
 
-    private static final Duration ASK_AGAIN = Duration.ofSeconds(3);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
 
     final SimLoop time = new SimLoop();
-    final SplittableRandom chance;
+    final SplittableRandom random;
     final SimNetwork network;
     final SimReceiver receiver = new SimReceiver(time);
     private final Map<String, SimDisk> disks = new TreeMap<>();
@@ -52,10 +51,10 @@ final class PipelineCluster {
             Set<String> legacy) {
         this.config = config;
         this.legacy = legacy;
-        this.chance = new SplittableRandom(seed);
-        this.network = new SimNetwork(time, chance.split());
+        this.random = new SplittableRandom(seed);
+        this.network = new SimNetwork(time, random.split());
         this.names = List.of("a", "b", "c", "d", "e").subList(0, members);
-        names.forEach(name -> disks.put(name, new SimDisk(time, chance.split())));
+        names.forEach(name -> disks.put(name, new SimDisk(time, random.split())));
         names.forEach(this::start);
     }
 
@@ -75,16 +74,16 @@ final class PipelineCluster {
         live.computeIfAbsent(
                 name,
                 _ -> {
-                    var ground =
-                            new PipelineMember.Ground(
+                    var environment =
+                            new PipelineMember.Environment(
                                     time,
                                     network,
                                     receiver,
-                                    chance.split(),
+                                    random.split(),
                                     config,
                                     names.size(),
                                     legacy);
-                    return new PipelineMember(name, ground, disk(name), Duration.ZERO);
+                    return new PipelineMember(name, environment, disk(name), Duration.ZERO);
                 });
     }
 
@@ -98,7 +97,7 @@ final class PipelineCluster {
     /// Restarts all members with empty disks.
     void wipe() {
         names.forEach(this::crash);
-        names.forEach(name -> disks.put(name, new SimDisk(time, chance.split())));
+        names.forEach(name -> disks.put(name, new SimDisk(time, random.split())));
         names.forEach(this::start);
     }
 
@@ -114,7 +113,7 @@ final class PipelineCluster {
     }
 
     private static PipelineConfig config(String member, SimReceiver receiver) {
-        var pager = new Integration("webhook", 0, true, told -> receiver.receive(member, told));
+        var pager = new Integration("webhook", 0, true, notification -> receiver.receive(member, notification));
         var root =
                 new RouteSpec(
                         Optional.of("pager"),
@@ -137,35 +136,34 @@ final class PipelineCluster {
                 RouteLabels.VERBATIM);
     }
 
-    /// Something begins to be wrong.
+    /// Fires an alert.
     Episode begin(String group, String instance) {
         var episode = new Episode(group, instance, time.now());
-        say(episode);
+        post(episode);
         return episode;
     }
 
-    /// It is right again.
+    /// Resolves an alert.
     void end(Episode episode) {
         episode.end(time.now());
-        say(episode);
+        post(episode);
     }
 
-    /// Says how it stands now. Goes by a load balancer: to any member, and to another when no
-    /// answer comes.
-    void say(Episode episode) {
+    /// Posts the current version to a random member, and retries until one accepts it.
+    void post(Episode episode) {
         Instant end = episode.endsAt();
         List<PipelineMember> members = List.copyOf(live.values());
         if (!members.isEmpty()) {
             var _ =
-                    members.get(chance.nextInt(members.size()))
+                    members.get(random.nextInt(members.size()))
                             .post(now -> episode.alert(end, now))
-                            .thenAccept(_ -> episode.heard(end, time.now()));
+                            .thenAccept(_ -> episode.accepted(end, time.now()));
         }
         time.after(
-                ASK_AGAIN,
+                RETRY_INTERVAL,
                 () -> {
-                    if (end.equals(episode.endsAt()) && !episode.isHeard()) {
-                        say(episode);
+                    if (end.equals(episode.endsAt()) && !episode.isAccepted()) {
+                        post(episode);
                     }
                 });
     }

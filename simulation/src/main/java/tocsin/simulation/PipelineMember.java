@@ -1,5 +1,9 @@
 package tocsin.simulation;
 
+import tocsin.cluster.ClusterTiming;
+import tocsin.labels.Matcher;
+import java.util.Optional;
+import tocsin.silence.SilenceRequest;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
@@ -28,16 +32,15 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/// One life of a member with its whole pipeline, put together as the product's is: the mesh below,
-/// the alerts' way above, nothing told until it has settled.
+/// One process of a member: the real pipeline on the real mesh, opened once the mesh has settled.
 final class PipelineMember {
     private static final int EVENTS = 10_000;
     private static final int EVENTS_SHOWN = 12;
-    private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Settling SETTLING =
-            new Settling(Duration.ofSeconds(5), Duration.ofMinutes(1));
+            new Settling(ClusterTiming.DEFAULT.syncTimeout(), Duration.ofMinutes(1));
 
-    private final Ground ground;
+    private final Environment environment;
     private final String name;
     private final SimDisk disk;
     private final Skewed loop;
@@ -49,28 +52,28 @@ final class PipelineMember {
     private boolean open;
     private int sends;
 
-    /// What members stand on and die above.
+    /// The environment, which outlives a process.
     ///
-    /// @param config what a member's receiver is told goes through
-    /// @param members how many there are in all
-    record Ground(
+    /// @param members the size of the cluster
+    /// @param legacy the members without protocol capabilities
+    record Environment(
             SimLoop time,
             SimNetwork network,
             SimReceiver receiver,
-            RandomGenerator chance,
+            RandomGenerator random,
             BiFunction<String, SimReceiver, PipelineConfig> config,
             int members,
             Set<String> legacy) {}
 
-    PipelineMember(String name, Ground ground, SimDisk disk, Duration skew) {
+    PipelineMember(String name, Environment environment, SimDisk disk, Duration skew) {
         this.name = name;
-        this.ground = ground;
+        this.environment = environment;
         this.disk = disk;
-        this.begun = ground.time().now();
-        this.loop = new Skewed(ground.time(), skew);
+        this.begun = environment.time().now();
+        this.loop = new Skewed(environment.time(), skew);
         this.links =
                 new ConfiguredLinks(
-                        ground.network().plug(name, loop), ground.members() - 1, ground.legacy());
+                        environment.network().plug(name, loop), environment.members() - 1, environment.legacy());
         var registry = new PrometheusRegistry();
         this.mesh = new Mesh(links, disk, MeshTiming.defaults(), registry);
         this.pipeline =
@@ -81,49 +84,48 @@ final class PipelineMember {
                                 mesh,
                                 Peers.of(new MeshClusterView(links, mesh, loop)),
                                 history,
-                                () -> name + ground.chance().nextLong(),
-                                ground.chance()),
+                                () -> name + environment.random().nextLong(),
+                                environment.random()),
                         PipelineSettings.defaults(),
-                        ground.config().apply(name, ground.receiver()),
+                        environment.config().apply(name, environment.receiver()),
                         registry);
-        loop.after(LOOK_EVERY, this::settle);
+        loop.after(POLL_INTERVAL, this::settle);
     }
 
     private void settle() {
-        Duration passed = Duration.between(begun, ground.time().now());
+        Duration passed = Duration.between(begun, environment.time().now());
         int inSight = links.peers().size();
         var _ =
                 mesh.inStep()
                         .thenAccept(inStep -> {
                             if (SETTLING.isOver(
-                                    passed, ground.members() - 1, inSight, inSight > 0 && inStep)) {
+                                    passed, environment.members() - 1, inSight, inSight > 0 && inStep)) {
                                 open = true;
                                 pipeline.open();
                             } else {
-                                loop.after(LOOK_EVERY, this::settle);
+                                loop.after(POLL_INTERVAL, this::settle);
                             }
                         });
     }
 
-    /// A request takes a while to arrive; that of a member which has died meanwhile may have been
-    /// on its way already, or not.
+    /// Delays a request. If the member crashes meanwhile, the request may still arrive.
     private void send(Runnable request) {
         sends++;
         Duration way =
                 Duration.ofMillis(
-                        1 + ground.chance().nextLong(ground.receiver().maxLatency().toMillis()));
-        boolean hadLeft = ground.chance().nextBoolean();
-        ground.time()
+                        1 + environment.random().nextLong(environment.receiver().maxLatency().toMillis()));
+        boolean hadLeft = environment.random().nextBoolean();
+        environment.time()
                 .after(
                         way,
                         () -> {
                             if (hadLeft || !loop.isDead()) {
-                                ground.receiver().serve(way, request);
+                                environment.receiver().serve(way, request);
                             }
                         });
     }
 
-    /// Writes down what the member does in each task that does something.
+    /// Records the steps that write or send something.
     void watch(Map<Long, String> steps) {
         loop.watch(step -> {
             var what = new ArrayList<>(disk.touched());
@@ -157,7 +159,7 @@ final class PipelineMember {
         return pipeline;
     }
 
-    /// What it knows of an episode, and what happened to it last.
+    /// The member's explanation and recent history of an alert.
     String why(Episode episode) {
         Alert alert = episode.alert(episode.endsAt(), episode.start());
         var lines = new StringBuilder("\n" + name + ": ");
@@ -171,7 +173,7 @@ final class PipelineMember {
         return mesh.digest(map);
     }
 
-    /// Takes an alert in; the answer of a member that has died never comes.
+    /// Posts an alert. A crashed member never responds.
     CompletableFuture<Integer> post(Function<Instant, Alert> alert) {
         var answer = new CompletableFuture<Integer>();
         loop.execute(() -> {
@@ -182,9 +184,14 @@ final class PipelineMember {
         return answer;
     }
 
-    void crash() {
+    /// Creates a silence, and calls back once it is durable.
+void silence(Matcher matcher, Duration length, Runnable then) {
+var request = new SilenceRequest(Optional.empty(), List.of(matcher), Optional.empty(), loop.now().plus(length), "simulation", "maintenance", Map.of());
+loop.execute(() -> pipeline.silences().put(request).thenRun(then)); }
+
+void crash() {
         loop.die();
         disk.crash();
-        ground.network().unplug(name);
+        environment.network().unplug(name);
     }
 }

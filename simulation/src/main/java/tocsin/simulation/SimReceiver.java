@@ -11,8 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Whoever is paged. It stands outside all faults and writes down, by a clock of its own, what it
-/// is told.
+/// A receiver that records notifications by the true clock.
 final class SimReceiver {
     private final SimLoop time;
     private final List<Page> pages = new ArrayList<>();
@@ -20,14 +19,13 @@ final class SimReceiver {
     private Duration maxLatency = Duration.ofMillis(60);
     private Duration latency = Duration.ZERO;
 
-    /// One notification, as it arrived.
+    /// A received notification.
     ///
-    /// @param from the member that sent it
-    /// @param words its alerts with their starts, `+` before those that fire and `-` before ends
-    /// @param key by which a receiver that can tells copies apart
-    record Page(Instant at, String from, String group, List<String> words, String key) {
-        boolean tells(String word) {
-            return words.contains(word);
+    /// @param alerts its alerts with their start times; `+` is firing and `-` resolved
+    /// @param key the idempotency key
+    record Page(Instant at, String from, String group, List<String> alerts, String key) {
+        boolean contains(String state) {
+            return alerts.contains(state);
         }
     }
 
@@ -35,28 +33,28 @@ final class SimReceiver {
         this.time = time;
     }
 
-    /// Answers nothing but failures for a while.
+    /// Responds with 503 for a while.
     void away(Duration span) {
         awayUntil = time.now().plus(span);
     }
 
-    Delivery receive(String from, Notification told) {
+    Delivery receive(String from, Notification notification) {
         if (time.now().isBefore(awayUntil)) {
             return new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503");
         }
-        var words = new TreeSet<String>();
-        told.alerts().forEach(alert -> words.add(word(alert, alert.isResolved(told.now()))));
+        var alerts = new TreeSet<String>();
+        notification.alerts().forEach(alert -> alerts.add(state(alert, alert.isResolved(notification.now()))));
         pages.add(
                 new Page(
                         time.now(),
                         from,
-                        told.groupKey(),
-                        List.copyOf(words),
-                        told.idempotencyKey()));
+                        notification.groupKey(),
+                        List.copyOf(alerts),
+                        notification.idempotencyKey()));
         return new Delivery.Delivered(java.util.Map.of(), "ok");
     }
 
-    private static String word(Alert alert, boolean ended) {
+    private static String state(Alert alert, boolean ended) {
         return (ended ? "-" : "+") + alert.labels().get("instance") + "@" + alert.startsAt();
     }
 

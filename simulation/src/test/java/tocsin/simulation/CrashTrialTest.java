@@ -15,9 +15,8 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// A member dies before and after each thing it does, and comes back soon or late.
-///
-/// `-Dtocsin.crash.seeds=N` tells N stories in place of one, each a matter of a minute.
+/// Kills a member before and after each of its steps, with a short and a long downtime.
+/// `-Dtocsin.crash.seeds=N` runs N seeds of about a minute each.
 final class CrashTrialTest {
     private static final long SEEDS = Long.getLong("tocsin.crash.seeds", 1);
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -48,7 +47,7 @@ final class CrashTrialTest {
         steps(3, "b", true, SOON);
     }
 
-    /// What the victim did, each of which it died of once.
+    /// Crashes the victim at each step, and returns the kinds of step.
     private static SortedSet<String> steps(int members, String victim, boolean all, Duration away) {
         var seen = new TreeSet<String>();
         for (long seed = 1; seed <= SEEDS; seed++) {

@@ -24,27 +24,27 @@ final class PageScenarioTest {
     }
 
     @Test
-    void whateverBreaksSomebodyIsToldOfWhatFires() {
+    void firingAlertsAreNotifiedUnderFaults() {
         assertThat(verdicts.stream().flatMap(verdict -> verdict.lost().stream())).isEmpty();
         assertThat(verdicts.stream().mapToInt(Verdict::pages).sum())
                 .isGreaterThan((int) (10 * SEEDS));
     }
 
     @Test
-    void everyEndIsToldAndEveryCopyHasItsCause() {
+    void resolutionsAreSentAndDuplicatesHaveACause() {
         assertThat(verdicts.stream().flatMap(verdict -> verdict.unfinished().stream())).isEmpty();
     }
 
-    /// In the first two a group was told by a member that had heard of the last word about it, and
-    /// not yet of the alert; in the third an end gave way to a clock that was ahead.
+    /// Seeds that found a log entry arriving before its alert, and a resolution lost to a fast
+    /// clock.
     @ParameterizedTest
     @ValueSource(longs = {391, 1412, 1393})
-    void whatSeedsFoundStaysMended(long seed) {
+    void seedsThatFoundFaultsPass(long seed) {
         assertThat(PageScenario.run(seed).unfinished()).isEmpty();
     }
 
     @Test
-    void aSeedTellsTheSameStoryTwice() {
+    void aSeedIsDeterministic() {
         assertThat(PageScenario.run(7)).isEqualTo(PageScenario.run(7));
     }
 }

@@ -33,10 +33,10 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/// What the API asks, asked of the pipeline on its loop.
+/// Implements the Alertmanager API on the pipeline's loop.
 public final class PipelineAlerting implements Alerting {
-    /// How many alerts are looked at in one visit to the loop: some milliseconds' worth.
-    private static final int AT_ONCE = 1_000;
+    /// Alerts per loop task, which then takes a few milliseconds.
+    private static final int BATCH_SIZE = 1_000;
 
     private static final Comparator<Views.GroupStand> BY_LABELS =
             Comparator.<Views.GroupStand, Labels>comparing(
@@ -45,7 +45,7 @@ public final class PipelineAlerting implements Alerting {
 
     private final PipelinePart part;
 
-    /// Answers from this pipeline.
+    /// Wraps a pipeline.
     public PipelineAlerting(PipelinePart part) {
         this.part = part;
     }
@@ -116,7 +116,7 @@ public final class PipelineAlerting implements Alerting {
                 filter.active(), filter.silenced(), filter.inhibited(), filter.muted());
     }
 
-    /// Those that one of the receivers gets; nothing is asked when all pass.
+    /// Filters alerts by receiver. Skips the loop if all receivers match.
     private List<Alert> receivedBy(List<Alert> alerts, Predicate<ReceiverView> receivers)
             throws InterruptedException {
         List<ReceiverView> all = receivers();
@@ -136,8 +136,7 @@ public final class PipelineAlerting implements Alerting {
                 .rest();
     }
 
-    /// An alert with what it is put in order by; to look that up at each comparison costs more than
-    /// all the rest.
+    /// An alert with its sort key. Reading the key in each comparison would dominate the cost.
     private record Keyed(long bits, Alert alert) {}
 
     private static List<Alert> byFingerprint(List<Alert> alerts) {
@@ -149,16 +148,16 @@ public final class PipelineAlerting implements Alerting {
         return sorted;
     }
 
-    /// Cuts a list into parts for one visit to the loop each.
+    /// Splits a list into batches for one loop task each.
     ///
-    /// @param weight how many alerts one of the list stands for
+    /// @param weight the number of alerts in an element
     private static <T> List<List<T>> inParts(List<T> all, ToIntFunction<T> weight) {
         var cut = new ArrayList<List<T>>();
         int from = 0;
         int alerts = 0;
         for (int to = 1; to <= all.size(); to++) {
             alerts += weight.applyAsInt(all.get(to - 1));
-            if (alerts >= AT_ONCE || to == all.size()) {
+            if (alerts >= BATCH_SIZE || to == all.size()) {
                 cut.add(all.subList(from, to));
                 from = to;
                 alerts = 0;

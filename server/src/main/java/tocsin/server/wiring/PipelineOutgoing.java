@@ -39,16 +39,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// What the pages of the outbox ask, asked of the pipeline on its loop. Tests are sent from the
-/// thread that asks, past queue and log: they are about the way, not about alerts.
+/// Implements the outbox API on the pipeline's loop. Test notifications are sent on the caller's
+/// thread, and bypass the queue and the notification log.
 public final class PipelineOutgoing implements Outgoing {
-    /// How many past notifications are looked through for groups.
-    private static final int MOST_PAST = 500;
+    /// The number of past notifications that are searched for groups.
+    private static final int MAX_PAST = 500;
 
     private final PipelinePart part;
     private final String externalUrl;
 
-    /// Answers from this pipeline.
+    /// Wraps a pipeline.
     public PipelineOutgoing(PipelinePart part, String externalUrl) {
         this.part = part;
         this.externalUrl = externalUrl;
@@ -109,7 +109,7 @@ public final class PipelineOutgoing implements Outgoing {
         return Optional.of(tested);
     }
 
-    /// What a test opens, it closes: an incident for nothing should not stay.
+    /// Resolves the test alert at once if it opened an incident.
     private static Tested test(String receiver, Integration integration)
             throws InterruptedException {
         Instant now = Instant.now();
@@ -151,7 +151,7 @@ public final class PipelineOutgoing implements Outgoing {
                         event ->
                                 event.kind() == Event.Kind.DELIVERED
                                         && receiver(event).equals(receiver),
-                        MOST_PAST)
+                        MAX_PAST)
                 .forEach(event -> keys.add(event.group()));
         return List.copyOf(keys);
     }
@@ -209,8 +209,8 @@ public final class PipelineOutgoing implements Outgoing {
                 "");
     }
 
-    /// The alerts of the newest notification about a group. Of one that the store has forgotten the
-    /// history still knows the labels.
+    /// The alerts of a group's last notification. The history supplies the labels of those that
+    /// have left the store.
     private Optional<Notification> past(String groupKey) throws InterruptedException {
         Optional<Event> told =
                 part
@@ -251,7 +251,7 @@ public final class PipelineOutgoing implements Outgoing {
         return new Alert(labels, Labels.EMPTY, at, at, at, "", false);
     }
 
-    /// The labels a group was formed by stand at the end of its key.
+    /// Parses the group labels at the end of a group key.
     private static Labels groupLabels(String groupKey) {
         int at = groupKey.lastIndexOf(":{");
         Map<String, String> labels = new HashMap<>();

@@ -1,5 +1,6 @@
 package tocsin.server.wiring;
 
+import tocsin.cluster.ClusterTiming;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.slf4j.Logger;
@@ -34,8 +35,7 @@ import java.util.concurrent.TimeoutException;
 public final class PipelinePart {
     private static final Logger LOG = LoggerFactory.getLogger(PipelinePart.class);
 
-    /// Well below the 30 seconds after which Kubernetes kills who does not end.
-    private static final Duration FAREWELL = Duration.ofSeconds(10);
+    private static final Duration DRAIN_TIMEOUT = ClusterTiming.DEFAULT.drainTimeout();
 
     private static final int LOOP_LIMIT = 100_000;
     private static final String NAMES_IN_METRICS = "alert-names-in-metrics";
@@ -92,8 +92,7 @@ public final class PipelinePart {
         return new PipelinePart(loop, pipeline, config, telemetry);
     }
 
-    /// Lets what is being told come to its end: what others would not know of they would tell
-    /// again.
+    /// Waits for sends in flight to be recorded and replicated, so that peers do not repeat them.
     private static void leave(LoopThread loop, AlertPipeline pipeline, MeshPart mesh)
             throws InterruptedException {
         var left = new CompletableFuture<Void>();
@@ -101,14 +100,14 @@ public final class PipelinePart {
             var _ = pipeline.notifications().leave().thenRun(() -> left.complete(null));
         });
         try {
-            left.get(FAREWELL.toMillis(), TimeUnit.MILLISECONDS);
+            left.get(DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             mesh.awaitHeard(loop);
         } catch (TimeoutException e) {
             LOG.atWarn()
-                    .addKeyValue("waited", FAREWELL)
-                    .log("A receiver has not answered yet; another member will tell it again");
+                    .addKeyValue("waited", DRAIN_TIMEOUT)
+                    .log("Shutting down with a notification in flight; it may be sent again");
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a farewell does not fail", e);
+            throw new IllegalStateException("draining notifications failed", e);
         }
     }
 
@@ -118,7 +117,7 @@ public final class PipelinePart {
         try {
             return new DiskHistory(folder, HISTORY_BYTES, registry);
         } catch (IOException e) {
-            throw new StartException("cannot keep a history in " + folder + ": " + e, e);
+            throw new StartException("cannot open the alert history in " + folder + ": " + e, e);
         }
     }
 

@@ -15,11 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/// What those who respond ask, asked of the pipeline on its loop.
+/// Implements the acknowledgement API on the pipeline's loop.
 public final class PipelineResponding implements Responding {
     private final PipelinePart part;
 
-    /// Answers from this pipeline.
+    /// Wraps a pipeline.
     public PipelineResponding(PipelinePart part) {
         this.part = part;
     }

@@ -11,53 +11,52 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Alerts whose end was moved in memory only. The other members believe in the one that was
-/// written, and would think the alert over before this one does, should nobody speak of it again:
-/// so what is written is renewed shortly before its time comes. Confined to the store's loop.
-final class LaterEnds {
-    /// Clocks may differ by some of it.
+/// Replicates an expiry that was refreshed only in memory, shortly before the persisted one passes.
+/// Peers would otherwise resolve the alert early. Confined to the store's loop.
+final class DeferredExpiryWriter {
+    /// The lead time, which covers clock skew.
     private static final Duration BEFORE = ClusterTiming.DEFAULT.maxMemberClockSkew();
 
     private final EventLoop loop;
     private final Consumer<List<Tracked>> writing;
 
-    /// By the second in which it is looked at them.
+    /// By the epoch second of their next check.
     private final Map<Long, List<Tracked>> due = new HashMap<>();
 
-    /// @param writing writes down what is known of alerts
-    LaterEnds(EventLoop loop, Consumer<List<Tracked>> writing) {
+    /// @param writing persists the current versions of alerts
+    DeferredExpiryWriter(EventLoop loop, Consumer<List<Tracked>> writing) {
         this.loop = loop;
         this.writing = writing;
     }
 
-    /// Takes note that the end of an alert is later than is written.
+    /// Records that an alert expires later than its persisted version.
     void note(Tracked alert) {
-        if (alert.awaitsLaterEnd()) {
+        if (alert.hasDeferredExpiry()) {
             return;
         }
-        alert.awaitsLaterEnd(true);
+        alert.hasDeferredExpiry(true);
         Instant at = alert.merged().endsAt().minus(BEFORE);
         due.computeIfAbsent(
                         at.getEpochSecond(),
                         second -> {
                             loop.after(
                                     Duration.between(loop.now(), Instant.ofEpochSecond(second)),
-                                    () -> look(second));
+                                    () -> check(second));
                             return new ArrayList<>();
                         })
                 .add(alert);
     }
 
-    private void look(long second) {
+    private void check(long second) {
         List<Tracked> all = due.remove(second);
         var now = new ArrayList<Tracked>();
         for (Tracked each : all == null ? List.<Tracked>of() : all) {
-            each.awaitsLaterEnd(false);
+            each.hasDeferredExpiry(false);
             if (each.isEmpty() || !each.alert().endsAt().isAfter(each.merged().endsAt())) {
                 continue;
             }
             if (each.merged().endsAt().minus(BEFORE).getEpochSecond() > second) {
-                note(each); // written anew since
+                note(each); // persisted again meanwhile
             } else {
                 now.add(each);
             }

@@ -13,16 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 
-/// Writes down which alerts joined which groups: those that came together in one event for each
-/// group, at the end of the turn or before the next flush. In a storm a group's key would otherwise
-/// be written for each of its alerts. Confined to one loop.
-final class Joined {
+/// Records which alerts joined which groups. It writes one history event for each group and loop
+/// turn, so that a storm does not repeat the group key for each alert. Confined to one loop.
+final class GroupingRecorder {
     private final EventLoop loop;
     private final Recorder recorder;
     private final Map<Group, List<Fingerprint>> alerts = new LinkedHashMap<>();
     private Instant at = Instant.EPOCH;
 
-    Joined(EventLoop loop, Recorder recorder) {
+    GroupingRecorder(EventLoop loop, Recorder recorder) {
         this.loop = loop;
         this.recorder = recorder;
     }
@@ -33,14 +32,14 @@ final class Joined {
         if (first) {
             at = loop.now();
             try {
-                loop.execute(this::tell);
+                loop.execute(this::record);
             } catch (RejectedExecutionException e) {
-                tell(); // the loop is full
+                record(); // the loop is full
             }
         }
     }
 
-    void tell() {
+    void record() {
         if (alerts.isEmpty()) {
             return;
         }

@@ -11,33 +11,33 @@ import java.time.Duration;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Alerts that were told as firing and whose time has run out while nobody could hear are believed
-/// in as long as one that comes without an end: who still fires speaks again by then, and nobody is
-/// told of an end and a new beginning that never were. Confined to the pipeline's loop.
-final class Belief {
-    private static final Duration BEAT = ClusterTiming.DEFAULT.pauseThreshold().dividedBy(10);
+/// Extends notified alerts by `resolve_timeout` if they expired while no member could receive
+/// updates. Prometheus then has time to resend them, which avoids a false resolution and a second
+/// page. Confined to the pipeline's loop.
+final class AlertExpiryGrace {
+    private static final Duration CHECK_INTERVAL = ClusterTiming.DEFAULT.pauseThreshold().dividedBy(10);
 
     private final EventLoop loop;
     private final AlertStore alerts;
-    private final Predicate<Alert> isOwed;
+    private final Predicate<Alert> needsResolution;
     private final Duty duty;
     private final Supplier<Duration> resolveTimeout;
 
-    /// @param isOwed whether somebody was told that an alert fires, and not that it ended
-    Belief(
+    /// @param needsResolution whether an alert was notified as firing and not as resolved
+    AlertExpiryGrace(
             EventLoop loop,
             AlertStore alerts,
-            Predicate<Alert> isOwed,
+            Predicate<Alert> needsResolution,
             Duty duty,
             Supplier<Duration> resolveTimeout) {
         this.loop = loop;
         this.alerts = alerts;
-        this.isOwed = isOwed;
+        this.needsResolution = needsResolution;
         this.duty = duty;
         this.resolveTimeout = resolveTimeout;
     }
 
-    /// Renews it now, after a start, and whenever this member stood still.
+    /// Extends alerts now, and again after every process pause.
     void begin() {
         renew();
         beat(new Heartbeat(loop));
@@ -45,7 +45,7 @@ final class Belief {
 
     private void renew() {
         alerts.believe(
-                alert -> isOwed.test(alert) && !duty.wouldHaveHeard(alert), resolveTimeout.get());
+                alert -> needsResolution.test(alert) && !duty.wouldHaveHeard(alert), resolveTimeout.get());
     }
 
     private void beat(Heartbeat heart) {
@@ -53,6 +53,6 @@ final class Belief {
             renew();
         }
         heart.beat();
-        loop.after(BEAT, () -> beat(heart));
+        loop.after(CHECK_INTERVAL, () -> beat(heart));
     }
 }

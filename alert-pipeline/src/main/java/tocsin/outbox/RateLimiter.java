@@ -3,15 +3,14 @@ package tocsin.outbox;
 import java.time.Duration;
 import java.time.Instant;
 
-/// A bucket of tokens, kept as the one moment at which it would be full again (the generic cell
-/// rate algorithm). The rate is that of all members together: each takes its share of it, for each
-/// is first in line for as many groups.
-final class Pace {
+/// A token bucket, stored as the instant when it will be full (the generic cell rate algorithm).
+/// Each member gets an equal share of the cluster's rate, because groups are spread evenly.
+final class RateLimiter {
     private final Terms.Rate rate;
     private Instant fullAt = Instant.EPOCH;
     private Duration lastInterval = Duration.ZERO;
 
-    Pace(Terms.Rate rate) {
+    RateLimiter(Terms.Rate rate) {
         this.rate = rate;
     }
 
@@ -29,7 +28,7 @@ final class Pace {
         fullAt = (fullAt.isAfter(now) ? fullAt : now).plus(lastInterval);
     }
 
-    /// Puts the token back that was taken last: there was nothing to tell.
+    /// Returns the last token unused.
     void giveBack() {
         fullAt = fullAt.minus(lastInterval);
         lastInterval = Duration.ZERO;

@@ -10,11 +10,11 @@ import tocsin.routing.RouteSpec;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Whose turn it is to tell where members differ.
-final class TurnsTest {
-    /// By an index, members mean others while a new configuration is rolled out.
+/// Which member sends when readiness or configuration differ.
+final class SendOrderTest {
+    /// During a rollout, an index can mean different integrations on different members.
     @Test
-    void allIntegrationsOfAGroupAreToldByOneMember() {
+    void oneMemberSendsToAllIntegrationsOfAGroup() {
         var wide = new World();
         wide.integrations = 3;
         Member one = wide.start("a");
@@ -24,12 +24,12 @@ final class TurnsTest {
             one.post(wide.firing("Down" + i, "1"));
         }
         wide.advance(15);
-        assertThat(wide.told).hasSize(60);
-        assertThat(wide.tellers.values()).hasSize(20).allMatch(members -> members.size() == 1);
+        assertThat(wide.sent).hasSize(60);
+        assertThat(wide.senders.values()).hasSize(20).allMatch(members -> members.size() == 1);
     }
 
     @Test
-    void nobodyWaitsForAMemberThatIsThereAndDoesNotTellYet() {
+    void anUnreadyMemberDelaysNoPage() {
         var slow = new World();
         slow.peerStep = Duration.ofSeconds(15);
         Member one = slow.start("a");
@@ -41,12 +41,12 @@ final class TurnsTest {
             one.post(slow.firing("Down" + i, "1"));
         }
         slow.advance(20);
-        assertThat(slow.told).hasSize(9);
+        assertThat(slow.sent).hasSize(9);
     }
 
-    /// The flushes that come meanwhile see no alert that fires.
+    /// The peer never becomes ready, and the alerts resolve within seconds.
     @Test
-    void whatEndsWhileItsTurnIsAwaitedIsToldThoughTheGroupIsFlushedAgain() {
+    void shortAlertsAreSentWhileAPeerIsUnready() {
         var slow = new World();
         RouteSpec often =
                 World.groupedByName(
@@ -65,13 +65,13 @@ final class TurnsTest {
             one.post(slow.resolved("Down" + i, "1"));
         }
         slow.advance(30);
-        assertThat(slow.told.stream().filter(line -> line.contains("+1"))).hasSize(9);
-        assertThat(slow.told.stream().filter(line -> line.contains("-1"))).hasSize(9);
+        assertThat(slow.sent.stream().filter(line -> line.contains("+1"))).hasSize(9);
+        assertThat(slow.sent.stream().filter(line -> line.contains("-1"))).hasSize(9);
     }
 
     /// As during a rollout: it may never form the group.
     @Test
-    void nobodyWaitsLongForAMemberWithOtherRoutes() {
+    void aMemberWithOtherRoutesDelaysNoPage() {
         var mixed = new World();
         mixed.peerStep = Duration.ofSeconds(15);
         Member one = mixed.start("a");
@@ -84,6 +84,6 @@ final class TurnsTest {
             one.post(mixed.firing("Down" + i, "1"));
         }
         mixed.advance(20);
-        assertThat(mixed.told.stream().filter(line -> line.contains("pager"))).hasSize(9);
+        assertThat(mixed.sent.stream().filter(line -> line.contains("pager"))).hasSize(9);
     }
 }
