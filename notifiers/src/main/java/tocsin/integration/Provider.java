@@ -14,4 +14,7 @@ public interface Provider {
     /// @throws IOException if the provider cannot be reached or a secret file cannot be read
     Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException;
+
+/// The part of the URL that may be a template, or the empty string. Must not block.
+default String targetTemplate() { return ""; }
 }

@@ -91,7 +91,9 @@ final class Sns implements Provider {
         return current.signer();
     }
 
-    @Override
+    @Override public String targetTemplate() { return texts.apiUrl(); }
+
+@Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         AwsSigner signer = signer();

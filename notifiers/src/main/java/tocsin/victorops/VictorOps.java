@@ -48,7 +48,9 @@ record VictorOps(HttpSender sender, URI api, Secret key, MessageTemplates texts)
         }
     }
 
-    @Override
+    @Override public String targetTemplate() { return texts.routingKey(); }
+
+@Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String type = render.text(texts.messageType()).strip();

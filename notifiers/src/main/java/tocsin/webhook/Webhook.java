@@ -1,5 +1,7 @@
 package tocsin.webhook;
 
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import tocsin.http.HttpSender;
 import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
@@ -23,18 +25,19 @@ import java.util.Optional;
 ///
 /// @param maxAlerts the maximum number of alerts; 0 for all
 /// @param payload a custom body
+/// @param lastUrl the URL before templating; with `url_file`, as the last attempt read it
 record Webhook(
         HttpSender sender,
         Secret url,
         long maxAlerts,
         Duration timeout,
         Optional<Structured> payload,
-        String externalUrl)
+        String externalUrl, AtomicReference<String> lastUrl)
         implements Provider {
     @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
-        String target = url.reveal();
+        String target = url.reveal(); lastUrl.set(target);
         if (target.contains("{{")) {
             target = render.exact(target);
         }
@@ -54,7 +57,9 @@ record Webhook(
                         timeout));
     }
 
-    private byte[] body(Notification notification, Renderer render) throws WordingException {
+    @Override public String targetTemplate() { return Objects.requireNonNull(lastUrl.get()); }
+
+private byte[] body(Notification notification, Renderer render) throws WordingException {
         var body = new WebhookBody(notification, maxAlerts, externalUrl);
         return payload.isPresent()
                 ? Json.encode(payload.get().renderPayload(render.about(body.told())))

@@ -1,5 +1,6 @@
 package tocsin.webhook;
 
+import java.util.concurrent.atomic.AtomicReference;
 import tocsin.http.Secret;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
@@ -33,7 +34,7 @@ public final class WebhookKind implements IntegrationKind {
                         settings.count("max_alerts"),
                         settings.duration("timeout", Duration.ZERO),
                         fields.node("payload").map(Structured::of),
-                        defaults.externalUrl());
+                        defaults.externalUrl(), new AtomicReference<>(settings.text("url")));
         settings.done("webhook");
         return settings.build(webhook);
     }

@@ -105,4 +105,10 @@ final class WebhookTest {
         assertThat(Fixtures.problems(new WebhookKind(), "{url: http://x, timeout: 1d}"))
                 .contains("timeout");
     }
+
+@Test void onlyATemplatedUrlHasSeparateTargets() {
+var templated = Fixtures.read(new WebhookKind(), Map.of(), "url: 'http://example.test/{{ status }}'");
+assertThat(templated.hasTemplatedTarget()).isTrue();
+assertThat(templated.target(Fixtures.notification(Fixtures.firing("a")))).isEqualTo("http://example.test/firing");
+assertThat(Fixtures.read(new WebhookKind(), Map.of(), "url: http://example.test/").hasTemplatedTarget()).isFalse(); }
 }
