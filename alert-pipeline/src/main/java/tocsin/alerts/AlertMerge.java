@@ -55,7 +55,9 @@ public final class AlertMerge {
                 && posted.updatedAt().isBefore(received.plus(Replication.CLOCKS_APART))) {
             return posted.heardAt(received.plus(Replication.CLOCKS_APART));
         }
-        return posted.updatedAt().isBefore(received) ? posted.heardAt(received.plusMillis(1)) : posted;
+        return posted.updatedAt().isBefore(received)
+                ? posted.heardAt(received.plusMillis(1))
+                : posted;
     }
 
     /// Whether a resolution overrides another member's firing version. A new occurrence would have

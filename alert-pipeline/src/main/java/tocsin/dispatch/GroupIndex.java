@@ -24,7 +24,9 @@ final class GroupIndex {
     }
 
     List<Route> routes(String key) {
-        return byKey.getOrDefault(key, List.of()).stream().map(Group::route).toList();
+        var routes = new ArrayList<Route>(1);
+        byKey.getOrDefault(key, List.of()).forEach(group -> routes.add(group.route()));
+        return routes;
     }
 
     Collection<Group> values() {

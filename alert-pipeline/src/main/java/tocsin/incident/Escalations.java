@@ -61,9 +61,9 @@ public final class Escalations {
 
     /// The escalation steps of a receiver, earliest first.
     public List<Escalation> of(String receiver) {
-        return terms.of(receiver).escalations().stream()
-                .filter(step -> !step.receiver().equals(receiver))
-                .toList();
+        var steps = new ArrayList<>(terms.of(receiver).escalations());
+        steps.removeIf(step -> step.receiver().equals(receiver));
+        return steps;
     }
 
     /// Records that a receiver was notified of these firing alerts.

@@ -3,6 +3,8 @@ package tocsin.nflog;
 import tocsin.labels.Fingerprint;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +94,8 @@ public record LogEntry(
     }
 
     static List<Fingerprint> sorted(Set<Fingerprint> ids) {
-        return ids.stream().sorted().toList();
+        var sorted = new ArrayList<>(ids);
+        Collections.sort(sorted);
+        return sorted;
     }
 }

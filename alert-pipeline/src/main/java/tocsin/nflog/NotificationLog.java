@@ -80,7 +80,11 @@ public final class NotificationLog {
 
     private static Set<Fingerprint> owed(
             Basis basis, Set<Fingerprint> firing, Set<Fingerprint> resolved) {
-        return basis.kept().stream()
+        Set<Fingerprint> kept = basis.kept();
+        if (kept.isEmpty()) {
+            return kept;
+        }
+        return kept.stream()
                 .filter(id -> !firing.contains(id) && !resolved.contains(id))
                 .sorted()
                 .limit(MAX_OWED)

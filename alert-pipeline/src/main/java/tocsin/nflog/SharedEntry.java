@@ -63,7 +63,8 @@ public record SharedEntry(
             versions.put(entry.stamp(), entry.value().latest);
             entry.value().beside.forEach(version -> versions.put(version.stamp(), version.value()));
             var taken = new HashMap<>(entry.value().known);
-            versions.keySet().forEach(stamp -> taken.merge(stamp.member(), stamp.hlc(), Side::later));
+            versions.keySet()
+                    .forEach(stamp -> taken.merge(stamp.member(), stamp.hlc(), Side::later));
             return new Side(versions, taken);
         }
 

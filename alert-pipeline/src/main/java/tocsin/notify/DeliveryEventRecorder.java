@@ -263,7 +263,9 @@ final class DeliveryEventRecorder {
     }
 
     private static List<Fingerprint> fingerprints(List<Alert> alerts) {
-        return alerts.stream().map(Alert::fingerprint).toList();
+        var ids = new ArrayList<Fingerprint>(alerts.size());
+        alerts.forEach(alert -> ids.add(alert.fingerprint()));
+        return ids;
     }
 
     private static LoggingEventBuilder warn(LogKey key, Selection selection, int attempts) {

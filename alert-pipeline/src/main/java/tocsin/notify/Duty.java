@@ -62,9 +62,13 @@ public final class Duty implements Peers {
 
     @Override
     public List<String> telling() {
-        return live().stream()
-                .filter(member -> statuses.get(member).map(this::isReadyWithSameRoutes).orElse(true))
-                .toList();
+        var ready = new ArrayList<String>();
+        for (String member : live()) {
+            if (statuses.get(member).map(this::isReadyWithSameRoutes).orElse(true)) {
+                ready.add(member);
+            }
+        }
+        return ready;
     }
 
     private boolean isReadyWithSameRoutes(Shift other) {

@@ -316,8 +316,12 @@ public final class Notifications {
     }
 
     private boolean hasGroup(LogKey key) {
-        return liveRoutes.apply(key.group()).stream()
-                .anyMatch(route -> targets.reaches(route, key));
+        for (Route route : liveRoutes.apply(key.group())) {
+            if (targets.reaches(route, key)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void logChanged(LogKey key, LogEntry entry) {

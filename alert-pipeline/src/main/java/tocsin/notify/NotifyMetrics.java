@@ -48,7 +48,8 @@ public final class NotifyMetrics {
                         "notifications_suppressed_total",
                         "Alerts left out of notifications because they were muted.",
                         "reason");
-        requests = counter(registry, "notification_requests_total", "Notification requests.", names);
+        requests =
+                counter(registry, "notification_requests_total", "Notification requests.", names);
         requestsFailed =
                 counter(
                         registry,

@@ -18,7 +18,8 @@ public interface Peers extends ClusterView {
         return live();
     }
 
-    /// Whether a member has just become ready to send, or is about to. Delivery no longer depends on it.
+    /// Whether a member has just become ready to send, or is about to. Delivery no longer depends
+    /// on it.
     default boolean isAnyBeginning() {
         return false;
     }

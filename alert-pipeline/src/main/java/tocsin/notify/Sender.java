@@ -106,9 +106,6 @@ record Sender(
             Thread.currentThread().interrupt();
             return new Delivery.TryLater(
                     Duration.ZERO, Delivery.Reason.CONTEXT_CANCELED, "context canceled", true);
-        } catch (OutOfMemoryError e) {
-            return new Delivery.TryLater(
-                    Duration.ZERO, Delivery.Reason.OTHER, "out of memory", true);
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             // An attempt without a result would hold its permit and lease forever.
             LOG.atError()

@@ -342,7 +342,13 @@ public final class Desk<V extends Desk.Visitor> {
     }
 
     private void write() {
-        context.pauses().write(address, new Pause(context.loop().now(), pausedUntil, failures >= DOWN_AFTER_FAILURES));
+        context.pauses()
+                .write(
+                        address,
+                        new Pause(
+                                context.loop().now(),
+                                pausedUntil,
+                                failures >= DOWN_AFTER_FAILURES));
     }
 
     /// Returns a permit after a retryable failure.
@@ -354,7 +360,8 @@ public final class Desk<V extends Desk.Visitor> {
         concurrency = Math.max(1, concurrency / 2);
         pause(context.loop().now().plus(pause));
         Instant written = context.pauses().of(address).map(Pause::until).orElse(Instant.EPOCH);
-        if (failures == DOWN_AFTER_FAILURES || pausedUntil.isAfter(written.plus(OutboxLimits.PAUSE_RESOLUTION))) {
+        if (failures == DOWN_AFTER_FAILURES
+                || pausedUntil.isAfter(written.plus(OutboxLimits.PAUSE_RESOLUTION))) {
             write();
         }
         releasePermit();
@@ -366,7 +373,8 @@ public final class Desk<V extends Desk.Visitor> {
         health = health.failed(failure, took);
         if (pause.compareTo(targetPause(target)) > 0) {
             Instant now = context.loop().now();
-            context.pauses().write(address.withTarget(target), new Pause(now, now.plus(pause), false));
+            context.pauses()
+                    .write(address.withTarget(target), new Pause(now, now.plus(pause), false));
         }
         releasePermit();
     }

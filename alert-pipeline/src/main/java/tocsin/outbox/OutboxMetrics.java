@@ -30,8 +30,7 @@ public final class OutboxMetrics {
                         .help("Undelivered notifications in the cluster, by state.")
                         .labelNames("receiver", "integration", "state")
                         .register(registry);
-        queued =
-                gauge(registry, "queued", "Notifications queued on this member.");
+        queued = gauge(registry, "queued", "Notifications queued on this member.");
         paused = gauge(registry, "paused", "1 while rate limited (429, Retry-After).");
         merged = counter(registry, "merged", "Flushes that superseded an undelivered one.");
         digests = counter(registry, "digests", "Digests delivered.");

@@ -48,7 +48,8 @@ public record Terms(
     public Terms {
         escalations = escalations.stream().sorted(Comparator.comparing(Escalation::after)).toList();
         if (atOnce < 1) {
-            throw new IllegalArgumentException("expected a concurrency of at least 1, found " + atOnce);
+            throw new IllegalArgumentException(
+                    "expected a concurrency of at least 1, found " + atOnce);
         }
     }
 

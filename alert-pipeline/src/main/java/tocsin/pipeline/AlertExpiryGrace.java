@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 /// updates. Prometheus then has time to resend them, which avoids a false resolution and a second
 /// page. Confined to the pipeline's loop.
 final class AlertExpiryGrace {
-    private static final Duration CHECK_INTERVAL = ClusterTiming.DEFAULT.pauseThreshold().dividedBy(10);
+    private static final Duration CHECK_INTERVAL =
+            ClusterTiming.DEFAULT.pauseThreshold().dividedBy(10);
 
     private final EventLoop loop;
     private final AlertStore alerts;
@@ -45,7 +46,8 @@ final class AlertExpiryGrace {
 
     private void renew() {
         alerts.believe(
-                alert -> needsResolution.test(alert) && !duty.wouldHaveHeard(alert), resolveTimeout.get());
+                alert -> needsResolution.test(alert) && !duty.wouldHaveHeard(alert),
+                resolveTimeout.get());
     }
 
     private void beat(Heartbeat heart) {

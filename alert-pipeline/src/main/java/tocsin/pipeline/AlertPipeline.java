@@ -200,7 +200,9 @@ public final class AlertPipeline {
 
     /// Begins to flush groups; called once the mesh has settled.
     public void open() {
-        new AlertExpiryGrace(loop, alerts, this::needsResolution, duty, () -> config.resolveTimeout()).begin();
+        new AlertExpiryGrace(
+                        loop, alerts, this::needsResolution, duty, () -> config.resolveTimeout())
+                .begin();
         duty.begin();
         dispatcher.open();
         var unfinished = new HashSet<>(notifications.unfinished());

@@ -257,10 +257,14 @@ final class Feeds<K> {
     boolean areHeardOut() {
         long now = loop.monotonicNanos();
         long patience = Feed.HEAR_OUT_WITHIN.toNanos();
-        strangers.values().removeIf(since -> now - since >= patience);
-        return strangers.isEmpty()
-                && (live.values().stream().allMatch(feed -> feed.isHeardOut(now))
-                        || (!relay.isSmall() && areInStep()));
+        if (!strangers.isEmpty()) {
+            strangers.values().removeIf(since -> now - since >= patience);
+        }
+        boolean synced = true;
+        for (Feed<K> feed : live.values()) {
+            synced &= feed.isHeardOut(now);
+        }
+        return strangers.isEmpty() && (synced || (!relay.isSmall() && areInStep()));
     }
 
     /// Whether all live peers have acknowledged all that was written.

@@ -127,9 +127,12 @@ public final class Mesh implements Replication, AutoCloseable {
     /// another may take back; a peer that does not come to the end of it is waited for five
     /// seconds. Asked on that loop.
     public boolean isInformed(EventLoop owner) {
-        return replicas.values().stream()
-                .filter(replica -> replica.loop().equals(owner))
-                .allMatch(MapReplica::isInformed);
+        for (MapReplica<?, ?> replica : replicas.values()) {
+            if (replica.loop().equals(owner) && !replica.isInformed()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Adds someone to be told, on a map's loop, when `isInformed` has become true.

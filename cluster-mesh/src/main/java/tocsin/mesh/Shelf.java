@@ -39,6 +39,11 @@ final class Shelf<K, V> {
     private long newest;
     private long changes;
 
+    /// Callers read one key several times in a row, and hashing it means encoding it.
+    private @Nullable K lastRead;
+
+    private long lastPlace;
+
     /// Records in the log, those that others took the place of included.
     private long logged;
 
@@ -127,7 +132,11 @@ final class Shelf<K, V> {
     }
 
     @Nullable Versioned<V> get(K key) {
-        Held<K, V> held = find(key);
+        if (!key.equals(lastRead)) {
+            lastPlace = draft.begin(key);
+            lastRead = key;
+        }
+        Held<K, V> held = contents.get(lastPlace, key);
         return held == null ? null : held.entry();
     }
 

@@ -15,6 +15,8 @@ public interface Provider {
     Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException;
 
-/// The part of the URL that may be a template, or the empty string. Must not block.
-default String targetTemplate() { return ""; }
+    /// The part of the URL that may be a template, or the empty string. Must not block.
+    default String targetTemplate() {
+        return "";
+    }
 }

@@ -67,15 +67,23 @@ public final class ProviderNotifier implements Notifier {
         };
     }
 
-    @Override public boolean hasTemplatedTarget() { return provider.targetTemplate().contains("{{"); }
+    @Override
+    public boolean hasTemplatedTarget() {
+        return provider.targetTemplate().contains("{{");
+    }
 
-@Override public String target(Notification notification) {
-try { return new Renderer(notification, defaults, (_, _) -> {}).exact(provider.targetTemplate()); }
-catch (WordingException _) {
-// The send reports the error.
-return ""; } }
+    @Override
+    public String target(Notification notification) {
+        try {
+            return new Renderer(notification, defaults, (_, _) -> {})
+                    .exact(provider.targetTemplate());
+        } catch (WordingException _) {
+            // The send reports the error.
+            return "";
+        }
+    }
 
-private void record(Cause cause, Set<String> details) {
+    private void record(Cause cause, Set<String> details) {
         String detail =
                 Cut.toRunes(redaction.of(String.join("; ", details)), MAX_DETAIL_CHARACTERS);
         var degradation =

@@ -91,9 +91,12 @@ final class Sns implements Provider {
         return current.signer();
     }
 
-    @Override public String targetTemplate() { return texts.apiUrl(); }
+    @Override
+    public String targetTemplate() {
+        return texts.apiUrl();
+    }
 
-@Override
+    @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         AwsSigner signer = signer();

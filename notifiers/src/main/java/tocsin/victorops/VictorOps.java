@@ -48,9 +48,12 @@ record VictorOps(HttpSender sender, URI api, Secret key, MessageTemplates texts)
         }
     }
 
-    @Override public String targetTemplate() { return texts.routingKey(); }
+    @Override
+    public String targetTemplate() {
+        return texts.routingKey();
+    }
 
-@Override
+    @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String type = render.text(texts.messageType()).strip();

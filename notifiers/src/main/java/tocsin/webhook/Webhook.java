@@ -1,7 +1,5 @@
 package tocsin.webhook;
 
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import tocsin.http.HttpSender;
 import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
@@ -18,7 +16,9 @@ import tocsin.notify.Notification;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Posts version 4 of Alertmanager's webhook payload. Every member sends the same `Idempotency-Key`
 /// for the same event.
@@ -32,12 +32,14 @@ record Webhook(
         long maxAlerts,
         Duration timeout,
         Optional<Structured> payload,
-        String externalUrl, AtomicReference<String> lastUrl)
+        String externalUrl,
+        AtomicReference<String> lastUrl)
         implements Provider {
     @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
-        String target = url.reveal(); lastUrl.set(target);
+        String target = url.reveal();
+        lastUrl.set(target);
         if (target.contains("{{")) {
             target = render.exact(target);
         }
@@ -57,9 +59,12 @@ record Webhook(
                         timeout));
     }
 
-    @Override public String targetTemplate() { return Objects.requireNonNull(lastUrl.get()); }
+    @Override
+    public String targetTemplate() {
+        return Objects.requireNonNull(lastUrl.get());
+    }
 
-private byte[] body(Notification notification, Renderer render) throws WordingException {
+    private byte[] body(Notification notification, Renderer render) throws WordingException {
         var body = new WebhookBody(notification, maxAlerts, externalUrl);
         return payload.isPresent()
                 ? Json.encode(payload.get().renderPayload(render.about(body.told())))

@@ -1,6 +1,5 @@
 package tocsin.webhook;
 
-import java.util.concurrent.atomic.AtomicReference;
 import tocsin.http.Secret;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
@@ -11,6 +10,7 @@ import tocsin.yaml.Fields;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// `webhook_configs`.
 public final class WebhookKind implements IntegrationKind {
@@ -34,7 +34,8 @@ public final class WebhookKind implements IntegrationKind {
                         settings.count("max_alerts"),
                         settings.duration("timeout", Duration.ZERO),
                         fields.node("payload").map(Structured::of),
-                        defaults.externalUrl(), new AtomicReference<>(settings.text("url")));
+                        defaults.externalUrl(),
+                        new AtomicReference<>(settings.text("url")));
         settings.done("webhook");
         return settings.build(webhook);
     }

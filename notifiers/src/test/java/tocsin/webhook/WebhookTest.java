@@ -106,9 +106,17 @@ final class WebhookTest {
                 .contains("timeout");
     }
 
-@Test void onlyATemplatedUrlHasSeparateTargets() {
-var templated = Fixtures.read(new WebhookKind(), Map.of(), "url: 'http://example.test/{{ status }}'");
-assertThat(templated.hasTemplatedTarget()).isTrue();
-assertThat(templated.target(Fixtures.notification(Fixtures.firing("a")))).isEqualTo("http://example.test/firing");
-assertThat(Fixtures.read(new WebhookKind(), Map.of(), "url: http://example.test/").hasTemplatedTarget()).isFalse(); }
+    @Test
+    void onlyATemplatedUrlHasSeparateTargets() {
+        var templated =
+                Fixtures.read(
+                        new WebhookKind(), Map.of(), "url: 'http://example.test/{{ status }}'");
+        assertThat(templated.hasTemplatedTarget()).isTrue();
+        assertThat(templated.target(Fixtures.notification(Fixtures.firing("a"))))
+                .isEqualTo("http://example.test/firing");
+        assertThat(
+                        Fixtures.read(new WebhookKind(), Map.of(), "url: http://example.test/")
+                                .hasTemplatedTarget())
+                .isFalse();
+    }
 }

@@ -101,7 +101,7 @@ public final class CrashTrial {
 
     private static String doing(PipelineMember member) {
         var last = member.history().find(_ -> true, 1);
-        return last.isEmpty() ? "nothing" : last.getFirst().kind().state();
+        return last.isEmpty() ? "nothing" : last.getFirst().kind().word();
     }
 
     private Optional<String> problem(Pages pages) {

@@ -8,7 +8,6 @@ import tocsin.notify.Notification;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.pipeline.PipelineConfig;
-import tocsin.silence.SilenceRequest;
 import tocsin.simulation.DeliveryInvariants.Invariant;
 import tocsin.simulation.DeliveryInvariants.Request;
 import tocsin.simulation.RandomRouting.Endpoint;
@@ -81,7 +80,8 @@ final class DeliveryScenario {
             }
         }
         this.routing = new RandomRouting(random.split());
-        Set<String> legacy = enabled.contains(Fault.LEGACY_MEMBER) ? Set.of("a") : Set.of(); this.invariants = new DeliveryInvariants(routing, legacy);
+        Set<String> legacy = enabled.contains(Fault.LEGACY_MEMBER) ? Set.of("a") : Set.of();
+        this.invariants = new DeliveryInvariants(routing, legacy);
         this.cluster =
                 new PipelineCluster(
                         random.nextLong(),
@@ -232,7 +232,10 @@ final class DeliveryScenario {
         Episode alert = pick(List.copyOf(alerts.values()));
         trace.accept(List.of(now(), "silenced", alert));
         invariants.silenced(alert);
-        member.silence(Matcher.equal("instance", alert.labels().get("instance")), Duration.ofSeconds(random.nextInt(10, 60)), () -> {});
+        member.silence(
+                Matcher.equal("instance", alert.labels().get("instance")),
+                Duration.ofSeconds(random.nextInt(10, 60)),
+                () -> {});
     }
 
     /// Members reload one after the other, within a round.

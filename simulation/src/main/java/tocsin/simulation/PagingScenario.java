@@ -1,21 +1,16 @@
 package tocsin.simulation;
 
-import tocsin.labels.Matcher;
 import org.jspecify.annotations.Nullable;
 
-import tocsin.alert.Alert;
-import tocsin.notify.Notification;
-import tocsin.testkit.SimLoop;
+import tocsin.labels.Matcher;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 
 /// Partitions and heals a cluster. What one side notified or silenced must not be sent by the other
 /// after healing, in whichever order the maps arrive. Alerts are posted while membership is stable,
@@ -24,14 +19,17 @@ public final class PagingScenario {
     private static final int ROUNDS = 5;
 
     private final SplittableRandom random;
-    private final PipelineCluster cluster; private final SimNetwork network;
+    private final PipelineCluster cluster;
+    private final SimNetwork network;
     private final Set<String> posted = new HashSet<>();
     private final Set<String> silenced = new HashSet<>();
     private int alerts;
 
     private PagingScenario(long seed) {
         random = new SplittableRandom(seed);
-        cluster = new PipelineCluster(random.nextLong(), 2 + random.nextInt(3)); network = cluster.network; network.noticeUnevenly();
+        cluster = new PipelineCluster(random.nextLong(), 2 + random.nextInt(3));
+        network = cluster.network;
+        network.noticeUnevenly();
     }
 
     /// The result of a run.
@@ -55,11 +53,20 @@ public final class PagingScenario {
         return new Verdict(seed, scenario.posted.size(), scenario.problem());
     }
 
-    private void advance(long millis) { cluster.advance(Duration.ofMillis(millis)); }
+    private void advance(long millis) {
+        cluster.advance(Duration.ofMillis(millis));
+    }
 
-private List<SimReceiver.Page> pagesOf(String name) { return cluster.receiver.pages().stream().filter(page -> page.group().contains('"' + name + '"')).toList(); }
+    private List<SimReceiver.Page> pagesOf(String name) {
+        return cluster.receiver.pages().stream()
+                .filter(page -> page.group().contains('"' + name + '"'))
+                .toList();
+    }
 
-private void fire(PipelineMember member, String name) { var alert = new Episode(name, name, cluster.time.now()); var _ = member.post(now -> alert.alert(alert.endsAt(), now)); }
+    private void fire(PipelineMember member, String name) {
+        var alert = new Episode(name, name, cluster.time.now());
+        var _ = member.post(now -> alert.alert(alert.endsAt(), now));
+    }
 
     /// Partitions the cluster, kills some members, or does nothing.
     private void divide() {
@@ -68,8 +75,7 @@ private void fire(PipelineMember member, String name) { var alert = new Episode(
         List<String> some = names.subList(0, 1 + random.nextInt(names.size() - 1));
         switch (random.nextInt(5)) {
             case 0 -> {}
-            case 1 ->
-                    some.forEach(cluster::crash);
+            case 1 -> some.forEach(cluster::crash);
             default -> {
                 for (String one : some) {
                     for (String other : names.subList(some.size(), names.size())) {
@@ -88,7 +94,10 @@ private void fire(PipelineMember member, String name) { var alert = new Episode(
             String name = "alert" + ++alerts;
             if (random.nextInt(3) == 0) {
                 silenced.add(name);
-                member.silence(Matcher.equal("alertname", name), Duration.ofHours(3), () -> fire(member, name));
+                member.silence(
+                        Matcher.equal("alertname", name),
+                        Duration.ofHours(3),
+                        () -> fire(member, name));
             } else {
                 posted.add(name);
                 fire(member, name);

@@ -113,7 +113,9 @@ final class PipelineCluster {
     }
 
     private static PipelineConfig config(String member, SimReceiver receiver) {
-        var pager = new Integration("webhook", 0, true, notification -> receiver.receive(member, notification));
+        var pager =
+                new Integration(
+                        "webhook", 0, true, notification -> receiver.receive(member, notification));
         var root =
                 new RouteSpec(
                         Optional.of("pager"),

@@ -1,14 +1,12 @@
 package tocsin.simulation;
 
-import tocsin.cluster.ClusterTiming;
-import tocsin.labels.Matcher;
-import java.util.Optional;
-import tocsin.silence.SilenceRequest;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
+import tocsin.cluster.ClusterTiming;
 import tocsin.history.Event;
 import tocsin.history.MemoryHistory;
+import tocsin.labels.Matcher;
 import tocsin.mesh.Links;
 import tocsin.mesh.Mesh;
 import tocsin.mesh.MeshClusterView;
@@ -18,6 +16,7 @@ import tocsin.notify.Peers;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
+import tocsin.silence.SilenceRequest;
 import tocsin.testkit.SimLoop;
 import tocsin.testkit.Skewed;
 
@@ -26,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -73,7 +73,9 @@ final class PipelineMember {
         this.loop = new Skewed(environment.time(), skew);
         this.links =
                 new ConfiguredLinks(
-                        environment.network().plug(name, loop), environment.members() - 1, environment.legacy());
+                        environment.network().plug(name, loop),
+                        environment.members() - 1,
+                        environment.legacy());
         var registry = new PrometheusRegistry();
         this.mesh = new Mesh(links, disk, MeshTiming.defaults(), registry);
         this.pipeline =
@@ -99,7 +101,10 @@ final class PipelineMember {
                 mesh.inStep()
                         .thenAccept(inStep -> {
                             if (SETTLING.isOver(
-                                    passed, environment.members() - 1, inSight, inSight > 0 && inStep)) {
+                                    passed,
+                                    environment.members() - 1,
+                                    inSight,
+                                    inSight > 0 && inStep)) {
                                 open = true;
                                 pipeline.open();
                             } else {
@@ -113,9 +118,13 @@ final class PipelineMember {
         sends++;
         Duration way =
                 Duration.ofMillis(
-                        1 + environment.random().nextLong(environment.receiver().maxLatency().toMillis()));
+                        1
+                                + environment
+                                        .random()
+                                        .nextLong(environment.receiver().maxLatency().toMillis()));
         boolean hadLeft = environment.random().nextBoolean();
-        environment.time()
+        environment
+                .time()
                 .after(
                         way,
                         () -> {
@@ -185,11 +194,20 @@ final class PipelineMember {
     }
 
     /// Creates a silence, and calls back once it is durable.
-void silence(Matcher matcher, Duration length, Runnable then) {
-var request = new SilenceRequest(Optional.empty(), List.of(matcher), Optional.empty(), loop.now().plus(length), "simulation", "maintenance", Map.of());
-loop.execute(() -> pipeline.silences().put(request).thenRun(then)); }
+    void silence(Matcher matcher, Duration length, Runnable then) {
+        var request =
+                new SilenceRequest(
+                        Optional.empty(),
+                        List.of(matcher),
+                        Optional.empty(),
+                        loop.now().plus(length),
+                        "simulation",
+                        "maintenance",
+                        Map.of());
+        loop.execute(() -> pipeline.silences().put(request).thenRun(then));
+    }
 
-void crash() {
+    void crash() {
         loop.die();
         disk.crash();
         environment.network().unplug(name);

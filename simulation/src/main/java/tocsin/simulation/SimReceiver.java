@@ -43,7 +43,9 @@ final class SimReceiver {
             return new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503");
         }
         var alerts = new TreeSet<String>();
-        notification.alerts().forEach(alert -> alerts.add(state(alert, alert.isResolved(notification.now()))));
+        notification
+                .alerts()
+                .forEach(alert -> alerts.add(state(alert, alert.isResolved(notification.now()))));
         pages.add(
                 new Page(
                         time.now(),

@@ -1,12 +1,12 @@
 package tocsin.server.wiring;
 
-import tocsin.cluster.ClusterTiming;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.alerts.AlertLimits;
+import tocsin.cluster.ClusterTiming;
 import tocsin.config.AlertmanagerFile;
 import tocsin.history.DiskHistory;
 import tocsin.loop.EventLoop;

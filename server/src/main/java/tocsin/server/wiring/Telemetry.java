@@ -148,10 +148,24 @@ final class Telemetry implements AutoCloseable {
                 plain.closesIncidents(),
                 plain.settings(),
                 new ObservedNotifier(
-                        plain.notifier(), new Notifier() {
-@Override public Delivery send(Notification notification) throws InterruptedException { return Telemetry.this.send(plain, notification, root); }
-@Override public boolean hasTemplatedTarget() { return plain.notifier().hasTemplatedTarget(); }
-@Override public String target(Notification notification) { return plain.notifier().target(notification); } }));
+                        plain.notifier(),
+                        new Notifier() {
+                            @Override
+                            public Delivery send(Notification notification)
+                                    throws InterruptedException {
+                                return Telemetry.this.send(plain, notification, root);
+                            }
+
+                            @Override
+                            public boolean hasTemplatedTarget() {
+                                return plain.notifier().hasTemplatedTarget();
+                            }
+
+                            @Override
+                            public String target(Notification notification) {
+                                return plain.notifier().target(notification);
+                            }
+                        }));
     }
 
     /// Sends through `observed`, and leaves every other method to the integration's own notifier.
