@@ -136,6 +136,7 @@ public final class Notifications {
                         targets,
                         peers,
                         this::hasGroup,
+                        runners::containsKey,
                         (target, flush) -> offer(target, flush, _ -> {}));
         this.recorder = new DeliveryEventRecorder(loop, parts.recorder(), metrics);
         leases.watchPeers(key -> {

@@ -24,6 +24,7 @@ final class OrphanSweeper {
     private final TargetResolver targets;
     private final Peers peers;
     private final Predicate<LogKey> hasGroup;
+    private final Predicate<LogKey> inProgress;
     private final BiConsumer<DeliveryTarget, Flush> deliver;
     private final Set<LogKey> candidates = new LinkedHashSet<>();
     private boolean open;
@@ -34,11 +35,13 @@ final class OrphanSweeper {
             TargetResolver targets,
             Peers peers,
             Predicate<LogKey> hasGroup,
+            Predicate<LogKey> inProgress,
             BiConsumer<DeliveryTarget, Flush> deliver) {
         this.store = store;
         this.targets = targets;
         this.peers = peers;
         this.hasGroup = hasGroup;
+        this.inProgress = inProgress;
         this.deliver = deliver;
     }
 
@@ -81,7 +84,7 @@ final class OrphanSweeper {
 
     private void sweep() {
         if (peers.isInformed()) {
-            List.copyOf(candidates).forEach(this::check);
+            candidates.stream().filter(inProgress.negate()).toList().forEach(this::check);
         }
     }
 

@@ -25,6 +25,6 @@ final class WrongClockTest {
         cluster.end(episode);
         cluster.advance(Duration.ofSeconds(30));
         var pages = new Pages(cluster.receiver.pages());
-        assertThat(pages.lastWord(episode)).isEqualTo(Optional.of(episode.ends()));
+        assertThat(pages.lastState(episode)).isEqualTo(Optional.of(episode.ends()));
     }
 }
