@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /// The parts of a log line, in order, whatever the format: time, level, source, message, then what
@@ -31,6 +32,8 @@ final class LogLine {
                 parts.put(pair.key, bounded(String.valueOf(pair.value)));
             }
         }
+        // The released key `why` is deprecated in favour of `err`.
+        Optional.ofNullable(parts.get("why")).ifPresent(cause -> parts.putIfAbsent("err", cause));
         IThrowableProxy thrown = event.getThrowableProxy();
         if (thrown != null) {
             parts.putIfAbsent("err", bounded(thrown.getClassName() + ": " + thrown.getMessage()));

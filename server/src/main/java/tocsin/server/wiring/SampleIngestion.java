@@ -27,7 +27,6 @@ import tocsin.storage.otlp.OtlpOutcome;
 import tocsin.storage.otlp.OtlpReceiver;
 import tocsin.storage.otlp.OtlpTranslation;
 import tocsin.storage.replication.ReplicationSettings;
-import tocsin.storage.replication.ReplicationStatus;
 import tocsin.storage.replication.SampleReplication;
 
 import java.io.IOException;
@@ -119,11 +118,6 @@ final class SampleIngestion implements SampleCoverage {
     @Override
     public long completeSince() {
         return replication.isPresent() ? replication.get().completeSince() : ALL;
-    }
-
-    /// Empty if replication is off.
-    Optional<ReplicationStatus> status() {
-        return replication.map(SampleReplication::status);
     }
 
     RemoteWrite remoteWrite() {
