@@ -283,4 +283,22 @@ final class AlertmanagerFileTest {
         assertThat(problems.tolerated()).hasSize(2);
         assertThat(read.warnings().toString()).contains("missing chat_id", "invalid regexp value");
     }
+
+    @Test
+    void aKeyWithoutEffectCausesAWarning() {
+        assertThat(
+                        read(
+                                """
+                                route: {receiver: a}
+                                receivers:
+                                  - name: a
+                                    rocketchat_configs: [{token: t, token_id: i, link_names: true}]
+                                    sns_configs: [{topic_arn: t, use_aws_http_client: false}]
+                                """))
+                .isPresent();
+        assertThat(problems.warnings())
+                .singleElement()
+                .asString()
+                .contains(":4: ", "link_names: has no effect");
+    }
 }

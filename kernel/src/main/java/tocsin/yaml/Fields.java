@@ -200,6 +200,19 @@ public final class Fields {
         problems.add(mapping.find(key).orElse(mapping), message);
     }
 
+    /// Accepts a key that has no effect, and warns if it is set to anything but `false`.
+    public void ignored(String key, String reason) {
+        node(key)
+                .filter(_ -> !Set.of("", "false").contains(text(key, "")))
+                .ifPresent(at ->
+                        problems.warn(
+                                new Problems.Problem(
+                                        at.file(),
+                                        at.line(),
+                                        at.path(),
+                                        "has no effect: " + reason)));
+    }
+
     /// Reports every key that was never asked for. `what` names the thing as users know it:
     /// `route`.
     public void done(String what) {

@@ -53,6 +53,7 @@ public final class RocketChatKind implements IntegrationKind {
                         "rocketchat_token",
                         "no global Rocketchat Token set either inline or in a file");
         settings.flag("link_names");
+        fields.ignored("link_names", "Alertmanager does not send it either");
         var rocketChat =
                 new RocketChat(
                         settings.sender(),
@@ -98,7 +99,7 @@ public final class RocketChatKind implements IntegrationKind {
         var found = new ArrayList<Action>();
         for (YamlNode item : fields.items("actions")) {
             Fields each = Fields.of(item, fields.problems());
-            UNSENT.forEach(each::node);
+            UNSENT.forEach(key -> each.ignored(key, "Alertmanager does not send it either"));
             found.add(
                     new Action(each.text("text", ""), each.text("url", ""), each.text("msg", "")));
             each.done("action");

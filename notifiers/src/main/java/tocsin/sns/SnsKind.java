@@ -45,6 +45,7 @@ public final class SnsKind implements IntegrationKind {
                     "must provide either a Target ARN, Topic ARN, or Phone Number for SNS config");
         }
         settings.flag("use_aws_http_client");
+        fields.ignored("use_aws_http_client", "requests always use http_config");
         SigV4Settings sigv4 =
                 fields.fields("sigv4")
                         .map(found -> sigv4(found, defaults))
@@ -65,7 +66,7 @@ public final class SnsKind implements IntegrationKind {
                         settings.text("role_arn"),
                         settings.text("external_id"),
                         settings.flag("use_fips_sts_endpoint"));
-        settings.text("service_name");
+        fields.ignored("service_name", "requests are always signed for sns");
         if (sigv4.accessKey().isEmpty() != sigv4.secretKey().isEmpty()) {
             settings.missing(
                     "must provide a AWS SigV4 Access key and Secret Key if credentials are"
