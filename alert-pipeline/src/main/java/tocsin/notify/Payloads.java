@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,14 +67,16 @@ final class Payloads {
                         .putIfAbsent(alert.fingerprint(), alert);
             }
         }
-        resolved.forEach(firing::putIfAbsent);
+        // A late alert can be firing for one group and resolved for another.
+        var alerts = new ArrayList<>(firing.values());
+        alerts.addAll(resolved.values());
         String title = "digest of " + parts.size() + " groups";
         return new Notification(
                 title,
                 parts.getFirst().receiver(),
                 Labels.EMPTY,
                 Labels.EMPTY,
-                List.copyOf(firing.values()),
+                alerts,
                 title,
                 now,
                 Map.of(),

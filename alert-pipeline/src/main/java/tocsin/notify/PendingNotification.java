@@ -102,7 +102,14 @@ final class PendingNotification {
         Basis log = store.snapshot(key);
         Set<Fingerprint> open = log.open();
         Optional<Letter> entry = store.outbox().of(key);
-        due.addAll(log.perhapsTold());
+        // An alert in doubt is sent again as firing, unless its resolution is already under way.
+        Set<Fingerprint> resolving =
+                entry.filter(Letter::isOpen).map(Letter::resolved).orElse(Set.of());
+        for (Fingerprint id : log.perhapsTold()) {
+            if (!resolving.contains(id)) {
+                due.add(id);
+            }
+        }
         entry.filter(Letter::isOpen).ifPresent(found -> due.addAll(found.firing()));
         copies.keySet().removeIf(id -> !due.contains(id) && !open.contains(id));
         entry.ifPresent(

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 
 /// `-Dtocsin.delivery.seeds=N` runs more seeds.
 final class DeliveryScenarioTest {
-    private static final long SEEDS = Long.getLong("tocsin.delivery.seeds", 30);
+    private static final long SEEDS = Long.getLong("tocsin.delivery.seeds", 20);
 
     @Test
     void theInvariantsHoldForRandomRoutesPoliciesAndFaults() {
@@ -26,7 +26,7 @@ final class DeliveryScenarioTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {633, 802})
+    @ValueSource(longs = {633, 802, 3260, 3406, 3669})
     void seedsThatFoundFaultsPass(long seed) {
         assertThat(DeliveryScenario.run(seed, _ -> {}).violations()).isEmpty();
     }

@@ -137,7 +137,7 @@ final class AlertSelector {
 
     private void addUnmutedResolved(Alert alert, boolean listedAnyway) {
         Fingerprint id = alert.fingerprint();
-        if (input.due().contains(id) && !awaited.contains(id) && !isResolutionLogged(alert)) {
+        if (input.due().contains(id) && !isLogged(alert)) {
             if (late.size() < MAX_LATE) {
                 late.add(alert);
                 include(asFiring(alert));
@@ -148,6 +148,17 @@ final class AlertSelector {
         if (listedAnyway || input.open().contains(id)) {
             include(alert);
         }
+    }
+
+    /// Whether the log has this occurrence in any state.
+    private boolean isLogged(Alert alert) {
+        Fingerprint id = alert.fingerprint();
+        return awaited.contains(id)
+                || isResolutionLogged(alert)
+                || input.last()
+                        .filter(last ->
+                                last.firing().contains(id) && last.at().isAfter(alert.startsAt()))
+                        .isPresent();
     }
 
     /// Whether the log has the resolution of this occurrence, rather than of an earlier one.
