@@ -65,6 +65,10 @@ final class SampleIngestion implements SampleCoverage {
                                         options.replication().pairs(),
                                         mesh.replication(),
                                         loop,
+                                        markers ->
+                                                part.io()
+                                                        .execute(
+                                                                () -> part.store().append(markers)),
                                         registry))
                         .join();
         var plain =

@@ -80,6 +80,10 @@ public final class StorePart {
         return new StorePart(store, loop, io);
     }
 
+    Executor io() {
+        return io;
+    }
+
     Metadata metricMetadata() {
         return metadata;
     }

@@ -8,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
+import tocsin.rules.SampleSink;
 import tocsin.storage.head.RefusedSeriesException;
 
 import java.time.Instant;
@@ -22,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// Elects one replica of each Prometheus pair, and shares the result with the other members.
 /// Thread-safe.
@@ -42,6 +46,7 @@ public final class HaTracker {
     private final Map<String, Observed> elections = new ConcurrentHashMap<>();
     private final Map<String, String> standbys = new ConcurrentHashMap<>();
     private final AtomicBoolean warned = new AtomicBoolean();
+    private final StandbyStaleMarkers staleMarkers;
     private final Counter dropped;
     private final Counter failovers;
 
@@ -50,11 +55,16 @@ public final class HaTracker {
     private record Observed(Election election, long nanos) {}
 
     /// Opens the replicated map. Call this on `loop`.
+    ///
+    /// @param store takes the stale markers that a newly elected replica sent as a standby; must
+    ///   not block
     public HaTracker(
             HaSettings settings,
             Replication replication,
             EventLoop loop,
+            Consumer<List<SampleSink.Sample>> store,
             PrometheusRegistry registry) {
+        staleMarkers = new StandbyStaleMarkers(settings.failoverTimeout().multipliedBy(3));
         this.settings = settings;
         this.loop = loop;
         shared = replication.open(new ElectionSchema(), loop);
@@ -78,13 +88,18 @@ public final class HaTracker {
                                 callback.call(1, pair, observed.election().replica())))
                 .register(registry);
         shared.forEach(this::observe);
-        shared.watch((pair, _, after) ->
-                after.ifPresentOrElse(
-                        election -> observe(pair, election),
-                        () -> {
-                            elections.remove(pair);
-                            standbys.remove(pair);
-                        }));
+        shared.watch((pair, before, after) -> {
+            if (after.isEmpty()) {
+                elections.remove(pair);
+                standbys.remove(pair);
+                return;
+            }
+            observe(pair, after.get());
+            String replica = after.get().replica();
+            if (before.isPresent() && !before.get().replica().equals(replica)) {
+                store.accept(staleMarkers.of(pair, replica, loop.monotonicNanos()));
+            }
+        });
     }
 
     private void observe(String pair, Election election) {
@@ -179,9 +194,7 @@ public final class HaTracker {
             settings.clusterLabels().forEach(name -> sender.add(labels.value(name)));
             Boolean accepted = decisions.get(sender);
             if (accepted == null) {
-                var pair = new LabelsBuilder();
-                settings.clusterLabels().forEach(name -> pair.set(name, labels.value(name)));
-                accepted = isElected(pair.build().toString(), replica);
+                accepted = isElected(pair(labels::value), replica);
                 decisions.put(sender, accepted);
             }
             if (accepted) {
@@ -190,6 +203,23 @@ public final class HaTracker {
                 dropped.inc();
             }
             return accepted;
+        }
+
+        @Override
+        public void declinedStaleMarker(Labels series, long timestamp) {
+            String label = settings.replicaLabel();
+            staleMarkers.add(
+                    pair(series::get),
+                    series.get(label),
+                    series.toBuilder().set(label, "").build(),
+                    timestamp,
+                    loop.monotonicNanos());
+        }
+
+        private String pair(UnaryOperator<String> labelValue) {
+            var pair = new LabelsBuilder();
+            settings.clusterLabels().forEach(name -> pair.set(name, labelValue.apply(name)));
+            return pair.build().toString();
         }
     }
 

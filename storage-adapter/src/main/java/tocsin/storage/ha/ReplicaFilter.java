@@ -25,6 +25,9 @@ public interface ReplicaFilter {
     /// @throws RefusedSeriesException if no more pairs can be tracked
     boolean accept(SeriesLabels labels) throws RefusedSeriesException;
 
+    /// Reports a stale marker of the series that [#accept] has just declined.
+    default void declinedStaleMarker(Labels series, long timestamp) {}
+
     /// Returns the labels to store, or nothing if the series comes from a replica that is not
     /// elected.
     default Optional<Labels> apply(Labels series) throws RefusedSeriesException {

@@ -176,6 +176,13 @@ public final class Batch {
         boolean own = origin != SampleOrigin.CLIENT;
         if (own) {
             into.isOwn = true;
+            if (verdict.isNew()) {
+                into.writtenByPeer = fromPeer;
+            } else if (into.writtenByPeer
+                    && (verdict == Verdict.DUPLICATE || verdict == Verdict.OUT_OF_ORDER)) {
+                // A peer's result for this evaluation arrived first, which is no fault of the rule.
+                return Verdict.SAME;
+            }
         }
         if (verdict.isStored() || fromPeer) {
             return verdict;

@@ -40,6 +40,10 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
     private @Nullable RecentSamples recent;
     private long endsAt;
     private boolean gone;
+
+    /// Whether the newest samples may come from a peer that evaluates the same rule.
+    volatile boolean writtenByPeer;
+
     volatile boolean isOwn; // written by rules or the self-scrape
 
     /// The mutable contents, valid only while the lock is held.
@@ -232,6 +236,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
             if (!changed) {
                 return Verdict.SAME;
             }
+            writtenByPeer = true;
             for (Chunk chunk : sealed) {
                 if (!chunk.isMapped()) {
                     window.sealed(this, chunk);

@@ -165,6 +165,10 @@ public final class HistogramIn {
         return timestamp;
     }
 
+    double sum() {
+        return sum;
+    }
+
     /// The start timestamp; 0 if it is absent.
     long start() {
         return start;

@@ -1,5 +1,6 @@
 package tocsin.storage.ingest;
 
+import tocsin.promql.value.StaleMarker;
 import tocsin.storage.chunk.IntHistogram;
 import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.head.Batch;
@@ -58,6 +59,7 @@ final class RequestAppender {
     void sample(RawLabels labels, long start, long timestamp, double value) throws IOException {
         if (standby) {
             samples++;
+            keepIfStale(labels, timestamp, value);
             return;
         }
         if (isFuture(labels, timestamp)) {
@@ -82,6 +84,7 @@ final class RequestAppender {
     void histogram(RawLabels labels, HistogramIn histogram) throws IOException {
         if (standby) {
             histograms++;
+            keepIfStale(labels, histogram.timestamp(), histogram.sum());
             return;
         }
         if (isFuture(labels, histogram.timestamp())) {
@@ -102,6 +105,16 @@ final class RequestAppender {
                 histograms++;
             } else {
                 refuse(verdict, labels);
+            }
+        } catch (RefusedSeriesException e) {
+            reasons.add(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void keepIfStale(RawLabels labels, long timestamp, double value) {
+        try {
+            if (StaleMarker.is(value) && timestamp <= latest) {
+                replicas.declinedStaleMarker(labels.toLabels(), timestamp);
             }
         } catch (RefusedSeriesException e) {
             reasons.add(String.valueOf(e.getMessage()));

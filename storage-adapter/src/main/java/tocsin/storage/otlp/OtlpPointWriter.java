@@ -162,6 +162,9 @@ final class OtlpPointWriter {
     private void put(Labels series, long at, double value) throws IOException {
         try {
             if (!select(series)) {
+                if (StaleMarker.is(value)) {
+                    replicas.declinedStaleMarker(series, at);
+                }
                 return;
             }
             note(batch.add(at, value), series);

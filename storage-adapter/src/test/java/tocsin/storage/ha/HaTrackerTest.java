@@ -11,8 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.labels.Labels;
+import tocsin.promql.value.StaleMarker;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
+import tocsin.rules.SampleSink;
 import tocsin.storage.codec.ProtoOut;
 import tocsin.storage.head.RefusedSeriesException;
 import tocsin.storage.ingest.IngestMetrics;
@@ -28,6 +30,7 @@ import tocsin.testkit.SimLoop;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -37,11 +40,13 @@ final class HaTrackerTest {
             new HaSettings("replica", List.of("cluster"), Duration.ofSeconds(30));
     private final SimLoop loop = new SimLoop(Instant.parse("2026-01-01T00:00:00Z"));
     private final PeerNetwork network = new PeerNetwork(loop, Duration.ofMillis(5));
+    private final List<SampleSink.Sample> stored = new ArrayList<>();
     private final HaTracker a = start("a");
     private final HaTracker b = start("b");
 
     private HaTracker start(String member) {
-        return new HaTracker(SETTINGS, network.start(member), loop, new PrometheusRegistry());
+        return new HaTracker(
+                SETTINGS, network.start(member), loop, stored::addAll, new PrometheusRegistry());
     }
 
     private static boolean accepts(HaTracker member, String cluster, String replica)
@@ -75,6 +80,20 @@ final class HaTrackerTest {
         assertThat(accepts(a, "eu", "0")).isFalse();
         network.crash("a");
         assertThat(accepts(start("a"), "eu", "0")).isFalse();
+    }
+
+    @Test
+    void aSeriesThatEndsDuringAFailoverIsMarkedStale() throws Exception {
+        assertThat(accepts(a, "eu", "0")).isTrue();
+        pass(10);
+        a.filter().declinedStaleMarker(Labels.of("cluster", "eu", "replica", "1"), 7);
+        pass(21);
+        assertThat(stored).isEmpty();
+        assertThat(accepts(b, "eu", "1")).isTrue();
+        pass(1);
+        assertThat(stored)
+                .containsExactly(
+                        new SampleSink.Sample(Labels.of("cluster", "eu"), 7, StaleMarker.VALUE));
     }
 
     @Test

@@ -255,6 +255,16 @@ final class SampleReplicationTest {
         reference.append(recorded);
         cluster.start("c");
         awaitEqual();
+        assertThat(
+                        cluster.get("c")
+                                .store()
+                                .own(() -> NOW)
+                                .append(
+                                        List.of(
+                                                new Sample(
+                                                        recorded.getFirst().labels(), at(60), 4))))
+                .as("the same evaluation with a different result")
+                .isEmpty();
         var alerts = List.of(new Sample(Labels.of("__name__", "ALERTS"), at(0), 1));
         cluster.get("c").store().own(() -> NOW).append(alerts);
         reference.append(alerts);
