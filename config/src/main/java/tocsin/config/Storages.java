@@ -9,17 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// `storages` and `storage` of a `tocsin.yml`: which storages there are beside the local one, and
-/// who uses which.
+/// The `storages` and `storage` sections of `tocsin.yml`.
 ///
 /// @param api the storage that the API reads
-/// @param rules the storage of rule groups that no route names
-/// @param routes of rule groups; the first that fits decides
+/// @param rules the storage of rule groups that match no route
+/// @param routes choose a storage for a rule group; the first match wins
 public record Storages(List<Storage> all, String api, String rules, List<Route> routes) {
     /// The name of the embedded storage.
     public static final String LOCAL = "local";
 
-    /// What holds when nothing is said: everything is local.
+    /// The default: everything uses the embedded store.
     public static final Storages NONE = new Storages(List.of(), LOCAL, LOCAL, List.of());
 
     /// Copies the lists.
@@ -28,18 +27,17 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
         routes = List.copyOf(routes);
     }
 
-    /// A storage elsewhere.
+    /// A remote storage.
     ///
-    /// @param source where samples come from
-    /// @param write where results of rules go; without it they are kept locally
+    /// @param write where rule results are sent; if empty, they go to the embedded store
     public record Storage(String name, Source source, Optional<Write> write) {}
 
     /// Where samples come from.
     public sealed interface Source {
-        /// A server evaluates queries.
+        /// A remote server evaluates the queries.
         ///
-        /// @param urls of servers that have the same; the first that answers is believed
-        /// @param acceptsPartial whether an answer that may not be complete is taken
+        /// @param urls equivalent servers, tried in order
+        /// @param acceptsPartial whether partial responses are accepted
         record Query(List<URI> urls, Duration timeout, boolean acceptsPartial, HttpSettings http)
                 implements Source {
             /// Copies the list.
@@ -48,11 +46,11 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
             }
         }
 
-        /// A server gives samples, and queries are evaluated here.
+        /// Samples are fetched by remote read and evaluated locally.
         ///
-        /// @param urls of servers that have the same; the first that answers is believed
-        /// @param chunks whether chunks are asked for
-        /// @param sampleLimit of one answer
+        /// @param urls equivalent servers, tried in order
+        /// @param chunks whether to request streamed chunks
+        /// @param sampleLimit the maximum number of samples in a response
         record Read(
                 List<URI> urls,
                 Duration timeout,
@@ -66,16 +64,15 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
             }
         }
 
-        /// The data folder of a Prometheus, or of another store of ours, read as it is at the
-        /// start.
+        /// A Prometheus or Tocsin data directory, read once when it is opened.
         record Folder(Path path) implements Source {}
     }
 
-    /// Where results of rules go.
+    /// The remote-write target for rule results.
     ///
-    /// @param samplesPerSend in one message at most
-    /// @param mostPending samples that may wait on disk; beyond, rules fail
-    /// @param shards how many messages may be on their way at once
+    /// @param samplesPerSend the maximum number of samples in a request
+    /// @param mostPending the queue's capacity in samples; rules fail when it is full
+    /// @param shards limits the number of concurrent requests
     public record Write(
             URI url,
             Duration timeout,
@@ -84,12 +81,12 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
             Shards shards,
             HttpSettings http) {}
 
-    /// How many senders there are, at least and at most.
+    /// The minimum and maximum number of remote-write shards.
     public record Shards(int min, int max) {}
 
-    /// Rule groups whose file and name fit use a storage.
+    /// Assigns a storage to the rule groups whose file and name match.
     public record Route(Optional<Pattern> file, Optional<Pattern> group, String storage) {
-        /// Whether it is about this group.
+        /// Whether the route matches a group.
         public boolean fits(String ofFile, String ofGroup) {
             return file.map(pattern -> pattern.matcher(ofFile).matches()).orElse(true)
                     && group.map(pattern -> pattern.matcher(ofGroup).matches()).orElse(true);

@@ -26,15 +26,15 @@ final class StoragesReader {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long SAMPLE_LIMIT = 50_000_000;
     private static final long SAMPLES_PER_SEND = 2_000;
-    private static final long MOST_PENDING = 1_000_000;
+    private static final long MAX_PENDING = 1_000_000;
     private static final Shards SHARDS = new Shards(1, 50);
-    private static final int MOST_SHARDS = 1_000;
+    private static final int MAX_SHARDS = 1_000;
     private static final String API = "/api/v1/";
 
     private final Path folder;
     private final HttpConfigReader http;
 
-    /// A reader; relative paths count from `folder`.
+    /// Relative paths are resolved against `folder`.
     StoragesReader(Path folder) {
         this.folder = folder;
         this.http = new HttpConfigReader(folder);
@@ -84,7 +84,7 @@ final class StoragesReader {
         return route;
     }
 
-    /// `*` stands for anything, `?` for one character.
+    /// `*` matches any text and `?` one character.
     private static Pattern glob(String text) {
         var pattern = new StringBuilder();
         for (String part : text.split("(?<=[*?])|(?=[*?])", -1)) {
@@ -168,21 +168,21 @@ final class StoragesReader {
                                 queue.map(of -> count(of, "max_samples_per_send", samples))
                                         .orElse(samples)
                                         .longValue(),
-                        (int) count(fields, "max_pending", MOST_PENDING),
+                        (int) count(fields, "max_pending", MAX_PENDING),
                         queue.map(StoragesReader::shards).orElse(SHARDS),
                         http.read(fields, "http_config", HttpSettings.DEFAULT));
         fields.done("write");
         return write;
     }
 
-    /// Upstream's keys; what waits is on disk, so that there is no capacity of a shard.
+    /// Uses Prometheus's keys, except `capacity`: the queue is on disk.
     private static Shards shards(Fields queue) {
         int min = (int) count(queue, "min_shards", SHARDS.min());
         int max = (int) count(queue, "max_shards", Math.max(min, SHARDS.max()));
-        if (max < min || max > MOST_SHARDS) {
+        if (max < min || max > MAX_SHARDS) {
             queue.problem(
                     "max_shards",
-                    "expected a number from min_shards, " + min + ", to " + MOST_SHARDS);
+                    "expected a number from min_shards, " + min + ", to " + MAX_SHARDS);
         }
         queue.done("queue_config");
         return new Shards(min, max);
@@ -199,7 +199,7 @@ final class StoragesReader {
     private static Duration timeout(Fields fields) {
         Duration timeout = fields.duration("timeout").orElse(TIMEOUT);
         if (!timeout.isPositive()) {
-            fields.problem("timeout", "must be longer than nothing");
+            fields.problem("timeout", "must be greater than zero");
         }
         return timeout;
     }
@@ -211,15 +211,15 @@ final class StoragesReader {
         return URI.create("http://missing");
     }
 
-    /// For queries the addresses of servers, for remote read those of the door itself.
-    private static List<URI> urls(Fields fields, boolean doors) {
+    /// Query URLs name a server, whereas remote-read URLs name the endpoint.
+    private static List<URI> urls(Fields fields, boolean endpoints) {
         var urls = new ArrayList<URI>();
         for (String text : fields.texts("urls")) {
             try {
                 URI url = WebUrl.http(text);
                 urls.add(url);
-                boolean door = String.valueOf(url.getPath()).contains(API);
-                if (door && !doors) {
+                boolean endpoint = String.valueOf(url.getPath()).contains(API);
+                if (endpoint && !endpoints) {
                     fields.problem("urls", "expected the address of a server, without " + API);
                 }
             } catch (IllegalArgumentException e) {

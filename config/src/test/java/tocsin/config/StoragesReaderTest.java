@@ -46,7 +46,7 @@ class StoragesReaderTest {
             """;
 
     @Test
-    void storagesAndWhoUsesThem() {
+    void readsStoragesAndTheirRoutes() {
         Storages read = read(ALL);
         assertThat(problems.report()).isEmpty();
         assertThat(read.api()).isEqualTo("read");
@@ -67,7 +67,7 @@ class StoragesReaderTest {
     }
 
     @Test
-    void withoutThemEverythingIsLocal() {
+    void everythingIsLocalByDefault() {
         assertThat(read("{}")).isEqualTo(Storages.NONE);
     }
 
@@ -102,7 +102,7 @@ class StoragesReaderTest {
                 "expected one of query, read and folder",
                 "there is another storage called \"a\"",
                 "expected \"url\"",
-                "must be longer than nothing",
+                "must be greater than zero",
                 "expected a name of letters",
                 "unknown field \"fodler\" in storages",
                 "no storage is called \"nowhere\", only [a, local]",

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What an evaluation of an alerting rule gives: for each series the labels and annotations of its
-/// alert. Made where the expression is evaluated, off the loop, for templates may query.
+/// One result series of an alerting rule, with expanded labels and annotations. Built off the rules
+/// loop, because templates may run queries.
 record AlertResult(Labels labels, Labels annotations, double value) {
     static List<AlertResult> of(
             RuleSpec.Alerting rule, List<Sample> samples, long atMillis, TemplateExpander expander)
@@ -58,7 +58,7 @@ record AlertResult(Labels labels, Labels annotations, double value) {
         return annotations.build();
     }
 
-    /// Text without an action expands to itself; most labels are such.
+    /// Most labels contain no template action and need no expansion.
     private static String expand(
             String text, TemplateExpander.Data data, TemplateExpander expander) {
         return text.contains("{{") ? expander.expand(text, data) : text;

@@ -4,9 +4,9 @@ import tocsin.alert.Alert;
 
 import java.util.List;
 
-/// Where the alerts of rules go: the pipeline in this process, or foreign Alertmanagers.
+/// Receives the alerts of rules: the local pipeline or external Alertmanagers.
 @FunctionalInterface
 public interface AlertSink {
-    /// Takes alerts that fire, or that have just been resolved. Does not block.
+    /// Accepts firing and newly resolved alerts. Does not block.
     void accept(List<Alert> alerts);
 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The life of one alert of a rule.
+/// The state of one alert of a rule.
 ///
 /// | from     | condition holds                                   | condition gone                              |
 /// |----------|---------------------------------------------------|---------------------------------------------|
@@ -13,29 +13,29 @@ import java.util.Optional;
 /// | Firing   | Firing; Pending again when `for` was raised above | Resolved once `keep_firing_for` has elapsed |
 /// | Resolved | as from nothing                                   | nothing, 15 minutes after its end           |
 ///
-/// A resolved alert is kept for a while so that its end can be told again to whoever missed it.
+/// A resolved alert is kept for a while so that its resolution can be resent.
 public sealed interface AlertState {
-    /// For how long the end of an alert is told again.
+    /// How long a resolved alert is kept and resent.
     Duration RESOLVED_RETENTION = Duration.ofMinutes(15);
 
-    /// Since when the condition has held without a break.
+    /// When the condition last became true.
     Instant activeAt();
 
-    /// The condition holds, not yet for long enough.
+    /// The condition holds, but `for` has not elapsed.
     record Pending(Instant activeAt) implements AlertState {}
 
-    /// The alert fires. `keptSince` is when the condition was first gone, while `keep_firing_for`
-    /// runs.
+    /// The alert is firing. During `keep_firing_for`, `keptSince` is when the condition became
+    /// false.
     record Firing(Instant activeAt, Instant firedAt, Optional<Instant> keptSince)
             implements AlertState {}
 
-    /// The alert is over.
+    /// The alert is resolved.
     record Resolved(Instant activeAt, Instant firedAt, Instant resolvedAt) implements AlertState {}
 
-    /// The delays of a rule.
+    /// A rule's `for` and `keep_firing_for`.
     record Delays(Duration holdFor, Duration keepFiringFor) {}
 
-    /// The same with delays that run begun so much later.
+    /// Returns a copy whose running timer started later by `by`.
     default AlertState movedBy(Duration by) {
         return switch (this) {
             case Pending(Instant activeAt) -> new Pending(activeAt.plus(by));
@@ -48,7 +48,7 @@ public sealed interface AlertState {
         };
     }
 
-    /// When the delay began that runs now: `for`, or `keep_firing_for`.
+    /// The start of the running `for` or `keep_firing_for` timer.
     default Optional<Instant> delayedSince() {
         return switch (this) {
             case Pending(Instant activeAt) -> Optional.of(activeAt);
@@ -57,7 +57,7 @@ public sealed interface AlertState {
         };
     }
 
-    /// The same with a delay that began then.
+    /// Returns a copy whose running timer started at `since`.
     default AlertState delayedSince(Instant since) {
         return switch (this) {
             case Pending _ -> new Pending(since);
@@ -75,7 +75,7 @@ public sealed interface AlertState {
 
     private static AlertState held(Optional<AlertState> state, Instant at, Delays delays) {
         if (state.orElse(null) instanceof Firing firing && firing.firedAt().isAfter(at)) {
-            // One of two clocks is wrong, which says nothing of `for`.
+            // Clock skew must not make a firing alert pending again.
             return new Firing(firing.activeAt(), firing.firedAt(), Optional.empty());
         }
         Instant activeAt =
@@ -99,7 +99,7 @@ public sealed interface AlertState {
         return state.flatMap(known ->
                 switch (known) {
                     case Pending _ -> Optional.empty();
-                    case Firing firing -> Optional.of(lingered(firing, at, delays));
+                    case Firing firing -> Optional.of(keepFiringOrResolve(firing, at, delays));
                     case Resolved resolved -> {
                         Duration over = Duration.between(resolved.resolvedAt(), at);
                         yield over.compareTo(RESOLVED_RETENTION) > 0
@@ -109,7 +109,7 @@ public sealed interface AlertState {
                 });
     }
 
-    private static AlertState lingered(Firing firing, Instant at, Delays delays) {
+    private static AlertState keepFiringOrResolve(Firing firing, Instant at, Delays delays) {
         Instant since = firing.keptSince().orElse(at);
         if (Duration.between(since, at).compareTo(delays.keepFiringFor()) < 0) {
             return new Firing(firing.activeAt(), firing.firedAt(), Optional.of(since));

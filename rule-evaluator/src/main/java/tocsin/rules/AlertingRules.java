@@ -17,31 +17,31 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// What becomes of the result of an alerting rule: the next state of each alert, what is handed to
-/// the pipeline, and the series `ALERTS` and `ALERTS_FOR_STATE`. Confined to the rules loop.
+/// Turns the result of an alerting rule into alert states, alerts to send, and samples of `ALERTS`
+/// and `ALERTS_FOR_STATE`. Confined to the rules loop.
 final class AlertingRules {
     private final RuleStates states;
-    private final ClockSkewGuard doubts = new ClockSkewGuard();
-    private final RuleContext.Standing standing;
+    private final ClockSkewGuard skewGuard = new ClockSkewGuard();
+    private final RuleContext.CurrentSettings config;
     private Set<String> loadedKeys = Set.of();
 
-    AlertingRules(RuleStates states, RuleContext.Standing standing) {
+    AlertingRules(RuleStates states, RuleContext.CurrentSettings config) {
         this.states = states;
-        this.standing = standing;
+        this.config = config;
     }
 
-    /// What follows from one evaluation.
+    /// The effects of one evaluation.
     ///
-    /// @param fires whether any alert fires
-    /// @param overtaken whether somebody has evaluated alerts of the rule at a later slot, and so
-    ///   written what there is to write of this one
+    /// @param fires whether any alert is firing
+    /// @param overtaken whether some alerts have state from a later evaluation, so that their
+    ///   samples for this one are already written
     record Outcome(List<Sample> samples, List<Alert> toSend, boolean fires, boolean overtaken) {}
 
-    /// Where and when a rule was evaluated.
+    /// The parameters of one evaluation of a rule.
     ///
     /// @param scope selects the alerts that this evaluation decides; the others keep their state
     /// @param current the time of the group's evaluation; later than the tick's if it was deferred
-    record Turn(
+    record Evaluation(
             Rule rule,
             RuleSpec.Alerting spec,
             GroupRun.Tick tick,
@@ -59,27 +59,26 @@ final class AlertingRules {
         }
     }
 
-    /// Moves every alert of a rule on. Of one that another member has evaluated at a later slot
-    /// this one says nothing any more.
+    /// Advances a rule's alerts, except those that have state from a later evaluation.
     ///
-    /// @throws EvaluationException when more alerts are active than the group's limit; all state of
-    ///   the rule is dropped, as upstream does
-    Outcome apply(Turn turn, List<AlertResult> results) throws EvaluationException {
-        Map<Fingerprint, RuleAlert> known = states.of(turn.rule().key());
-        Instant believed = turn.tick().isPast() ? states.now() : turn.slot();
-        known.replaceAll((_, alert) -> alert.believedAt(believed));
+    /// @throws EvaluationException if the active alerts exceed the group's limit; as in Prometheus,
+    ///   all of the rule's state is then dropped
+    Outcome apply(Evaluation evaluation, List<AlertResult> results) throws EvaluationException {
+        Map<Fingerprint, RuleAlert> known = states.of(evaluation.rule().key());
+        Instant effective = evaluation.tick().isPast() ? states.now() : evaluation.slot();
+        known.replaceAll((_, alert) -> alert.clampedTo(effective));
         var next = new LinkedHashMap<Fingerprint, RuleAlert>();
         boolean overtaken = false;
         for (AlertResult result : results) {
             Fingerprint fingerprint = result.labels().fingerprint();
             RuleAlert before = known.remove(fingerprint);
-            if (turn.tick().isPast()
-                    && states.isAhead(turn.rule().key(), fingerprint, turn.slot())) {
+            if (evaluation.tick().isPast()
+                    && states.isAhead(evaluation.rule().key(), fingerprint, evaluation.slot())) {
                 overtaken = true;
                 continue;
             }
             Optional<AlertState> state = before == null ? Optional.empty() : before.state();
-            Optional<AlertState> after = next(turn, fingerprint, state, true);
+            Optional<AlertState> after = next(evaluation, fingerprint, state, true);
             Optional<Instant> sent =
                     continues(state, after) && before != null
                             ? before.lastSentAt()
@@ -92,91 +91,91 @@ final class AlertingRules {
                             result.value(),
                             after,
                             sent,
-                            turn.slot()));
+                            evaluation.slot()));
         }
         List<RuleAlert> held =
                 known.values().stream()
-                        .filter(alert -> !turn.scope().test(alert.labels()))
+                        .filter(alert -> !evaluation.scope().test(alert.labels()))
                         .toList();
         held.forEach(alert -> known.remove(alert.labels().fingerprint()));
-        overtaken |= known.values().removeIf(alert -> isAhead(alert, turn.tick()));
+        overtaken |= known.values().removeIf(alert -> isAhead(alert, evaluation.tick()));
         known.forEach((fingerprint, alert) ->
                 next.put(
                         fingerprint,
                         alert.evaluated(
-                                next(turn, fingerprint, alert.state(), false), turn.slot())));
-        return conclude(turn, next, held, overtaken);
+                                next(evaluation, fingerprint, alert.state(), false), evaluation.slot())));
+        return conclude(evaluation, next, held, overtaken);
     }
 
     private Optional<AlertState> next(
-            Turn turn, Fingerprint alert, Optional<AlertState> state, boolean holds) {
-        var key = new RuleAlertKey(turn.rule().key(), alert);
-        var delays = new AlertState.Delays(turn.spec().holdFor(), turn.spec().keepFiringFor());
-        Optional<AlertState> before = doubts.believed(key, state, turn.slot());
-        return doubts.written(key, AlertState.next(before, holds, turn.slot(), delays));
+            Evaluation evaluation, Fingerprint alert, Optional<AlertState> state, boolean holds) {
+        var key = new RuleAlertKey(evaluation.rule().key(), alert);
+        var delays = new AlertState.Delays(evaluation.spec().holdFor(), evaluation.spec().keepFiringFor());
+        Optional<AlertState> before = skewGuard.effective(key, state, evaluation.slot());
+        return skewGuard.written(key, AlertState.next(before, holds, evaluation.slot(), delays));
     }
 
-    /// Whether somebody has evaluated an alert at a later slot than one that is caught up.
+    /// Whether the alert's state is newer than the evaluation being caught up.
     private boolean isAhead(RuleAlert alert, GroupRun.Tick tick) {
         return tick.isPast() && states.isAhead(alert, tick.slot());
     }
 
-    /// Whether an alert's story goes on, so that what was sent of it still counts.
+    /// Whether the alert keeps firing, so that its last send time still applies.
     private static boolean continues(Optional<AlertState> before, Optional<AlertState> after) {
         boolean wasFiring = before.filter(AlertState.Firing.class::isInstance).isPresent();
         return wasFiring && after.filter(AlertState.Firing.class::isInstance).isPresent();
     }
 
     private Outcome conclude(
-            Turn turn, Map<Fingerprint, RuleAlert> next, List<RuleAlert> held, boolean overtaken)
+            Evaluation evaluation, Map<Fingerprint, RuleAlert> next, List<RuleAlert> held, boolean overtaken)
             throws EvaluationException {
         long active = next.values().stream().filter(AlertingRules::isActive).count();
-        if (turn.limit() > 0 && active > turn.limit()) {
+        if (evaluation.limit() > 0 && active > evaluation.limit()) {
             next.values()
                     .forEach(alert ->
                             states.put(
-                                    turn.rule().key(),
-                                    alert.evaluated(Optional.empty(), turn.slot())));
+                                    evaluation.rule().key(),
+                                    alert.evaluated(Optional.empty(), evaluation.slot())));
             throw new EvaluationException(
-                    "exceeded limit of " + turn.limit() + " with " + active + " alerts");
+                    "exceeded limit of " + evaluation.limit() + " with " + active + " alerts");
         }
         var samples = new ArrayList<Sample>();
         var toSend = new ArrayList<Alert>();
         boolean fires = false;
         for (RuleAlert alert : next.values()) {
             states.put(
-                    turn.rule().key(),
-                    turn.isDeferred()
-                            ? sendDeferred(turn, alert, toSend)
-                            : sendIfDue(turn, alert, toSend));
-            addSamples(turn.spec(), turn.sampleMillis(), alert, samples);
+                    evaluation.rule().key(),
+                    evaluation.isDeferred()
+                            ? sendDeferred(evaluation, alert, toSend)
+                            : sendIfDue(evaluation, alert, toSend));
+            addSamples(evaluation.spec(), evaluation.sampleMillis(), alert, samples);
             fires |= alert.state().orElse(null) instanceof AlertState.Firing;
         }
-        held.forEach(alert -> states.put(turn.rule().key(), sendIfDue(turn, alert, toSend)));
+        held.forEach(alert -> states.put(evaluation.rule().key(), sendIfDue(evaluation, alert, toSend)));
         return new Outcome(samples, toSend, fires, overtaken);
     }
 
-    private RuleAlert sendIfDue(Turn turn, RuleAlert alert, List<Alert> toSend) {
-        if (turn.tick().quiet()
-                || !alert.needsSending(turn.slot(), standing.settings().resendDelay())) {
+    private RuleAlert sendIfDue(Evaluation evaluation, RuleAlert alert, List<Alert> toSend) {
+        if (evaluation.tick().quiet()
+                || !alert.needsSending(evaluation.slot(), config.settings().resendDelay())) {
             return alert;
         }
         // An alert from a missed evaluation must not arrive already expired.
-        Instant validFrom = turn.tick().isPast() ? states.now() : turn.slot();
-        toSend.add(toSend(turn.rule(), turn.interval(), turn.slot(), validFrom, alert));
-        return alert.sent(turn.slot());
+        Instant validFrom = evaluation.tick().isPast() ? states.now() : evaluation.slot();
+        toSend.add(toSend(evaluation.rule(), evaluation.interval(), evaluation.slot(), validFrom, alert));
+        return alert.sent(evaluation.slot());
     }
 
     /// Sends the transitions that late samples reveal. If an alert both fired and resolved within
     /// one backlog, its resolution waits for the resend delay, so that its group is flushed while
     /// it fires.
-    private RuleAlert sendDeferred(Turn turn, RuleAlert alert, List<Alert> toSend) {
+    private RuleAlert sendDeferred(Evaluation evaluation, RuleAlert alert, List<Alert> toSend) {
         boolean due =
                 switch (alert.state().orElse(null)) {
                     case AlertState.Firing _ -> alert.lastSentAt().isEmpty();
                     case AlertState.Resolved resolved ->
-                            resolved.resolvedAt().equals(turn.slot())
-                                    && !alert.lastSentAt().equals(Optional.of(turn.current()));
+                            resolved.resolvedAt().equals(evaluation.slot())
+                                    && !alert.lastSentAt().equals(Optional.of(evaluation.current()));
                     case null, default -> false;
                 };
         if (!due) {
@@ -185,30 +184,30 @@ final class AlertingRules {
         // The pipeline orders updates by time: after earlier resends, before the current
         // evaluation.
         Instant updatedAt =
-                turn.current()
+                evaluation.current()
                         .minusMillis(
-                                Duration.between(turn.slot(), turn.current())
-                                        .dividedBy(turn.interval()));
-        toSend.add(toSend(turn.rule(), turn.interval(), updatedAt, states.now(), alert));
-        return alert.sent(turn.current());
+                                Duration.between(evaluation.slot(), evaluation.current())
+                                        .dividedBy(evaluation.interval()));
+        toSend.add(toSend(evaluation.rule(), evaluation.interval(), updatedAt, states.now(), alert));
+        return alert.sent(evaluation.current());
     }
 
     private static boolean isActive(RuleAlert alert) {
         return alert.state().filter(state -> !(state instanceof AlertState.Resolved)).isPresent();
     }
 
-    /// An alert as the pipeline takes it.
+    /// Converts an alert for the pipeline.
     ///
-    /// @param slot of the evaluation
-    /// @param at from when on it is believed in
+    /// @param slot its update time
+    /// @param at the start of its validity period
     private Alert toSend(Rule rule, Duration interval, Instant slot, Instant at, RuleAlert alert) {
         Duration longest =
-                interval.compareTo(standing.settings().resendDelay()) > 0
+                interval.compareTo(config.settings().resendDelay()) > 0
                         ? interval
-                        : standing.settings().resendDelay();
+                        : config.settings().resendDelay();
         Instant validUntil = at.plus(longest.multipliedBy(4));
         String link =
-                standing.settings().externalUrl()
+                config.settings().externalUrl()
                         + ExpressionLink.path(rule.expression().canonical(), ExpressionLink.TABLE);
         return switch (alert.state().orElseThrow()) {
             case AlertState.Pending _ ->
@@ -234,14 +233,14 @@ final class AlertingRules {
         };
     }
 
-    /// A clock that was ahead may have said that it began later than now, or than it ended.
+    /// With clock skew, a start time can be in the future or after the end.
     private static Instant earlier(Instant one, Instant other) {
         return one.isBefore(other) ? one : other;
     }
 
     private static void addSamples(
             RuleSpec.Alerting spec, long millis, RuleAlert alert, List<Sample> samples) {
-        String word =
+        String stateLabel =
                 alert.state()
                         .map(state ->
                                 switch (state) {
@@ -250,7 +249,7 @@ final class AlertingRules {
                                     case AlertState.Resolved _ -> "";
                                 })
                         .orElse("");
-        if (word.isEmpty()) {
+        if (stateLabel.isEmpty()) {
             return;
         }
         var labels = new LabelsBuilder();
@@ -260,16 +259,16 @@ final class AlertingRules {
         labels.set(Labels.METRIC_NAME, Restoration.SERIES);
         double activeAt = alert.state().orElseThrow().activeAt().getEpochSecond();
         samples.add(new Sample(labels.build(), millis, activeAt));
-        labels.set(Labels.METRIC_NAME, "ALERTS").set("alertstate", word);
+        labels.set(Labels.METRIC_NAME, "ALERTS").set("alertstate", stateLabel);
         samples.add(new Sample(labels.build(), millis, 1));
     }
 
-    /// The alerts of a rule that are not over, for the API.
+    /// The pending and firing alerts of a rule.
     List<RuleAlert> active(String ruleKey) {
         return states.of(ruleKey).values().stream().filter(AlertingRules::isActive).toList();
     }
 
-    /// The series that stood for the alerts of a rule before a slot.
+    /// The `ALERTS` and `ALERTS_FOR_STATE` series that a rule had before an evaluation.
     List<Labels> series(Rule rule, GroupRun.Tick tick) {
         var samples = new ArrayList<Sample>();
         if (rule.spec() instanceof RuleSpec.Alerting spec) {
@@ -280,16 +279,16 @@ final class AlertingRules {
         return samples.stream().map(Sample::labels).toList();
     }
 
-    /// What is due to be said again of a rule whose evaluation failed, or has not come to its end:
-    /// its alerts fire until somebody knows better.
+    /// The firing alerts to resend for a rule whose evaluation failed or is still running, so that
+    /// they do not expire.
     ///
-    /// @param slot of the evaluation that is missing. Who stood still since may know less than
-    ///   others by now, and what he says is as old as that
+    /// @param slot the time of that evaluation. It becomes the update time, so that a member
+    ///   resuming from a pause cannot overwrite newer results
     List<Alert> firingToResend(Rule rule, Duration interval, Instant slot) {
         var toSend = new ArrayList<Alert>();
         for (RuleAlert alert : states.of(rule.key()).values()) {
             if (alert.state().orElse(null) instanceof AlertState.Firing
-                    && alert.needsSending(slot, standing.settings().resendDelay())) {
+                    && alert.needsSending(slot, config.settings().resendDelay())) {
                 states.put(rule.key(), alert.sent(slot));
                 toSend.add(toSend(rule, interval, slot, slot, alert));
             }
@@ -297,9 +296,9 @@ final class AlertingRules {
         return toSend;
     }
 
-    /// Takes over what is known of a rule by the key that it had before the order of its labels did
-    /// not matter, unless more is known by the new one: be it that it is over, which is forgotten
-    /// first.
+    /// Migrates state stored under the rule's former key, unless the current key has newer state.
+    /// State older than the tombstone retention is ignored, because the alert may have resolved
+    /// since.
     void adopt(Rule rule) {
         Instant since = states.now().minus(RuleStateSchema.TOMBSTONE_RETENTION);
         for (RuleAlert alert : states.of(rule.formerKey()).values()) {
@@ -350,9 +349,9 @@ final class AlertingRules {
         return rules.stream().mapToLong(rule -> states.digest(rule.keyIn(group))).sum();
     }
 
-    /// Takes over since when alerts were active that wait for their `for`.
+    /// Restores the start times of pending alerts.
     ///
-    /// @return how many there are
+    /// @return the number of restored alerts
     int restore(Rule rule, Map<Labels, Instant> activeSince, Instant slot) {
         int restored = 0;
         for (RuleAlert alert : states.of(rule.key()).values()) {
@@ -366,8 +365,7 @@ final class AlertingRules {
         return restored;
     }
 
-    /// Takes a stretch of time, of which nothing is known, out of every `for` and `keep_firing_for`
-    /// that runs.
+    /// Excludes a period without data from all running `for` and `keep_firing_for` timers.
     void freeze(Rule rule, Duration by, Instant slot) {
         states.of(rule.key())
                 .values()

@@ -7,31 +7,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Which groups the busiest member gives away. All members compute it from the same figures, and
-/// only the busiest acts: two never give to the same one at a time, and what is given makes the
-/// busiest less busy than it was, so that it comes to an end.
+/// Chooses groups to move off the busiest member. All members compute the same plan, and only the
+/// busiest acts, so two never pick the same target at once. Each move lowers the highest load, so
+/// balancing terminates.
 final class Balance {
     /// How far above the mean a member's load may be.
     private static final double TOLERANCE = 1.2;
 
-    /// A whole that is not worth moving anything for, in seconds of evaluation a second.
+    /// The total load below which nothing moves, in evaluation seconds per second.
     private static final double NEGLIGIBLE = 0.01;
 
-    /// A group that is not worth moving.
-    static final double TRIFLE = 1e-6;
+    /// The cost below which a group is not moved.
+    static final double MIN_COST = 1e-6;
 
-    /// What is given must leave the giver with more than a hair's breadth less.
-    static final double MOST_OF_GAP = 0.95;
+    /// The largest share of the load gap that one move may transfer, so that it is a real
+    /// improvement.
+    static final double MAX_SHARE_OF_GAP = 0.95;
 
     private Balance() {}
 
-    /// A group on a member.
+    /// A group and its owner.
     ///
-    /// @param cost seconds of evaluation a second
+    /// @param cost evaluation seconds per second
     /// @param idle whether it may move now
     record Placed(String group, String member, double cost, boolean idle) {}
 
-    /// A group that goes to another member.
+    /// A planned change of owner.
     record Move(String group, String from, String to) {}
 
     /// The load of each member.
@@ -42,9 +43,7 @@ final class Balance {
         return loads;
     }
 
-    /// What the busiest gives away now.
-    ///
-    /// @param most at a time
+    /// Plans up to `most` moves away from the busiest member.
     static List<Move> moves(List<String> members, List<Placed> groups, int most) {
         Map<String, Double> loads = loads(members, groups);
         double whole = loads.values().stream().mapToDouble(Double::doubleValue).sum();
@@ -80,11 +79,11 @@ final class Balance {
                 .orElse("");
     }
 
-    /// The group that brings the two nearest to each other: half the gap, and never all of it.
+    /// The group whose cost is closest to half the gap between two members.
     private static Optional<Placed> best(List<Placed> groups, double gap) {
         return groups.stream()
                 .filter(Placed::idle)
-                .filter(each -> each.cost() > TRIFLE && each.cost() < MOST_OF_GAP * gap)
+                .filter(each -> each.cost() > MIN_COST && each.cost() < MAX_SHARE_OF_GAP * gap)
                 .min(
                         Comparator.comparingDouble((Placed each) -> Math.abs(each.cost() - gap / 2))
                                 .thenComparing(Placed::group));

@@ -15,20 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Moves groups from the busiest member to others, once in a while, by what their evaluations were
-/// measured to cost. Only groups whose results all members see are moved: what is kept locally is
-/// recorded by every member for itself, and its alerts by its owner. Groups that their owner does
-/// not evaluate are taken over, whatever their results go to. Confined to the rules loop.
+/// Periodically moves shared groups off the busiest member, by measured evaluation time, and takes
+/// over any group whose owner has stalled. Confined to the rules loop.
 final class Balancer {
-    /// How often it is looked at.
     static final Duration PERIOD = Duration.ofSeconds(30);
 
-    /// How many groups are moved at a time.
-    static final int MOST = 16;
+    static final int MAX_MOVES = 16;
 
-    /// How long, and for how many slots, an owner may leave a group unevaluated: one that has not
-    /// evaluated it since it is here may never do, for it may not have its rules.
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    /// An owner has stalled after this long plus a number of missed evaluations. The number is
+    /// lower for a group that has not run since it was loaded, because an owner on release 0.1.0
+    /// may lack it.
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
     private static final int MISSED = 5;
     private static final int MISSED_AT_FIRST = 1;
@@ -42,11 +39,11 @@ final class Balancer {
 
     private final Map<String, Seen> seen = new HashMap<>();
 
-    /// What was seen of a group.
+    /// A group's observed progress.
     ///
-    /// @param first when it was here first
-    /// @param slot the last that was evaluated, by whomever
-    /// @param changed when that was another one
+    /// @param first when it was first observed
+    /// @param slot its last evaluation on any member
+    /// @param changed when `slot` last changed
     private record Seen(Instant first, Instant slot, Instant changed) {}
 
     Balancer(RuleContext context) {
@@ -55,17 +52,17 @@ final class Balancer {
         load =
                 Gauge.builder()
                         .name("tocsin_rule_groups_load")
-                        .help("Seconds of evaluation a second, of the shared groups owned here.")
+                        .help("Evaluation seconds per second of the remote-write groups that this member owns.")
                         .register(registry);
         moved =
                 Counter.builder()
                         .name("tocsin_rule_groups_moved_total")
-                        .help("Groups of rules given to a member with less to do.")
+                        .help("Rule groups moved to a less loaded member.")
                         .register(registry);
         taken =
                 Counter.builder()
                         .name("tocsin_rule_groups_taken_over_total")
-                        .help("Groups of rules taken over that their owner did not evaluate.")
+                        .help("Rule groups taken over from a stalled owner.")
                         .register(registry);
     }
 
@@ -79,7 +76,7 @@ final class Balancer {
                         .flatMap(scheduler -> placement(scheduler, members).stream())
                         .toList();
         load.set(Balance.loads(members, placed).getOrDefault(context.self(), 0.0));
-        for (Balance.Move move : Balance.moves(members, placed, MOST)) {
+        for (Balance.Move move : Balance.moves(members, placed, MAX_MOVES)) {
             GroupScheduler scheduler = groups.get(move.group());
             if (move.from().equals(context.self()) && scheduler != null) {
                 scheduler.ownership().handOver(move.to(), true);
@@ -139,11 +136,11 @@ final class Balancer {
                 context.loop()
                         .now()
                         .minus(interval.multipliedBy(isNew ? MISSED_AT_FIRST : MISSED))
-                        .minus(PATIENCE.multipliedBy(1L + rank));
+                        .minus(STALL_TIMEOUT.multipliedBy(1L + rank));
         return progress.changed().isBefore(limit) && progress.slot().isBefore(limit);
     }
 
-    /// As its owner measured it last.
+    /// The duration of the last evaluation as a fraction of the interval.
     private double cost(GroupScheduler scheduler) {
         RuleGroup group = scheduler.group();
         return context.progress()

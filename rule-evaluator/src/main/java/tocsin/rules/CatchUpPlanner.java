@@ -7,22 +7,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a group owes: slots that nobody evaluated while its member was down or another one had it,
-/// and what the history says of slots that were passed over. Confined to the rules loop.
+/// Plans the evaluations that a group missed during downtime or a change of owner, and records
+/// skipped ones. Confined to the rules loop.
 final class CatchUpPlanner {
     /// Evaluations that a new owner repeats to learn which series exist, and to rewrite results
     /// that were still in the previous owner's remote-write queue.
     private static final int REWRITTEN = 2;
 
-    /// How long catching up may take.
-    private static final Duration SOON = Duration.ofMinutes(1);
+    /// The time budget for catching up.
+    private static final Duration TIME_BUDGET = Duration.ofMinutes(1);
 
     private final RuleGroup group;
     private final RuleContext context;
     private final Slots slots;
-    private final List<RuleGroupMark.Tick> passed = new ArrayList<>();
+    private final List<RuleGroupMark.Tick> unpublished = new ArrayList<>();
 
-    /// Slots up to here are not owed, though nothing may have come of them yet.
+    /// Evaluations up to this time are already scheduled or skipped.
     private Instant settledTo = Instant.MIN;
 
     CatchUpPlanner(RuleGroup group, RuleContext context, Slots slots) {
@@ -38,15 +38,15 @@ final class CatchUpPlanner {
     /// Forgets what was planned, because another member may continue the group.
     void reset() {
         settledTo = Instant.MIN;
-        passed.clear();
+        unpublished.clear();
     }
 
-    /// A slot is evaluated, or waits for it.
+    /// Records that an evaluation is scheduled.
     void settled(Instant slot) {
         settledTo = slot;
     }
 
-    /// From this slot on nothing came of what was given out: it is owed still.
+    /// Makes the scheduled evaluations from this time on count as missed again.
     void giveBack(Instant slot) {
         if (!slot.isAfter(settledTo)) {
             settledTo = slot.minusMillis(1);
@@ -76,9 +76,9 @@ final class CatchUpPlanner {
         if (from.equals(Instant.MIN)) {
             return List.of();
         }
-        List<Instant> owed =
+        List<Instant> missed =
                 slots.between(from, end, context.settings().operation().mostCaughtUp() + 1);
-        return recover(owed, letGo(from, owed.isEmpty() ? end : owed.getFirst()));
+        return recover(missed, skipTooOld(from, missed.isEmpty() ? end : missed.getFirst()));
     }
 
     private List<GroupRun.Tick> toRepeat(Instant restoredTo, int minimum, Instant end) {
@@ -101,32 +101,32 @@ final class CatchUpPlanner {
         return ticks.reversed();
     }
 
-    /// Slots too far back to be caught up.
-    private long letGo(Instant from, Instant first) {
+    /// Skips and counts the evaluations that are too old to catch up.
+    private long skipTooOld(Instant from, Instant first) {
         long count = Duration.between(from, first).plusMillis(1).dividedBy(group.interval()) - 1;
         if (count > 0) {
-            passed.add(tick(Slots.millis(first.minus(group.interval())), Kind.LET_GO));
-            context.metrics().beats(group.spec().key(), count, count);
+            unpublished.add(tick(Slots.millis(first.minus(group.interval())), Kind.LET_GO));
+            context.metrics().iterations(group.spec().key(), count, count);
         }
         return Math.max(0, count);
     }
 
-    private List<GroupRun.Tick> recover(List<Instant> owed, long left) {
+    private List<GroupRun.Tick> recover(List<Instant> missed, long left) {
         var ticks = new ArrayList<GroupRun.Tick>();
         long frozen = left;
         switch (context.settings().operation().downtime()) {
-            case RECHECK -> recheck(owed, ticks);
+            case RECHECK -> recheck(missed, ticks);
             case COUNT -> {
                 frozen = 0;
-                owed.forEach(at -> passed.add(tick(at, Kind.LET_GO)));
+                missed.forEach(at -> unpublished.add(tick(at, Kind.LET_GO)));
             }
             case FREEZE -> {
-                frozen += owed.size();
-                owed.forEach(at -> passed.add(tick(at, Kind.LET_GO)));
+                frozen += missed.size();
+                missed.forEach(at -> unpublished.add(tick(at, Kind.LET_GO)));
             }
         }
-        if (!owed.isEmpty()) {
-            settledTo = owed.getLast();
+        if (!missed.isEmpty()) {
+            settledTo = missed.getLast();
         }
         if (frozen > 0) {
             freeze(group.interval().multipliedBy(frozen));
@@ -134,24 +134,24 @@ final class CatchUpPlanner {
         return ticks;
     }
 
-    /// As many as can be caught up soon, the newest among them: while they are, nobody is paged. A
-    /// `for` goes on over those between them.
-    private void recheck(List<Instant> owed, List<GroupRun.Tick> ticks) {
+    /// Picks evenly spaced evaluations that fit the time budget, including the newest, because no
+    /// alert is sent until catching up ends. `for` timers continue across the skipped ones.
+    private void recheck(List<Instant> missed, List<GroupRun.Tick> ticks) {
         Duration took =
                 context.progress()
                         .of(group.spec().key())
                         .map(RuleGroupMark::took)
                         .filter(Duration::isPositive)
                         .orElse(Duration.ofNanos(1));
-        long most = Math.max(2, SOON.dividedBy(took));
-        int step = (int) Math.ceilDiv(owed.size(), most);
-        for (int i = 0; i < owed.size(); i++) {
-            int left = owed.size() - 1 - i;
+        long most = Math.max(2, TIME_BUDGET.dividedBy(took));
+        int step = (int) Math.ceilDiv(missed.size(), most);
+        for (int i = 0; i < missed.size(); i++) {
+            int left = missed.size() - 1 - i;
             if (step > 0 && left % step == 0) {
-                ticks.add(GroupRun.Tick.caughtUp(owed.get(i), left > 0));
+                ticks.add(GroupRun.Tick.caughtUp(missed.get(i), left > 0));
             } else {
-                passed.add(tick(owed.get(i), Kind.LET_GO));
-                context.metrics().beats(group.spec().key(), 1, 1);
+                unpublished.add(tick(missed.get(i), Kind.LET_GO));
+                context.metrics().iterations(group.spec().key(), 1, 1);
             }
         }
     }
@@ -167,12 +167,12 @@ final class CatchUpPlanner {
         return new RuleGroupMark.Tick(slot, context.self(), Duration.ZERO, Duration.ZERO, 0, kind);
     }
 
-    /// Passes over a slot, for the evaluation before is still under way.
+    /// Skips an evaluation because the previous one is still running.
     void skip(Instant slot) {
         settledTo = slot;
-        passed.add(tick(settledTo, Kind.TOO_SLOW));
-        if (passed.size() > RuleGroupMark.MOST_TICKS) {
-            passed.removeFirst();
+        unpublished.add(tick(settledTo, Kind.TOO_SLOW));
+        if (unpublished.size() > RuleGroupMark.MAX_HISTORY) {
+            unpublished.removeFirst();
         }
         Instant now = context.loop().now();
         group.rules()
@@ -182,10 +182,10 @@ final class CatchUpPlanner {
                                         EvaluationHistory.Evaluation.skipped(
                                                 settledTo,
                                                 now,
-                                                "the evaluation before was still running")));
+                                                "the previous evaluation was still running")));
     }
 
-    /// The group's history once a slot has been evaluated.
+    /// The group's evaluation history, including a run that has just finished.
     List<RuleGroupMark.Tick> historyAfter(GroupRun run) {
         int failed =
                 (int)
@@ -193,7 +193,7 @@ final class CatchUpPlanner {
                                 .filter(rule -> rule.health() == RuleHealth.ERROR)
                                 .count();
         Duration late = Duration.between(run.tick().slot(), run.started());
-        passed.add(
+        unpublished.add(
                 new RuleGroupMark.Tick(
                         run.tick().slot(),
                         context.self(),
@@ -206,8 +206,8 @@ final class CatchUpPlanner {
                         .of(group.spec().key())
                         .map(RuleGroupMark::ticks)
                         .orElse(List.of());
-        List<RuleGroupMark.Tick> all = RuleGroupMark.joined(before, passed);
-        passed.clear();
+        List<RuleGroupMark.Tick> all = RuleGroupMark.joined(before, unpublished);
+        unpublished.clear();
         return all;
     }
 }

@@ -5,48 +5,47 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Alerts whose `for` or `keep_firing_for` began later than now. Either who said so had a clock
-/// that was ahead, or this member's is behind, and nobody knows which. So such a delay is counted
-/// from when it was first seen here, which is never too short, and what was said stays written
-/// down: it holds again once its time has come. At the worst an alert waits for twice its `for`,
-/// and none fires early. Confined to the rules loop.
+/// Handles a `for` or `keep_firing_for` timer whose start is in the future. Either the writer's
+/// clock or the local one is wrong, so the timer counts from when this member first saw it. The
+/// stored start is kept, and applies again once it has passed. An alert then waits at most twice
+/// its `for`, and never fires early. Confined to the rules loop.
 final class ClockSkewGuard {
-    /// With more than this, all are counted anew: some may be of rules that are gone.
-    private static final int MOST = 100_000;
+    /// At this size all entries are dropped, since some may belong to removed rules.
+    private static final int MAX_ENTRIES = 100_000;
 
-    private final Map<RuleAlertKey, Doubt> doubts = new HashMap<>();
+    private final Map<RuleAlertKey, FutureTimer> timers = new HashMap<>();
 
-    private record Doubt(AlertState said, Instant since) {}
+    private record FutureTimer(AlertState stored, Instant since) {}
 
-    /// What an evaluation at a slot goes on from.
-    Optional<AlertState> believed(RuleAlertKey key, Optional<AlertState> said, Instant slot) {
-        Optional<Instant> since = said.flatMap(AlertState::delayedSince);
+    /// The state from which an evaluation continues.
+    Optional<AlertState> effective(RuleAlertKey key, Optional<AlertState> stored, Instant slot) {
+        Optional<Instant> since = stored.flatMap(AlertState::delayedSince);
         if (since.isEmpty() || !since.get().isAfter(slot)) {
-            doubts.remove(key);
-            return said;
+            timers.remove(key);
+            return stored;
         }
-        Doubt before = doubts.get(key);
+        FutureTimer before = timers.get(key);
         Instant from = slot;
-        if (before != null && before.said.equals(said.get()) && !before.since.isAfter(slot)) {
+        if (before != null && before.stored.equals(stored.get()) && !before.since.isAfter(slot)) {
             from = before.since;
         }
-        if (doubts.size() >= MOST && before == null) {
-            doubts.clear();
+        if (timers.size() >= MAX_ENTRIES && before == null) {
+            timers.clear();
         }
-        doubts.put(key, new Doubt(said.get(), from));
-        return Optional.of(said.get().delayedSince(from));
+        timers.put(key, new FutureTimer(stored.get(), from));
+        return Optional.of(stored.get().delayedSince(from));
     }
 
-    /// What is written down after it: what was said before, while the delay goes on.
+    /// The state to store afterwards, which keeps the original start while the timer runs.
     Optional<AlertState> written(RuleAlertKey key, Optional<AlertState> after) {
-        Doubt doubt = doubts.get(key);
-        if (doubt == null) {
+        FutureTimer timer = timers.get(key);
+        if (timer == null) {
             return after;
         }
-        if (after.equals(Optional.of(doubt.said.delayedSince(doubt.since)))) {
-            return Optional.of(doubt.said);
+        if (after.equals(Optional.of(timer.stored.delayedSince(timer.since)))) {
+            return Optional.of(timer.stored);
         }
-        doubts.remove(key);
+        timers.remove(key);
         return after;
     }
 }

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Which slot each group has come to the end of, and who waits for it. Confined to the rules loop.
+/// Makes a group wait for the groups that record its inputs. Confined to the rules loop.
 final class DependencyBarrier {
     private final EventLoop loop;
-    private final Map<String, Standing> groups = new HashMap<>();
+    private final Map<String, Progress> groups = new HashMap<>();
     private final List<Waiting> waiting = new ArrayList<>();
 
-    /// A group's slots.
+    /// A group's schedule and progress.
     ///
-    /// @param first the first that it evaluates here; those before are not waited for
-    private record Standing(Slots slots, Instant first, Instant done) {}
+    /// @param first its first evaluation on this member; earlier ones are not awaited
+    private record Progress(Slots slots, Instant first, Instant done) {}
 
     private static final class Waiting {
         private final Map<String, Instant> needs;
@@ -36,44 +36,43 @@ final class DependencyBarrier {
         this.loop = loop;
     }
 
-    /// A group begins.
     void begins(String group, Slots slots, Instant first) {
-        Standing before = groups.get(group);
+        Progress before = groups.get(group);
         Instant done = before == null ? Instant.MIN : before.done();
-        groups.put(group, new Standing(slots, first, done));
+        groups.put(group, new Progress(slots, first, done));
     }
 
-    /// A group has not come as far as was said, for the clock that said so was ahead.
+    /// Resets a group's progress after the clock was set back.
     ///
-    /// @param first the next that it evaluates
+    /// @param first its next evaluation time
     void startsOver(String group, Instant first) {
-        groups.computeIfPresent(group, (_, at) -> new Standing(at.slots(), first, Instant.MIN));
+        groups.computeIfPresent(group, (_, at) -> new Progress(at.slots(), first, Instant.MIN));
     }
 
-    /// A group is no more.
     void ends(String group) {
         groups.remove(group);
         wake();
     }
 
-    /// A group has come to the end of a slot.
+    /// Records a finished evaluation, and releases the groups that wait for it.
     void done(String group, Instant slot) {
         groups.computeIfPresent(
                 group,
                 (_, at) ->
-                        slot.isAfter(at.done()) ? new Standing(at.slots(), at.first(), slot) : at);
+                        slot.isAfter(at.done()) ? new Progress(at.slots(), at.first(), slot) : at);
         wake();
     }
 
-    /// Goes on once these groups have evaluated what belongs to an instant, or after `most`.
+    /// Waits, for at most `most`, until the groups have finished their last evaluation at or before
+    /// `at`.
     ///
-    /// @param then gets the groups that were not waited for to the end
+    /// @param then receives the groups that timed out
     void await(Iterable<String> of, Instant at, Duration most, Consumer<List<String>> then) {
         var needs = new HashMap<String, Instant>();
         for (String group : of) {
-            Standing standing = groups.get(group);
-            if (standing != null) {
-                needs.put(group, standing.slots().atOrBefore(at));
+            Progress progress = groups.get(group);
+            if (progress != null) {
+                needs.put(group, progress.slots().atOrBefore(at));
             }
         }
         needs.entrySet().removeIf(need -> isDone(need.getKey(), need.getValue()));
@@ -93,11 +92,11 @@ final class DependencyBarrier {
     }
 
     private boolean isDone(String group, Instant slot) {
-        Standing at = groups.get(group);
+        Progress at = groups.get(group);
         return at == null || slot.isBefore(at.first()) || !at.done().isBefore(truncated(slot));
     }
 
-    /// Slots are evaluated to the millisecond.
+    /// Evaluation times have millisecond precision.
     private static Instant truncated(Instant slot) {
         return slot.truncatedTo(ChronoUnit.MILLIS);
     }

@@ -1,10 +1,10 @@
 package tocsin.rules;
 
-/// Why a rule could not be evaluated: shown as its last error.
+/// A failed rule evaluation. The message is shown as the rule's last error.
 public final class EvaluationException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /// A failure in the engine's or the storage's words.
+    /// Creates an exception with the engine's or the storage's message.
     public EvaluationException(String message) {
         super(message);
     }

@@ -6,21 +6,19 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// The last evaluations of one rule on this member, the newest first: an answer to "did it run,
-/// when, and what came of it?".
+/// The recent evaluations of one rule on this member, newest first.
 final class EvaluationHistory {
     static final int LIMIT = 32;
 
     private final ArrayDeque<Evaluation> evaluations = new ArrayDeque<>();
 
-    /// One evaluation, or the reason why there was none.
+    /// A completed or skipped evaluation.
     ///
-    /// @param due the slot, which is also the time asked about
-    /// @param started when it began
-    /// @param samplesIn how many samples were read, where that is known
-    /// @param seriesOut how many series came out
-    /// @param error empty when it went well
-    /// @param skipped why it was not evaluated; empty when it was
+    /// @param due the evaluation time
+    /// @param samplesIn the number of samples read, if known
+    /// @param seriesOut the number of result series
+    /// @param error empty on success
+    /// @param skipped the reason for skipping; empty if it ran
     record Evaluation(
             Instant due,
             Instant started,
@@ -49,8 +47,7 @@ final class EvaluationHistory {
         return List.copyOf(evaluations);
     }
 
-    /// Whether selectors found nothing in any evaluation that is remembered, of which there are
-    /// some.
+    /// Whether evaluations with a known sample count exist, and none of them read a sample.
     boolean matchedNothing() {
         int looked = 0;
         for (Evaluation evaluation : evaluations) {

@@ -11,21 +11,20 @@ import java.util.OptionalLong;
 
 /// A compiled expression.
 public interface Expression {
-    /// The expression as the language's printer writes it.
+    /// The formatted expression.
     String canonical();
 
-    /// The samples of an instant vector, or of a scalar as one sample without labels. Blocks.
+    /// Returns an instant vector, or a scalar as one sample without labels. Blocks.
     ///
-    /// @throws EvaluationException when there is no answer; a failure is never an empty vector
+    /// @throws EvaluationException if the query fails; a failure is never an empty vector
     List<SampleSink.Sample> evaluate(long atMillis) throws EvaluationException;
 
-    /// Lets go of what is remembered between evaluations, for the rule is gone. One under way comes
-    /// to its end.
+    /// Releases cached query state. A running evaluation still completes.
     default void close() {}
 
-    /// The same, with what it took. Blocks.
+    /// Like [#evaluate], with the number of samples read. Blocks.
     ///
-    /// @throws EvaluationException when there is no answer
+    /// @throws EvaluationException if the query fails
     default Answer answer(long atMillis) throws EvaluationException {
         return new Answer(evaluate(atMillis), OptionalLong.empty());
     }
@@ -56,21 +55,21 @@ public interface Expression {
         return Optional.empty();
     }
 
-    /// Whether there are samples of that time for any of its selectors. Blocks.
+    /// Whether any selector finds a sample at this time. Blocks.
     ///
-    /// @throws EvaluationException when there is no answer
+    /// @throws EvaluationException if the query fails
     default boolean hasData(long atMillis) throws EvaluationException {
         return answer(atMillis).samplesRead().orElse(1) > 0;
     }
 
-    /// What it reads: the matchers of each selector. One without a matcher may read anything, which
-    /// is what is assumed of an expression that does not say.
+    /// The matchers of each selector. An empty list of matchers may read anything, and is the
+    /// default.
     default List<List<Matcher>> selectors() {
         return List.of(List.of());
     }
 
-    /// A result.
+    /// A query result.
     ///
-    /// @param samplesRead how many samples were read for it, where that is known
+    /// @param samplesRead the number of samples read, if known
     record Answer(List<SampleSink.Sample> samples, OptionalLong samplesRead) {}
 }

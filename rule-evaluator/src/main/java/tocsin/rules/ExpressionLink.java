@@ -3,12 +3,12 @@ package tocsin.rules;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/// Links to the page that shows an expression, as upstream writes them: receivers compare them.
+/// Builds links to the graph page in exactly Prometheus's format, because receivers compare them.
 public final class ExpressionLink {
-    /// The tab of the page that draws.
+    /// The graph tab.
     public static final int GRAPH = 0;
 
-    /// The tab of the page that lists.
+    /// The table tab.
     public static final int TABLE = 1;
 
     private ExpressionLink() {}
@@ -20,7 +20,7 @@ public final class ExpressionLink {
         return "/graph?g0.expr=" + escape(expression) + "&g0.tab=" + tab;
     }
 
-    /// Go's `url.QueryEscape`: Java's leaves the star, and escapes the tilde.
+    /// Escapes like Go's `url.QueryEscape`, which differs from Java for `*` and the tilde.
     public static String escape(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("*", "%2A")

@@ -1,17 +1,17 @@
 package tocsin.rules;
 
-/// Tells whether an expression is well formed, before there is anything to evaluate it over.
+/// Validates expressions without a storage.
 @FunctionalInterface
 public interface ExpressionSyntax {
-    /// Returns when the expression is well formed.
+    /// Validates an expression.
     ///
-    /// @throws IllegalArgumentException when it is not, with the parser's words and position
+    /// @throws IllegalArgumentException with the parser's message and position
     void check(String text);
 
-    /// Returns when the template of an alerting rule is well formed.
+    /// Validates a template of an alerting rule.
     ///
-    /// @throws IllegalArgumentException when it is not, in upstream's words
+    /// @throws IllegalArgumentException with the same message as Prometheus
     default void checkTemplate(String alert, String text) {
-        // Whoever knows no templates finds no fault with them.
+        // By default, templates are not checked.
     }
 }

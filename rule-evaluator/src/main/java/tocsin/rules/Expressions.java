@@ -5,18 +5,17 @@ import tocsin.labels.Matcher;
 import java.util.List;
 import java.util.Set;
 
-/// The query language, as rules need it.
+/// Compiles the expressions of rules.
 public interface Expressions {
-    /// Compiles an expression once, for it will be evaluated for ever.
+    /// Compiles an expression for repeated evaluation.
     ///
-    /// @throws IllegalArgumentException when it is not well formed, with the parser's words and
-    ///   position
+    /// @throws IllegalArgumentException with the parser's message and position
     Expression compile(String text);
 
-    /// The rules of a group, which are evaluated one after another at the same instant.
+    /// The rules of one group, which share an evaluation time.
     ///
     /// @param texts their expressions
-    /// @param written names of the metrics that their results are written under
+    /// @param written the metric names that they write
     record Together(List<String> texts, Set<String> written) {
         /// Copies both.
         public Together {
@@ -25,26 +24,24 @@ public interface Expressions {
         }
     }
 
-    /// The last sample in `(fromExclusive, toInclusive]` of each series that matches, stale markers
-    /// included: what results of the past look like. Blocks. Whoever cannot tell where a series
-    /// ended tells of none.
+    /// The last sample in `(fromExclusive, toInclusive]` of each matching series, including stale
+    /// markers. Empty if the storage does not expose stale markers. Blocks.
     ///
-    /// @throws EvaluationException when there is no answer
+    /// @throws EvaluationException if the storage fails
     default List<SampleSink.Sample> lastOf(
             List<Matcher> matchers, long fromExclusive, long toInclusive)
             throws EvaluationException {
         return List.of();
     }
 
-    /// The same language for the rules of one group: what several of them contain may be evaluated
-    /// once.
+    /// A compiler for one group, which may evaluate common subexpressions once.
     ///
-    /// @throws IllegalArgumentException when one of them is not well formed
+    /// @throws IllegalArgumentException if an expression is invalid
     default Expressions together(Together group) {
         return this;
     }
 
-    /// The expressions of a group, where groups are evaluated in several places.
+    /// The compiler for a group's storage.
     default Expressions expressionsOf(RuleGroupSpec group) {
         return this;
     }

@@ -75,7 +75,7 @@ final class GroupEvaluator {
 
     private void updateMetrics(GroupRun.Tick tick) {
         context.metrics().groupEvaluated(group.key(), lastDuration, context.loop().now());
-        context.metrics().groupGave(group.key(), group.rules());
+        context.metrics().groupResults(group.key(), group.rules());
         if (tick.isPast() && !tick.again()) {
             context.metrics().caughtUp(group.key());
         }

@@ -2,11 +2,10 @@ package tocsin.rules;
 
 import java.util.List;
 
-/// Which members there are, and in which order they would evaluate a group. All members agree as
-/// long as they see one another; when they do not, two may evaluate, and their results are the
-/// same.
+/// The live members, ranked for each group. Members that can reach each other compute the same
+/// ranking. During a partition, both sides may evaluate a group.
 public interface GroupOwnership {
-    /// Every group is ours: a member alone.
+    /// A single member, which owns every group.
     GroupOwnership ALL =
             new GroupOwnership() {
                 @Override
@@ -23,12 +22,12 @@ public interface GroupOwnership {
     /// This member's name.
     String self();
 
-    /// The members alive, this one among them, the one first that a group falls to when nobody has
-    /// said otherwise. Spreads groups evenly, and moves few when members come and go.
+    /// The live members, including this one, in order of preference for a group. The order spreads
+    /// groups evenly, and changes little when members join or leave.
     List<String> order(String groupKey);
 
-    /// Adds someone to be told, on whatever thread, when members come or go.
+    /// Adds a listener that is called, on any thread, when members join or leave.
     default void watch(Runnable listener) {
-        // Nothing ever changes for a member alone.
+        // By default, membership is fixed.
     }
 }

@@ -2,8 +2,7 @@ package tocsin.rules;
 
 import java.time.Instant;
 
-/// Who has a group.
+/// A group's owner, in the format of release 0.1.0.
 ///
-/// @param member who evaluates it as long as it is alive
-/// @param since when it was said so, last
+/// @param since when the entry was written
 record GroupPlace(String member, Instant since) {}

@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// One evaluation of one group at one slot: a rule begins once those that it depends on have been
-/// evaluated and written, so that each sees what those before it left; independent ones are
-/// evaluated at the same time, as far as there are permits. On the rules loop.
+/// One evaluation of a group. A rule starts when the rules that it depends on have written their
+/// results. Independent rules run concurrently, within the concurrency limit. Confined to the rules
+/// loop.
 final class GroupRun {
     private final RuleGroup group;
     private final RuleContext context;
     private final Tick tick;
-    private final Consumer<GroupRun> over;
+    private final Consumer<GroupRun> onFinish;
     private final Instant started;
     private final long startedNanos;
     private final BitSet begun = new BitSet();
@@ -26,12 +26,12 @@ final class GroupRun {
     private int running;
     private boolean complete = true;
 
-    /// A slot of a group.
+    /// A scheduled evaluation.
     ///
-    /// @param owned whether alerting rules are evaluated too
-    /// @param kind in time, or caught up
-    /// @param quiet whether nothing is handed on, for later slots follow at once
-    /// @param again whether another member, or this one in an earlier life, has evaluated it
+    /// @param owned whether the rules that need an owner run too
+    /// @param kind on time or caught up
+    /// @param quiet whether sending alerts is left to an evaluation that follows immediately
+    /// @param again whether it repeats an evaluation of a previous owner or process
     record Tick(Instant slot, boolean owned, Kind kind, boolean quiet, boolean again) {
         static Tick inTime(Instant slot, boolean owned) {
             return new Tick(slot, owned, Kind.IN_TIME, false, false);
@@ -57,26 +57,23 @@ final class GroupRun {
                     : this;
         }
 
-        /// Whether nobody ran when it was due.
+        /// Whether this is a missed evaluation that is being caught up.
         boolean isPast() {
             return kind == Kind.CAUGHT_UP;
         }
     }
 
-    /// A run.
-    ///
-    /// @param over called on the loop at the end
     GroupRun(
             RuleGroup group,
             RuleContext context,
             Tick tick,
             Predicate<Rule> permitted,
-            Consumer<GroupRun> over) {
+            Consumer<GroupRun> onFinish) {
         this.permitted = permitted;
         this.group = group;
         this.context = context;
         this.tick = tick;
-        this.over = over;
+        this.onFinish = onFinish;
         this.started = context.loop().now();
         this.startedNanos = context.loop().monotonicNanos();
     }
@@ -134,12 +131,12 @@ final class GroupRun {
         ready.forEach(this::begin);
         if (running == 0 && done.cardinality() == group.rules().size()) {
 
-            over.accept(this);
+            onFinish.accept(this);
         }
     }
 
-    private boolean isReady(int place) {
-        for (int before : group.waitsFor(place)) {
+    private boolean isReady(int index) {
+        for (int before : group.waitsFor(index)) {
             if (!done.get(before)) {
                 return false;
             }
@@ -147,14 +144,14 @@ final class GroupRun {
         return true;
     }
 
-    private void begin(int place) {
-        Rule rule = group.rules().get(place);
-        new RuleRun(group, rule, tick, context, () -> isPermitted(rule), () -> ended(place))
+    private void begin(int index) {
+        Rule rule = group.rules().get(index);
+        new RuleRun(group, rule, tick, context, () -> isPermitted(rule), () -> ended(index))
                 .start();
     }
 
-    private void ended(int place) {
-        done.set(place);
+    private void ended(int index) {
+        done.set(index);
         running--;
         if (running > 0) {
             context.permits().giveBack();

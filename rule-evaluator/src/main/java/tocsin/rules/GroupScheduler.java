@@ -212,7 +212,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
                 due.addAll(planner.missedBefore(slot));
             }
             long caughtUp = Math.min(due.size(), iterations - 1);
-            context.metrics().beats(group.key(), iterations - caughtUp, iterations - 1 - caughtUp);
+            context.metrics().iterations(group.key(), iterations - caughtUp, iterations - 1 - caughtUp);
             enqueue(slot);
             startNext();
         }
@@ -239,7 +239,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
             due.clear();
             enqueue(slot);
         }
-        context.metrics().beats(group.key(), iterations, skipped);
+        context.metrics().iterations(group.key(), iterations, skipped);
     }
 
     /// Whether the group is behind because of downtime, so that due evaluations may queue up.
@@ -266,7 +266,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
                         context.settings().operation().inputWait(),
                         missingInputs -> {
                             if (!missingInputs.isEmpty()) {
-                                context.metrics().wentOnWithoutInputs(group.key());
+                                context.metrics().inputWaitTimedOut(group.key());
                             }
                             run(tick, term);
                         });

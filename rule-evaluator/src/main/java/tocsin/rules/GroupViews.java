@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Groups as they are seen from outside. On the rules loop.
+/// Builds snapshots of groups for the API. Confined to the rules loop.
 final class GroupViews {
     private GroupViews() {}
 

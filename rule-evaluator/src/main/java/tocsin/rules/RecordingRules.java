@@ -8,8 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/// What becomes of the result of a recording rule: the same samples under a new name and with the
-/// rule's labels.
+/// Applies a recording rule's name and labels to its query result.
 final class RecordingRules {
     private RecordingRules() {}
 

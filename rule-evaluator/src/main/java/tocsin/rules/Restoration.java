@@ -13,37 +13,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// How a `for` goes on of which no member remembers anything: after the loss of all data folders,
-/// or with the samples of a Prometheus that evaluated the rules until now. What `ALERTS_FOR_STATE`
-/// last said is taken over, as upstream does at each start.
+/// Restores `for` timers from `ALERTS_FOR_STATE`, as Prometheus does at start-up. This applies only
+/// when the replicated state is missing: after all data directories were lost, or when migrating
+/// from Prometheus.
 ///
-/// For the members of a cluster, and for a member that starts again, the replicated state remembers
-/// more, and to the millisecond; where it knows a rule this has no say.
-///
-/// @param outageTolerance how far back `ALERTS_FOR_STATE` is looked for
-/// @param gracePeriod rules with a shorter `for` begin anew; others do not fire sooner than this
-///   after the restoration, so that there is time to see that the condition is gone
+/// @param outageTolerance how far back to look for `ALERTS_FOR_STATE`
+/// @param gracePeriod the minimum time from restoration to firing; a shorter `for` is not restored
 public record Restoration(Duration outageTolerance, Duration gracePeriod) {
-    /// Upstream's.
+    /// Prometheus's defaults.
     public static final Restoration DEFAULT =
             new Restoration(Duration.ofHours(1), Duration.ofMinutes(10));
 
-    /// Nothing is looked for, and nothing waits for it.
+    /// Disables restoration.
     public static final Restoration NONE = new Restoration(Duration.ZERO, Duration.ZERO);
 
-    /// The series of `for`: its value is since when an alert is active, in seconds.
+    /// Its value is the time at which the alert became active, in epoch seconds.
     static final String SERIES = "ALERTS_FOR_STATE";
 
-    /// How many evaluations there are before: recording rules that an alert depends on have been
-    /// evaluated by then.
+    /// Restoration follows this many evaluations, so that the recording rules an alert reads have
+    /// run.
     static final int EVALUATIONS = 2;
 
-    /// Whether there is anything to restore for such a `for`.
+    /// Whether a `for` of this length is restored.
     boolean concerns(Duration holdFor) {
         return outageTolerance.isPositive() && holdFor.compareTo(gracePeriod) >= 0;
     }
 
-    /// What finds the series of a rule. A label that a template makes may be anything.
+    /// Selects a rule's series. Templated labels may have any value.
     static List<Matcher> matchers(RuleSpec.Alerting rule) {
         var matchers = new ArrayList<Matcher>();
         matchers.add(Matcher.equal(Labels.METRIC_NAME, SERIES));
@@ -57,12 +53,10 @@ public record Restoration(Duration outageTolerance, Duration gracePeriod) {
         return matchers;
     }
 
-    /// Since when alerts were active before, by their labels.
+    /// The restored start times by alert labels. Remote write adds external labels that an
+    /// aggregating alert lacks, so each series is also listed without them.
     ///
-    /// Whoever sends samples elsewhere adds its external labels, which an alert whose expression
-    /// aggregates does not have: such series stand under their other labels too.
-    ///
-    /// @param last the last sample of each series; one that ends with a stale marker was over
+    /// @param last the last sample of each series; a stale marker means that the alert had resolved
     Map<Labels, Instant> activeSince(
             List<Sample> last, Duration holdFor, Instant now, Labels external) {
         var since = new HashMap<Labels, Instant>();
@@ -87,13 +81,8 @@ public record Restoration(Duration outageTolerance, Duration gracePeriod) {
                 name -> !external.has(name) || !external.get(name).equals(labels.get(name)));
     }
 
-    /// Since when an alert counts as active.
-    ///
-    /// | what of `for` was left at `downAt` | active since                        |
-    /// |------------------------------------|-------------------------------------|
-    /// | nothing                            | `activeAt`: it fires at once        |
-    /// | less than the grace period         | so that it fires a grace period on  |
-    /// | more                               | `activeAt`, the outage not counted  |
+    /// The restored start time. An alert whose `for` had elapsed at `downAt` fires immediately.
+    /// Otherwise the outage is not counted, and at least the grace period remains.
     Instant activeAt(Instant activeAt, Instant downAt, Duration holdFor, Instant now) {
         Duration left = holdFor.minus(Duration.between(activeAt, downAt));
         if (!left.isPositive()) {
@@ -104,8 +93,8 @@ public record Restoration(Duration outageTolerance, Duration gracePeriod) {
                 : activeAt.plus(Duration.between(downAt, now));
     }
 
-    /// An alert that waits for its `for`, as it was before; empty when nothing is known of it, or
-    /// when it was active before `from`, which another member has told by now.
+    /// The restored state of a pending alert. Empty if it has no sample, or if replicated state
+    /// from before `from` has arrived in the meantime.
     static Optional<AlertState> restored(
             RuleAlert alert, Map<Labels, Instant> activeSince, Instant from) {
         return alert.state()

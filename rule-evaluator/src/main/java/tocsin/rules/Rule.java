@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A rule that runs: its compiled expression, and what its last evaluation left. Confined to the
-/// rules loop; only the compiled expression is used elsewhere.
+/// A compiled rule and the outcome of its last evaluation. Confined to the rules loop, except for
+/// the expression.
 final class Rule {
-    private static final int MOST_ERROR = 300;
+    private static final int MAX_ERROR_LENGTH = 300;
 
     private final RuleSpec spec;
     private final String group;
@@ -40,7 +40,7 @@ final class Rule {
     private Watermarks watermarks = Watermarks.NONE;
     private Instant awaitsSince = Instant.MIN;
 
-    /// A rule of a group; `place` tells apart rules of one identity in one group.
+    /// `place` numbers the rules that have the same identity within a group.
     Rule(RuleSpec spec, String group, int place, Expression expression) {
         this.spec = spec;
         this.group = group;
@@ -50,9 +50,9 @@ final class Rule {
         this.expression = expression;
     }
 
-    /// The rules of a group, each compiled.
+    /// Compiles the rules of a group.
     ///
-    /// @throws IllegalArgumentException when an expression is not well formed
+    /// @throws IllegalArgumentException if an expression is invalid
     static List<Rule> compile(RuleGroupSpec group, Expressions expressions) {
         var places = new HashMap<String, Integer>();
         var rules = new ArrayList<Rule>();
@@ -85,13 +85,12 @@ final class Rule {
         return key;
     }
 
-    /// The same as a number.
+    /// A hash of the key.
     long id() {
         return id;
     }
 
-    /// The key that it had while the order of its labels mattered: what stands under it in the
-    /// state of an older version goes on.
+    /// The key in older stored state, which depended on the order of the rule's labels.
     String formerKey() {
         return formerKey;
     }
@@ -164,7 +163,7 @@ final class Rule {
         return lastDuration;
     }
 
-    /// How many series the last successful evaluation gave.
+    /// The number of series in the last successful evaluation.
     int lastSeries() {
         return lastSeries;
     }
@@ -174,7 +173,7 @@ final class Rule {
         return written;
     }
 
-    /// Whether this member has not evaluated it since it started.
+    /// Whether this process has not evaluated the rule yet.
     boolean isFresh() {
         return fresh;
     }
@@ -184,18 +183,18 @@ final class Rule {
         awaitsSince = since;
     }
 
-    /// Takes note that another member has evaluated it by now: nothing is restored.
-    void forgoRestoration() {
+    /// Cancels a pending restoration from samples.
+    void cancelRestoration() {
         untilRestoration = 0;
     }
 
-    /// When it began to wait: what is known from before then comes from other members.
+    /// When the restoration was requested. Older alert state came from peers.
     Instant awaitsSince() {
         return awaitsSince;
     }
 
-    /// Whether what it was before is still to be looked for: until then nothing is written that
-    /// would cover it.
+    /// Whether a restoration is pending. Until then no samples are written, because they would hide
+    /// the old ones.
     boolean awaitsRestoration() {
         return untilRestoration > 0;
     }
@@ -207,7 +206,7 @@ final class Rule {
         return untilRestoration > 0 && --untilRestoration == 0;
     }
 
-    /// When an alert of it last fired, as far as this member knows.
+    /// When one of its alerts was last firing, if known.
     Optional<Instant> lastFired() {
         return lastFired;
     }
@@ -216,7 +215,7 @@ final class Rule {
         lastFired = Optional.of(at);
     }
 
-    /// Takes over what the mark of their group says.
+    /// Updates the health of rules from a group's replicated progress.
     static void recall(List<Rule> rules, String group, RuleGroupMark mark) {
         Map<Long, Rule> byId = new HashMap<>();
         rules.forEach(rule -> byId.put(rule.idIn(group), rule));
@@ -228,7 +227,7 @@ final class Rule {
         }
     }
 
-    /// Takes over what is said of a later evaluation that this member did not make.
+    /// Adopts the outcome of a newer evaluation on another member.
     private void recall(RuleGroupMark.RuleMark mark) {
         Instant known = lastEvaluation.orElse(Instant.MIN);
         if (mark.evaluated().filter(at -> at.isAfter(known)).isEmpty()) {
@@ -246,7 +245,7 @@ final class Rule {
         return new RuleGroupMark.RuleMark(
                 id,
                 health,
-                lastError.substring(0, Math.min(MOST_ERROR, lastError.length())),
+                lastError.substring(0, Math.min(MAX_ERROR_LENGTH, lastError.length())),
                 lastEvaluation,
                 lastDuration,
                 lastSeries,
@@ -254,23 +253,22 @@ final class Rule {
                 lastFired);
     }
 
-    /// Whether its selectors found nothing as long as is remembered.
+    /// Whether its selectors matched nothing in the recent evaluations.
     boolean matchedNothing() {
         return !expression.selectors().isEmpty() && history.matchedNothing();
     }
 
-    /// Whether another member, or this one in an earlier life, has written its series since.
+    /// Whether another member or an earlier process wrote the rule's current series.
     boolean hasUnknownSeries() {
         return unknownSeries;
     }
 
-    /// Another member writes its series from now on.
     void forgetSeries() {
         written = new HashSet<>();
         unknownSeries = true;
     }
 
-    /// Series that others wrote, which have to be marked stale when they are gone.
+    /// Adopts a previous owner's series, to mark them stale when they end.
     void inherit(Collection<Labels> series) {
         written = new HashSet<>(series);
         unknownSeries = false;
@@ -285,7 +283,7 @@ final class Rule {
     void disown() {
         forgetSeries();
         if (!fresh) {
-            forgoRestoration();
+            cancelRestoration();
         }
         watermarks = Watermarks.NONE;
     }
@@ -301,7 +299,7 @@ final class Rule {
         return moved ? Set.of() : written;
     }
 
-    /// Takes over what a rule of the same identity left before a reload.
+    /// Continues from the same rule before a reload.
     void continueFrom(Rule before) {
         written = before.written;
 

@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// One alert of a rule with everything that must outlive a restart.
+/// The persistent state of one alert of a rule.
 ///
-/// @param annotations expanded; an annotation that expands to nothing is not kept here
-/// @param lastSentAt when it was last handed to the pipeline
-/// @param evaluatedAt the evaluation that this was the result of
-/// @param state empty once the alert is forgotten: a tombstone, so that no member keeps it alive
+/// @param annotations expanded, without empty values
+/// @param lastSentAt when it was last sent to the pipeline
+/// @param evaluatedAt the evaluation that produced this state
+/// @param state empty for a tombstone, which keeps peers from reviving the alert
 public record RuleAlert(
         Labels labels,
         Labels annotations,
@@ -28,20 +28,19 @@ public record RuleAlert(
         return new RuleAlert(labels, annotations, value, state, Optional.of(at), evaluatedAt);
     }
 
-    /// The same without what a clock that was ahead says of the time after `at`: that it was sent
-    /// then, or that it ended.
-    RuleAlert believedAt(Instant at) {
-        Optional<AlertState> believed =
+    /// Returns a copy without send or resolution times after `at`, which come from clock skew.
+    RuleAlert clampedTo(Instant at) {
+        Optional<AlertState> effective =
                 state.map(known ->
                         known instanceof AlertState.Resolved over && over.resolvedAt().isAfter(at)
                                 ? new AlertState.Resolved(over.activeAt(), over.firedAt(), at)
                                 : known);
         Optional<Instant> sent = lastSentAt.filter(then -> !then.isAfter(at));
-        return new RuleAlert(labels, annotations, value, believed, sent, evaluatedAt);
+        return new RuleAlert(labels, annotations, value, effective, sent, evaluatedAt);
     }
 
-    /// Whether the alert must be handed on at `at`: never while pending, at once when it ended
-    /// after it was last sent, and else when the resend delay is strictly exceeded.
+    /// Whether to send the alert: never while pending, immediately if it resolved since the last
+    /// send, and otherwise after the resend delay.
     boolean needsSending(Instant at, Duration resendDelay) {
         return state.map(known ->
                         switch (known) {

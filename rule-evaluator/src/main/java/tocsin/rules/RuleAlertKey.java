@@ -2,6 +2,5 @@ package tocsin.rules;
 
 import tocsin.labels.Fingerprint;
 
-/// An alert of a rule in all members: the group, the rule's identity and place among its equals,
-/// and the alert's labels.
+/// Identifies an alert across members by its rule's key and its labels.
 public record RuleAlertKey(String rule, Fingerprint alert) {}

@@ -7,16 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Groups whose evaluations somebody else times: unit tests of rules. Confined to one thread.
+/// Evaluates groups at times that the caller chooses, for rule unit tests. Confined to one thread.
 public final class RuleBench {
     private final VirtualLoop loop;
     private final RuleContext context;
     private final List<GroupEvaluator> groups = new ArrayList<>();
 
-    /// Groups in the order in which they are evaluated.
+    /// Compiles groups, which are evaluated in the given order.
     ///
-    /// @param loop also that of `around`
-    /// @param around with an executor that runs tasks at once
+    /// @param loop the same loop as in `around`
+    /// @param around must have an executor that runs tasks immediately
     public RuleBench(
             VirtualLoop loop,
             RuleManager.Surroundings around,
@@ -30,7 +30,7 @@ public final class RuleBench {
         }
     }
 
-    /// Evaluates all groups, one after the other, at an instant, whatever their intervals.
+    /// Evaluates all groups in order at one time, ignoring their intervals.
     public void evaluate(Instant at) {
         for (GroupEvaluator group : groups) {
             var tick = GroupRun.Tick.inTime(at, true);
@@ -39,7 +39,7 @@ public final class RuleBench {
         }
     }
 
-    /// The groups as they are now.
+    /// The current state of the groups.
     public List<RuleGroupView> groups() {
         return groups.stream()
                 .map(group -> GroupViews.of(group, group.group().key(), Optional.empty(), context))

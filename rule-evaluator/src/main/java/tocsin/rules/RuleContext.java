@@ -8,20 +8,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/// What all groups share.
+/// The services that all groups share.
 ///
-/// @param loop the rules loop
-/// @param io where evaluations block
-/// @param self this member's name, for the history
-/// @param standing the settings in force
-/// @param assignments which member evaluates which group
-/// @param barrier how far the groups of this member are
-/// @param permits for rules that are evaluated beside the first of their group
+/// @param io runs blocking work
+/// @param self this member's name
+/// @param permits limits the rules that run concurrently with another of their group
 record RuleContext(
         EventLoop loop,
         Executor io,
         String self,
-        Standing standing,
+        CurrentSettings config,
         Expressions expressions,
         SampleSink samples,
         AlertSink alerts,
@@ -34,7 +30,7 @@ record RuleContext(
         Permits permits,
         RuleMetrics metrics) {
 
-    /// Hands on once more what still fires of a rule that has no new answer, where that is due.
+    /// Keeps a rule's firing alerts from expiring while it has no new result.
     void resendFiring(Rule rule, Duration interval, Instant slot) {
         List<Alert> toSend = alerting.firingToResend(rule, interval, slot);
         if (!toSend.isEmpty()) {
@@ -43,14 +39,14 @@ record RuleContext(
     }
 
     RuleSettings settings() {
-        return standing.settings;
+        return config.settings;
     }
 
-    /// The settings in force: exchanged on the rules loop, read by evaluations too.
-    static final class Standing {
+    /// The current settings. Replaced on the rules loop, and read from any thread.
+    static final class CurrentSettings {
         private volatile RuleSettings settings;
 
-        Standing(RuleSettings settings) {
+        CurrentSettings(RuleSettings settings) {
             this.settings = settings;
         }
 
@@ -63,24 +59,24 @@ record RuleContext(
         }
     }
 
-    /// What a group reads and writes: not equal to another one's when a reload changed it.
+    /// Where a group reads and writes. Equality shows whether a reload changed either.
     record Storage(Expressions reads, SampleSink writes) {}
 
     Storage storageOf(RuleGroupSpec group) {
         return new Storage(expressions.expressionsOf(group), samples.sinkOf(group));
     }
 
-    /// A number of rules that may be evaluated beside others. Confined to the rules loop.
+    /// Counts concurrently evaluated rules against the limit. Confined to the rules loop.
     static final class Permits {
-        private final Standing standing;
+        private final CurrentSettings config;
         private int taken;
 
-        Permits(Standing standing) {
-            this.standing = standing;
+        Permits(CurrentSettings config) {
+            this.config = config;
         }
 
         boolean take() {
-            if (taken >= standing.settings.operation().concurrency()) {
+            if (taken >= config.settings.operation().concurrency()) {
                 return false;
             }
             taken++;

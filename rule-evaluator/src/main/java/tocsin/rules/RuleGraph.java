@@ -15,13 +15,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Which groups read what other groups record. A group waits, within bounds, for the evaluations
-/// that its inputs come from; groups that read one another in a circle do not wait.
+/// Dependencies between groups through recorded series. A group waits for its inputs for a limited
+/// time, unless they form a cycle with it.
 ///
-/// @param inputs for each group those that it waits for
-/// @param cycles groups that read one another, each circle sorted
+/// @param inputs the groups that each group waits for
+/// @param cycles the sorted keys of each cycle
 record RuleGraph(Map<String, Set<String>> inputs, List<List<String>> cycles) {
-    /// No group.
     static final RuleGraph EMPTY = new RuleGraph(Map.of(), List.of());
 
     /// The graph of all groups, by key.
@@ -53,7 +52,7 @@ record RuleGraph(Map<String, Set<String>> inputs, List<List<String>> cycles) {
         return producers;
     }
 
-    /// A selector that names no metric is not waited for: it may read anything.
+    /// A selector without a metric name creates no dependency, since it may match anything.
     private static void add(
             List<Matcher> selector, Map<String, Set<Integer>> producers, BitSet into) {
         List<Matcher> names =
@@ -79,7 +78,7 @@ record RuleGraph(Map<String, Set<String>> inputs, List<List<String>> cycles) {
         var cycles = new TreeSet<List<String>>((a, b) -> a.toString().compareTo(b.toString()));
         for (int i = 0; i < keys.size(); i++) {
             var of = new LinkedHashSet<String>();
-            var circle = new TreeSet<String>();
+            var cycle = new TreeSet<String>();
             for (int input : reads.get(i).stream().toArray()) {
                 if (!reach.get(input).get(i)) {
                     of.add(keys.get(input));
@@ -87,12 +86,12 @@ record RuleGraph(Map<String, Set<String>> inputs, List<List<String>> cycles) {
             }
             for (int other : reach.get(i).stream().toArray()) {
                 if (reach.get(other).get(i)) {
-                    circle.add(keys.get(other));
+                    cycle.add(keys.get(other));
                 }
             }
             inputs.put(keys.get(i), of);
-            if (!circle.isEmpty()) {
-                cycles.add(List.copyOf(circle));
+            if (!cycle.isEmpty()) {
+                cycles.add(List.copyOf(cycle));
             }
         }
         return new RuleGraph(inputs, List.copyOf(cycles));

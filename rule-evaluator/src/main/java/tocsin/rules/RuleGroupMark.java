@@ -6,16 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// How far a group has come on the member that owns it, and how its rules fared: what every member
-/// answers questions from, and where another one goes on.
+/// A group's replicated progress and rule health. Every member serves the API from it, and a new
+/// owner continues from it.
 ///
-/// @param slot the last one that was evaluated, or passed over with a reason
-/// @param took the evaluation of it
-/// @param rules by their identity
-/// @param ticks the last slots, newest first, whoever evaluated them
+/// @param slot the time of the last evaluation
+/// @param took its duration
+/// @param ticks recent evaluations on any member, newest first
 public record RuleGroupMark(Instant slot, Duration took, List<RuleMark> rules, List<Tick> ticks) {
-    /// The slots that are remembered.
-    static final int MOST_TICKS = 32;
+    /// The length of the evaluation history.
+    static final int MAX_HISTORY = 32;
 
     /// Copies the lists.
     public RuleGroupMark {
@@ -23,13 +22,13 @@ public record RuleGroupMark(Instant slot, Duration took, List<RuleMark> rules, L
         ticks = List.copyOf(ticks);
     }
 
-    /// A rule after its last evaluation.
+    /// The outcome of a rule's last evaluation.
     ///
     /// @param id a hash of the rule's key
-    /// @param error empty when it went well
-    /// @param series that came out
-    /// @param matched whether its selectors found anything, as far as is known
-    /// @param lastFired when an alert of it last fired
+    /// @param error empty on success
+    /// @param series the number of result series
+    /// @param matched false if its selectors are known to match nothing
+    /// @param lastFired when one of its alerts was last firing
     public record RuleMark(
             long id,
             RuleHealth health,
@@ -40,30 +39,30 @@ public record RuleGroupMark(Instant slot, Duration took, List<RuleMark> rules, L
             boolean matched,
             Optional<Instant> lastFired) {}
 
-    /// A slot of the past.
+    /// A past evaluation.
     ///
-    /// @param member who evaluated it
-    /// @param lateness how long after its time it began
-    /// @param failed how many of its rules failed
+    /// @param member the member that ran it
+    /// @param lateness how late it started
+    /// @param failed the number of failed rules
     public record Tick(
             Instant slot, String member, Duration lateness, Duration took, int failed, Kind kind) {}
 
-    /// How a slot came to be evaluated.
+    /// Whether and when an evaluation ran.
     public enum Kind {
-        /// At its time.
+        /// It ran on time.
         IN_TIME,
-        /// Later, at its own time, for nobody ran when it was due.
+        /// It was missed, and ran later with its original timestamp.
         CAUGHT_UP,
-        /// Not at all: the one before was still being evaluated.
+        /// It was skipped because the previous one was still running.
         TOO_SLOW,
-        /// Not at all: nobody ran, and the policy or the bound let it go.
+        /// It was missed, and skipped under the downtime policy or the catch-up limit.
         LET_GO
     }
 
-    /// The next mark after more ticks, the newest last.
+    /// Prepends `more`, which is oldest first, to the history.
     static List<Tick> joined(List<Tick> before, List<Tick> more) {
         var ticks = new ArrayList<Tick>(more.reversed());
         ticks.addAll(before);
-        return ticks.subList(0, Math.min(MOST_TICKS, ticks.size()));
+        return ticks.subList(0, Math.min(MAX_HISTORY, ticks.size()));
     }
 }

@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/// The replicated map `rule-groups`: by a group's key, how far it has come. The newest slot wins;
-/// of two for the same slot the newest stamp.
+/// The replicated map `rule-groups`: the progress of each group. The later evaluation wins, then
+/// the later write.
 public final class RuleGroupSchema implements MapSchema<String, RuleGroupMark> {
     private static final Duration RETENTION = Duration.ofDays(5);
     private static final int VERSION = 1;
@@ -123,7 +123,7 @@ public final class RuleGroupSchema implements MapSchema<String, RuleGroupMark> {
             case 0 -> RuleHealth.UNKNOWN;
             case 1 -> RuleHealth.OK;
             case 2 -> RuleHealth.ERROR;
-            default -> throw new IllegalArgumentException("a rule's health of kind " + number);
+            default -> throw new IllegalArgumentException("unknown rule health " + number);
         };
     }
 
@@ -142,7 +142,7 @@ public final class RuleGroupSchema implements MapSchema<String, RuleGroupMark> {
             case 1 -> Kind.CAUGHT_UP;
             case 2 -> Kind.TOO_SLOW;
             case 3 -> Kind.LET_GO;
-            default -> throw new IllegalArgumentException("a slot of kind " + number);
+            default -> throw new IllegalArgumentException("unknown evaluation kind " + number);
         };
     }
 

@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// A group of rules as its file has it, already valid.
+/// A validated rule group.
 ///
-/// @param file the file as found by its glob
-/// @param interval how often, when the file says; the server's default otherwise
-/// @param queryOffset how far in the past it evaluates, when the file says
-/// @param limit the most series or alerts a rule may give; 0 for any number
+/// @param file the path as matched by its glob
+/// @param interval empty for the global default
+/// @param queryOffset empty for the global default
+/// @param limit the maximum number of series or alerts for each rule; 0 for no limit
 public record RuleGroupSpec(
         String file,
         String name,
@@ -23,20 +23,20 @@ public record RuleGroupSpec(
         rules = List.copyOf(rules);
     }
 
-    /// The group's identity in all members: `file;name`.
+    /// The group's key: `file;name`.
     public String key() {
         return file + ";" + name;
     }
 
-    /// The first instant at or after `from` at which the group is evaluated.
+    /// The first evaluation time at or after `from`.
     ///
-    /// @param every the group's interval, or the default that stands for it
+    /// @param every the group's effective interval
     public Instant slotAtOrAfter(Instant from, Duration every) {
         Instant slot = Slots.of(file, name, every).atOrBefore(from);
         return slot.isBefore(from) ? slot.plus(every) : slot;
     }
 
-    /// Whether another is the same but for the lines that its rules stand on.
+    /// Whether the groups are equal, ignoring line numbers.
     boolean isSame(RuleGroupSpec other) {
         return withoutLines().equals(other.withoutLines());
     }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// A group as seen from outside, at one moment.
+/// A snapshot of a group.
 ///
-/// @param ticks the last slots that were evaluated or passed over, on whatever member
+/// @param ticks recent completed or skipped evaluations on any member
 /// @param owner empty while the group has no eligible owner
 public record RuleGroupView(
         RuleGroupSpec spec,
@@ -41,19 +41,19 @@ public record RuleGroupView(
         ticks = List.copyOf(ticks);
     }
 
-    /// The same with some of its rules.
+    /// Returns a copy with other rules.
     public RuleGroupView with(List<RuleView> others) {
         return new RuleGroupView(
                 spec, interval, others, lastEvaluation, lastDuration, ticks, owner);
     }
 
-    /// A rule as seen from outside.
+    /// A snapshot of a rule.
     ///
-    /// @param query the expression as the printer writes it
-    /// @param state `firing`, `pending`, `inactive` or `unknown`; of an alerting rule
+    /// @param query the formatted expression
+    /// @param state `firing`, `pending`, `inactive` or `unknown`, for an alerting rule
     /// @param health `ok`, `err` or `unknown`
-    /// @param lastError empty when the last evaluation went well
-    /// @param alerts those that are not over; of an alerting rule
+    /// @param lastError empty if the last evaluation succeeded
+    /// @param alerts the pending and firing alerts
     /// @param lateData present if input was late in the owner's last evaluation
     public record RuleView(
             RuleSpec spec,
@@ -96,14 +96,14 @@ public record RuleGroupView(
         }
     }
 
-    /// What is remembered of a rule.
+    /// A rule's recent history.
     ///
-    /// @param evaluations the last ones on this member, newest first
-    /// @param matchedNothing whether its selectors found nothing in any of them
-    /// @param lastFired when an alert of it last fired, as far as is known
+    /// @param evaluations those on this member, newest first
+    /// @param matchedNothing whether none of them read a sample
+    /// @param lastFired when one of its alerts was last firing, if known
     public record History(
             List<EvaluationView> evaluations, boolean matchedNothing, Optional<Instant> lastFired) {
-        /// Nothing.
+        /// An empty history.
         public static final History NONE = new History(List.of(), false, Optional.empty());
 
         /// Copies the list.
@@ -112,12 +112,13 @@ public record RuleGroupView(
         }
     }
 
-    /// One evaluation of a rule, or the reason why there was none, for the history.
+    /// A completed or skipped evaluation.
     ///
-    /// @param due the slot, which is also the time asked about
-    /// @param samplesIn how many samples were read, where that is known
-    /// @param error empty when it went well
-    /// @param skipped why it was not evaluated; empty when it was
+    /// @param due the evaluation time
+    /// @param samplesIn the number of samples read, if known
+    /// @param seriesOut the number of result series
+    /// @param error empty on success
+    /// @param skipped the reason for skipping; empty if it ran
     public record EvaluationView(
             Instant due,
             Instant started,
@@ -126,7 +127,7 @@ public record RuleGroupView(
             int seriesOut,
             String error,
             String skipped) {
-        /// How long after its slot it began.
+        /// How late it started.
         public Duration lateness() {
             return Duration.between(due, started);
         }

@@ -1,12 +1,12 @@
 package tocsin.rules;
 
-/// How the last evaluation of a rule went, in upstream's words.
+/// The outcome of a rule's last evaluation.
 public enum RuleHealth {
-    /// There was none.
+    /// Not evaluated yet.
     UNKNOWN("unknown"),
-    /// It went well.
+    /// The evaluation succeeded.
     OK("ok"),
-    /// It failed, or what it gave was refused.
+    /// The query failed, or the storage rejected its result.
     ERROR("err");
 
     private final String word;
@@ -15,7 +15,7 @@ public enum RuleHealth {
         this.word = word;
     }
 
-    /// The word of the API.
+    /// The value in the Prometheus API.
     public String word() {
         return word;
     }

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// All groups of rules: started, exchanged at a reload without losing what they know, and shown.
-/// May be called from any thread; everything happens on the rules loop.
+/// Runs all rule groups and keeps their state across reloads. Methods may be called from any
+/// thread; the work happens on the rules loop.
 public final class RuleManager {
     private static final Logger LOG = LoggerFactory.getLogger(RuleManager.class);
 
@@ -38,10 +38,10 @@ public final class RuleManager {
     private boolean polling;
     private boolean refreshScheduled;
 
-    /// What the manager is joined to.
+    /// The manager's dependencies.
     ///
     /// @param loop the rules loop, which owns the replicated state
-    /// @param io where evaluations block
+    /// @param io runs blocking work
     public record Surroundings(
             EventLoop loop,
             Executor io,
@@ -68,22 +68,22 @@ public final class RuleManager {
                             ownership,
                             coverage,
                             loop::now);
-            var standing = new RuleContext.Standing(settings);
+            var config = new RuleContext.CurrentSettings(settings);
             return new RuleContext(
                     loop,
                     io,
                     ownership.self(),
-                    standing,
+                    config,
                     expressions,
                     samples,
                     alerts,
                     templates,
                     members,
                     assignments,
-                    new AlertingRules(states, standing),
+                    new AlertingRules(states, config),
                     progress,
                     new DependencyBarrier(loop),
-                    new RuleContext.Permits(standing),
+                    new RuleContext.Permits(config),
                     metrics);
         }
     }
@@ -146,7 +146,7 @@ public final class RuleManager {
         }
     }
 
-    /// A manager without groups.
+    /// Opens a manager, without groups, over a storage that has all samples.
     public static CompletableFuture<RuleManager> open(Surroundings around, RuleSettings settings) {
         return open(around, settings, () -> SampleCoverage.ALL);
     }
@@ -167,28 +167,27 @@ public final class RuleManager {
         return context.loop().ask(() -> drift.members(groups.values()));
     }
 
-    /// Runs these groups from now on. A group that is the same to the letter, over the same
-    /// storage, runs on untouched; one that changed goes on with the state of the rules it still
-    /// has; the series of what is gone are marked stale. Expressions are compiled here, before
-    /// anything changes.
+    /// Replaces the groups. Unchanged groups keep running, changed ones keep the state of their
+    /// remaining rules, and the series of removed rules are marked stale. Expressions are compiled
+    /// before anything changes.
     public CompletableFuture<Void> update(List<RuleGroupSpec> specs) {
         return update(specs, context.settings());
     }
 
-    /// The same, under other settings. Groups that went by what changed go on like changed ones.
+    /// Replaces the groups and the settings. Groups that a setting affects count as changed.
     public CompletableFuture<Void> update(List<RuleGroupSpec> specs, RuleSettings settings) {
         Map<RuleGroupSpec, List<Rule>> compiled = new LinkedHashMap<>();
         specs.forEach(
                 spec -> compiled.put(spec, Rule.compile(spec, expressions.expressionsOf(spec))));
         return context.loop()
                 .ask(() -> {
-                    context.standing().use(settings);
-                    exchange(compiled);
+                    context.config().use(settings);
+                    replaceGroups(compiled);
                     return null;
                 });
     }
 
-    private void exchange(Map<RuleGroupSpec, List<Rule>> compiled) {
+    private void replaceGroups(Map<RuleGroupSpec, List<Rule>> compiled) {
         var loaded = new LinkedHashMap<String, RuleGroup>();
         compiled.forEach(
                 (spec, rules) -> loaded.put(spec.key(), new RuleGroup(spec, rules, context)));
@@ -278,7 +277,7 @@ public final class RuleManager {
         scheduler.stop(() -> scheduler.evaluator().retire(now));
     }
 
-    /// Groups that read what one another records, each circle by the keys of its groups.
+    /// The keys of the groups in each dependency cycle.
     public CompletableFuture<List<List<String>>> cycles() {
         return context.loop().ask(() -> graph.cycles());
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// The instruments of the rule engine, under upstream's names.
+/// The rule engine's metrics, with Prometheus's names where it has an equivalent.
 public final class RuleMetrics {
     private static final String GROUP = "rule_group";
     private static final double[] BUCKETS = {
@@ -43,29 +43,29 @@ public final class RuleMetrics {
     private final Histogram ruleDurations;
     private final Histogram groupDurations;
 
-    /// Instruments in a registry.
+    /// Registers the metrics.
     public RuleMetrics(PrometheusRegistry registry) {
         this.registry = registry;
-        iterations = group("iterations_total", "Evaluations due, whether they ran or were missed.");
-        missed = group("iterations_missed_total", "Evaluations missed because one was slow.");
-        caughtUp = counter("tocsin_rule_group_iterations_caught_up_total", "Slots caught up.");
+        iterations = group("iterations_total", "Scheduled group evaluations, including missed ones.");
+        missed = group("iterations_missed_total", "Group evaluations skipped because of a slow evaluation or downtime.");
+        caughtUp = counter("tocsin_rule_group_iterations_caught_up_total", "Missed group evaluations that ran later.");
         withoutInputs =
                 counter(
                         "tocsin_rule_group_inputs_late_total",
-                        "Evaluations that no longer waited for what they read.");
-        evaluations = counter("prometheus_rule_evaluations_total", "Evaluations of rules.");
-        failures = counter("prometheus_rule_evaluation_failures_total", "Evaluations that failed.");
-        interval = gauge("interval_seconds", "How often a group is evaluated.");
-        rules = gauge("rules", "The number of rules.");
-        lastDuration = gauge("last_duration_seconds", "How long the last evaluation took.");
+                        "Group evaluations that timed out waiting for the groups that record their input.");
+        evaluations = counter("prometheus_rule_evaluations_total", "Rule evaluations.");
+        failures = counter("prometheus_rule_evaluation_failures_total", "Failed rule evaluations.");
+        interval = gauge("interval_seconds", "Evaluation interval of the group.");
+        rules = gauge("rules", "Number of rules in the group.");
+        lastDuration = gauge("last_duration_seconds", "Duration of the group's last evaluation.");
         lastRuleDurations =
                 gauge(
                         "last_rule_duration_sum_seconds",
-                        "How long the rules of the last evaluation took together.");
-        lastRestore = gauge("last_restore_duration_seconds", "How long bringing back state took.");
+                        "Sum of the rule durations in the group's last evaluation.");
+        lastRestore = gauge("last_restore_duration_seconds", "Time spent restoring alert state from ALERTS_FOR_STATE.");
         lastEvaluation =
-                gauge("last_evaluation_timestamp_seconds", "When the last evaluation ended.");
-        lastSamples = gauge("last_evaluation_samples", "Samples of the last evaluation.");
+                gauge("last_evaluation_timestamp_seconds", "Time at which the group's last evaluation finished.");
+        lastSamples = gauge("last_evaluation_samples", "Samples returned by the group's last evaluation.");
         owned = groupGauge("tocsin_rule_group_owned", "1 if this member owns the group.");
         degraded =
                 groupGauge(
@@ -90,22 +90,21 @@ public final class RuleMetrics {
         cycles =
                 Gauge.builder()
                         .name("tocsin_rule_group_cycles")
-                        .help("Circles of groups that read one another.")
+                        .help("Dependency cycles between rule groups.")
                         .register(registry);
         ruleDuration =
-                summary("prometheus_rule_evaluation_duration_seconds", "How long a rule took.");
-        groupDuration = summary("prometheus_rule_group_duration_seconds", "How long a group took.");
+                summary("prometheus_rule_evaluation_duration_seconds", "Duration of rule evaluations.");
+        groupDuration = summary("prometheus_rule_group_duration_seconds", "Duration of group evaluations.");
         ruleDurations =
                 histogram(
                         "prometheus_rule_evaluation_duration_histogram_seconds",
-                        "How long a rule took.");
+                        "Duration of rule evaluations.");
         groupDurations =
                 histogram(
                         "prometheus_rule_group_duration_histogram_seconds",
-                        "How long a group took.");
+                        "Duration of group evaluations.");
     }
 
-    /// Where others of the rule engine put theirs.
     PrometheusRegistry registry() {
         return registry;
     }
@@ -188,7 +187,7 @@ public final class RuleMetrics {
                 deferredEvaluations);
     }
 
-    void beats(String group, long due, long skipped) {
+    void iterations(String group, long due, long skipped) {
         iterations.labelValues(group).inc(due);
         missed.labelValues(group).inc(skipped);
     }
@@ -198,7 +197,7 @@ public final class RuleMetrics {
         caughtUp.labelValues(group).inc();
     }
 
-    void wentOnWithoutInputs(String group) {
+    void inputWaitTimedOut(String group) {
         withoutInputs.labelValues(group).inc();
     }
 
@@ -213,7 +212,7 @@ public final class RuleMetrics {
         groupDurations.observe(seconds(took));
     }
 
-    void groupGave(String group, List<Rule> of) {
+    void groupResults(String group, List<Rule> of) {
         double sum = 0;
         long samples = 0;
         for (Rule rule : of) {

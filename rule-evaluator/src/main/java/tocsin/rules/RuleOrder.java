@@ -7,16 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// In which order the rules of a group must be evaluated: one that reads what another writes, or
-/// writes what another reads, keeps its place behind the one before it in the file. All others may
-/// be evaluated at the same time.
+/// Finds dependencies within a group. Two rules keep their file order if one reads what the other
+/// writes. All others may run concurrently.
 final class RuleOrder {
     private static final String ALERTS = "ALERTS";
     private static final String ALERTS_FOR_STATE = "ALERTS_FOR_STATE";
 
     private RuleOrder() {}
 
-    /// For each rule the places of those before it that it waits for.
+    /// For each rule, the indexes of the earlier rules that it waits for.
     static int[][] of(List<Rule> rules) {
         var waits = new int[rules.size()][];
         for (int later = 0; later < waits.length; later++) {
@@ -44,7 +43,7 @@ final class RuleOrder {
     }
 
     private static boolean reads(Rule reader, RuleSpec written) {
-        return asksByTemplate(reader.spec()) || reads(reader.expression().selectors(), written);
+        return queriesInTemplate(reader.spec()) || reads(reader.expression().selectors(), written);
     }
 
     /// Whether any selector may match what a rule writes.
@@ -77,8 +76,8 @@ final class RuleOrder {
         return true;
     }
 
-    /// Whether a template may ask for series that nobody can name beforehand.
-    private static boolean asksByTemplate(RuleSpec spec) {
+    /// Whether a template may run a query, whose series are not known in advance.
+    private static boolean queriesInTemplate(RuleSpec spec) {
         return asks(spec.labels())
                 || (spec instanceof RuleSpec.Alerting alerting && asks(alerting.annotations()));
     }

@@ -19,16 +19,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/// One evaluation of one rule. Evaluating and writing block elsewhere; every decision is made on
-/// the rules loop.
-///
-/// ```
-/// io  evaluate, expand ─► loop  apply, hand alerts on ─► io  append ─► loop  note, done
-/// ```
+/// One evaluation of one rule. The query and the write run off the rules loop; state changes happen
+/// on it.
 final class RuleRun {
     private static final Logger LOG = LoggerFactory.getLogger(RuleRun.class);
 
-    static final String NO_DATA = "there is no data of that time";
+    static final String NO_DATA = "no samples exist for that time";
 
     private final RuleGroup group;
     private final Rule rule;
@@ -93,7 +89,7 @@ final class RuleRun {
         context.metrics().ruleEvaluated(group.key());
         switch (outcome) {
             case RuleQuery.Outcome.Failed(String error) -> failed(error);
-            case RuleQuery.Outcome.NoData() -> passOver();
+            case RuleQuery.Outcome.NoData() -> skipForMissingData();
             case RuleQuery.Outcome.Evaluated(var steps, var watermarks, var samplesRead) -> {
                 samplesIn = samplesRead;
                 rule.watermarks(watermarks);
@@ -109,7 +105,7 @@ final class RuleRun {
         }
     }
 
-    private void passOver() {
+    private void skipForMissingData() {
         if (rule.spec() instanceof RuleSpec.Alerting && !tick.again()) {
             context.alerting().freeze(rule, group.interval(), tick.slot());
         }
@@ -126,8 +122,8 @@ final class RuleRun {
                 delay > 0
                         ? GroupRun.Tick.caughtUp(tick.slot().minusMillis(delay), true)
                         : tick.asOf(context.loop().now(), group);
-        var turn =
-                new AlertingRules.Turn(
+        var evaluation =
+                new AlertingRules.Evaluation(
                         rule,
                         spec,
                         at,
@@ -136,7 +132,7 @@ final class RuleRun {
                         group.spec().limit(),
                         step.scope(),
                         tick.slot());
-        AlertingRules.Outcome outcome = context.alerting().apply(turn, step.alerts());
+        AlertingRules.Outcome outcome = context.alerting().apply(evaluation, step.alerts());
         if (!outcome.toSend().isEmpty()) {
             context.alerts().accept(outcome.toSend());
         }
@@ -147,10 +143,10 @@ final class RuleRun {
         return rule.awaitsRestoration() ? List.of() : outcome.samples();
     }
 
-    /// One rule that fails so must not keep its group from going on.
+    /// An unexpected exception in one rule must not stop its group.
     private String unexpected(RuntimeException e) {
         LOG.error(
-                "a rule failed unexpectedly group={} rule={}",
+                "Rule evaluation failed unexpectedly group={} rule={}",
                 group.spec().key(),
                 rule.spec().name(),
                 e);
@@ -203,7 +199,7 @@ final class RuleRun {
         try {
             return batch.isEmpty() ? List.of() : results().append(batch);
         } catch (RuntimeException e) {
-            LOG.error("results could not be written group={}", group.spec().key(), e);
+            LOG.error("Writing rule results failed group={}", group.spec().key(), e);
             Sample first = batch.getFirst();
             return List.of(new Refused(first, SampleSink.Reason.LIMIT, e.toString()));
         }
@@ -214,7 +210,7 @@ final class RuleRun {
                 refused.stream().filter(one -> matters(one)).findFirst().orElse(null);
         if (first != null) {
             LOG.warn(
-                    "results of a rule were refused group={} rule={} refused={} reason={}",
+                    "Storage rejected rule results group={} rule={} refused={} reason={}",
                     group.spec().key(),
                     rule.spec().name(),
                     refused.size(),
@@ -246,8 +242,7 @@ final class RuleRun {
         }
     }
 
-    /// Since when its alerts were active before. A storage that does not answer holds nothing up:
-    /// the alerts then begin anew.
+    /// Reads the alerts' earlier start times. If the storage fails, their timers restart.
     private Map<Labels, Instant> before(RuleSpec.Alerting spec) {
         Restoration restoration = context.settings().operation().restoration();
         long to = tick.slot().toEpochMilli();
@@ -264,7 +259,7 @@ final class RuleRun {
                     .addKeyValue("group", group.spec().key())
                     .addKeyValue("rule", spec.name())
                     .addKeyValue("err", e)
-                    .log("The state of alerts could not be restored");
+                    .log("Restoring alert state from ALERTS_FOR_STATE failed; pending timers restart");
             return Map.of();
         }
     }
@@ -276,13 +271,13 @@ final class RuleRun {
                     .addKeyValue("group", group.spec().key())
                     .addKeyValue("rule", rule.spec().name())
                     .addKeyValue("alerts", restored)
-                    .log("The state of alerts was restored from ALERTS_FOR_STATE");
+                    .log("Restored alert state from ALERTS_FOR_STATE");
         }
         context.metrics().restored(group.spec().key(), took());
         done.run();
     }
 
-    /// A slot that is caught up may have been written before, by this member or from elsewhere.
+    /// Samples for a past time may already exist, so their rejection is no error.
     private boolean matters(Refused refused) {
         boolean past = tick.isPast() || refused.sample().timestampMillis() < sampleMillis;
         boolean expected = past && refused.reason() != SampleSink.Reason.LIMIT;

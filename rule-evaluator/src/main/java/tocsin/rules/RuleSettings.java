@@ -5,13 +5,13 @@ import tocsin.labels.Labels;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What holds for all rules.
+/// Global rule settings.
 ///
-/// @param interval for groups that name none
-/// @param queryOffset for groups that name none
-/// @param resendDelay how long until an alert that still fires is handed on again
-/// @param externalUrl the address in links of alerts, without a slash at the end
-/// @param externalLabels what templates see as `$externalLabels`
+/// @param interval the default evaluation interval
+/// @param queryOffset the default query offset
+/// @param resendDelay the minimum time before a firing alert is sent again
+/// @param externalUrl the base of generator URLs, without a trailing slash
+/// @param externalLabels available to templates as `$externalLabels`
 public record RuleSettings(
         Duration interval,
         Duration queryOffset,
@@ -20,7 +20,7 @@ public record RuleSettings(
         Labels externalLabels,
         Operation operation) {
 
-    /// Upstream's defaults.
+    /// Prometheus's defaults.
     public static RuleSettings defaults(String externalUrl) {
         return new RuleSettings(
                 Duration.ofMinutes(1),
@@ -39,7 +39,7 @@ public record RuleSettings(
         return group.queryOffset().orElse(queryOffset);
     }
 
-    /// The same with another restoration.
+    /// Returns a copy with other restoration settings.
     public RuleSettings with(Restoration restoration) {
         return new RuleSettings(
                 interval,
@@ -50,13 +50,13 @@ public record RuleSettings(
                 operation.with(restoration));
     }
 
-    /// How evaluations are run.
+    /// Scheduling settings.
     ///
-    /// @param downtime what becomes of slots in which nobody ran
-    /// @param mostCaughtUp slots of a group that are evaluated afterwards; older ones are let go
-    /// @param concurrency rules that are evaluated at a time beside the first of each group
-    /// @param inputWait how long a group waits for groups that record what it reads
-    /// @param restoration of a `for` that no member remembers
+    /// @param downtime how missed evaluations are treated
+    /// @param mostCaughtUp how many missed evaluations of a group are run; older ones are skipped
+    /// @param concurrency how many rules may run in addition to one for each group
+    /// @param inputWait how long a group waits for the groups that record its input
+    /// @param restoration applies to `for` timers without replicated state
     /// @param lateDataTolerance how long rules wait for a lagging sender; empty for the query
     ///   lookback
     public record Operation(
@@ -76,22 +76,22 @@ public record RuleSettings(
             this(downtime, mostCaughtUp, concurrency, inputWait, restoration, Optional.empty());
         }
 
-        /// Every slot of the last four hours at a minute each, upstream's concurrency, and a wait
-        /// that no group with an interval of seconds notices.
+        /// The defaults catch up four hours of one-minute evaluations, with Prometheus's
+        /// concurrency.
         public static final Operation DEFAULT =
                 new Operation(Downtime.RECHECK, 240, 4, Duration.ofSeconds(5), Restoration.DEFAULT);
 
-        /// The same with another restoration.
+        /// Returns a copy with other restoration settings.
         public Operation with(Restoration other) {
             return new Operation(
                     downtime, mostCaughtUp, concurrency, inputWait, other, lateDataTolerance);
         }
     }
 
-    /// What time in which nobody evaluated means for alerts that wait for their `for`.
+    /// How a period without evaluations affects `for` timers.
     public enum Downtime {
-        /// The slots are evaluated afterwards, each at its own time. Where there is no data either,
-        /// the time does not count.
+        /// Missed evaluations run with their original timestamps. Periods without samples do not
+        /// count.
         RECHECK,
         /// The time counts, as if the condition had held.
         COUNT,

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/// A rule as its file has it, already valid. Labels hold those of the group beneath the rule's own.
+/// A validated rule. Its labels include the group's, and override them.
 public sealed interface RuleSpec {
     /// The name of the series or of the alert.
     String name();
@@ -14,20 +14,20 @@ public sealed interface RuleSpec {
     /// The expression as written.
     String expression();
 
-    /// Labels added to each result; for alerts they are templates. An empty one removes.
+    /// Labels added to each result; templates for an alerting rule. An empty value removes the
+    /// label.
     SequencedMap<String, String> labels();
 
-    /// The line in the file, from 1 on.
+    /// The line number in the file, starting at 1.
     int line();
 
-    /// What must be equal for the rule to be the same one after a reload, so that its state lives
-    /// on: its kind, its name and its labels in whatever order. Edits of the expression, of `for`
-    /// or of annotations do not reset it.
+    /// The rule's kind, name and sorted labels. State survives a reload if the identity is
+    /// unchanged, so editing the expression, `for` or annotations does not reset it.
     default String identity() {
         return kind() + name() + " " + new TreeMap<>(labels());
     }
 
-    /// The same with the labels as they were written.
+    /// The identity in older stored state, with labels in file order.
     default String formerIdentity() {
         return kind() + name() + " " + labels();
     }
@@ -39,7 +39,7 @@ public sealed interface RuleSpec {
         };
     }
 
-    /// The same on another line.
+    /// Returns a copy with another line number.
     default RuleSpec atLine(int other) {
         return switch (this) {
             case Recording rule ->
@@ -72,7 +72,7 @@ public sealed interface RuleSpec {
     /// Raises an alert for each series of the result.
     ///
     /// @param holdFor how long the condition must hold before the alert fires
-    /// @param keepFiringFor how long a firing alert lingers when the condition is gone
+    /// @param keepFiringFor how long an alert keeps firing after the condition ends
     /// @param annotations templates
     record Alerting(
             String name,

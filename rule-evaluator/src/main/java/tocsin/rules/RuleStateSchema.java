@@ -19,10 +19,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The replicated map `rule-state`. The newest evaluation wins; of two for the same instant the
-/// newest stamp. A `for` never begins anew because another member took over, for that member starts
-/// from what this map holds. (Joining the runs of two members that were apart into one older run
-/// was tried and given up: it is not associative.)
+/// The replicated map `rule-state`, from which a new owner continues `for` timers. The later
+/// evaluation wins, then the later write. Keeping the earlier start of two partitioned members
+/// instead would not be associative.
 public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert> {
     private static final Duration RETENTION = Duration.ofDays(5);
     static final Duration TOMBSTONE_RETENTION = Duration.ofHours(6);
@@ -70,7 +69,7 @@ public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert>
             String text = new String(bytes, StandardCharsets.UTF_8);
             if (text.length() < 16) {
                 throw new IllegalArgumentException(
-                        "a rule state's key of " + text.length() + " characters");
+                        "rule state key is too short: " + text.length() + " characters");
             }
             return new RuleAlertKey(text.substring(16), Fingerprint.parse(text.substring(0, 16)));
         }
@@ -102,7 +101,7 @@ public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert>
                     throw new NewerVersionException("version", version, VERSION);
                 }
                 if (version != VERSION) {
-                    throw new IllegalArgumentException("a rule state of version " + version);
+                    throw new IllegalArgumentException("unknown rule state version " + version);
                 }
                 return new RuleAlert(
                         readLabels(in),
@@ -113,7 +112,7 @@ public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert>
                         Instant.ofEpochMilli(in.readLong()));
             } catch (IOException e) {
                 throw new IllegalArgumentException(
-                        "a rule state of " + bytes.length + " bytes is cut short", e);
+                        "rule state of " + bytes.length + " bytes is truncated", e);
             }
         }
     }
@@ -129,7 +128,7 @@ public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert>
     private static Labels readLabels(DataInputStream in) throws IOException {
         int size = in.readUnsignedShort();
         if (size > MAX_LABELS) {
-            throw new IllegalArgumentException("a rule state with " + size + " labels");
+            throw new IllegalArgumentException("invalid rule state with " + size + " labels");
         }
         var labels = new LabelsBuilder();
         for (int i = 0; i < size; i++) {
@@ -147,7 +146,7 @@ public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert>
     private static String readText(DataInputStream in) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > in.available()) {
-            throw new IllegalArgumentException("a text of " + length + " bytes in a rule state");
+            throw new IllegalArgumentException("invalid string length of " + length + " bytes in a rule state");
         }
         return new String(in.readNBytes(length), StandardCharsets.UTF_8);
     }
@@ -185,7 +184,7 @@ public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert>
             case 1 -> Optional.of(new AlertState.Pending(instant(in)));
             case 2 -> Optional.of(new AlertState.Firing(instant(in), instant(in), readInstant(in)));
             case 3 -> Optional.of(new AlertState.Resolved(instant(in), instant(in), instant(in)));
-            default -> throw new IllegalArgumentException("a rule state of kind " + kind);
+            default -> throw new IllegalArgumentException("unknown rule state kind " + kind);
         };
     }
 

@@ -14,12 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The alerts of all rules, by rule, beside the replicated map that keeps them. Confined to the
-/// rules loop.
+/// Indexes the replicated alert state by rule. Confined to the rules loop.
 ///
-/// An evaluation that changes nothing but the value of an alert is not written to the map: with a
-/// hundred thousand alerts that would be most of the traffic. An unchanged alert is written again
-/// after an hour, long before it would expire.
+/// A change of only an alert's value is not replicated, since with many alerts that would be most
+/// of the traffic. An unchanged alert is rewritten hourly, long before it expires.
 final class RuleStates {
 
     private static final Duration REFRESH = Duration.ofHours(1);
@@ -29,9 +27,6 @@ final class RuleStates {
     private final Map<String, Map<Fingerprint, RuleAlert>> byRule = new HashMap<>();
     private final Map<String, Instant> lastWrites = new HashMap<>();
 
-    /// The states in a map.
-    ///
-    /// @param clock this member's
     RuleStates(ReplicatedMap<RuleAlertKey, RuleAlert> map, InstantSource clock) {
         this.map = map;
         this.clock = clock;
@@ -70,33 +65,33 @@ final class RuleStates {
         return new LinkedHashMap<>(byRule.getOrDefault(rule, Map.of()));
     }
 
-    /// Whether an alert, be it over, was evaluated at a later slot.
+    /// Whether an alert or its tombstone comes from an evaluation after `slot`.
     boolean isAhead(String rule, Fingerprint alert, Instant slot) {
         return map.get(new RuleAlertKey(rule, alert))
                 .filter(known -> isAhead(known, slot))
                 .isPresent();
     }
 
-    /// Whether an alert was evaluated at a later slot. Who evaluated tomorrow's had a wrong clock.
+    /// Whether an alert comes from an evaluation after `slot`. Future times are clock skew, and do
+    /// not count.
     boolean isAhead(RuleAlert known, Instant slot) {
         Instant latest = clock.instant().plus(Replication.CLOCKS_APART);
         return known.evaluatedAt().isAfter(slot) && !known.evaluatedAt().isAfter(latest);
     }
 
-    /// This member's time.
     Instant now() {
         return clock.instant();
     }
 
-    /// Of two the later evaluation stands, and one in the future, by a clock that was ahead, would
-    /// for as long as that.
+    /// Moves a write past a stored entry with a future time, which would otherwise win every merge
+    /// until then.
     private RuleAlert after(RuleAlert before, RuleAlert evaluated) {
         return before.evaluatedAt().isAfter(clock.instant())
                 ? evaluated.evaluated(evaluated.state(), before.evaluatedAt().plusMillis(1))
                 : evaluated;
     }
 
-    /// Keeps an alert as an evaluation left it.
+    /// Stores an alert's state after an evaluation.
     void put(String rule, RuleAlert evaluated) {
         var key = new RuleAlertKey(rule, evaluated.labels().fingerprint());
         Optional<RuleAlert> stored = map.get(key);

@@ -7,7 +7,7 @@ import tocsin.promql.value.FloatHistogram;
 
 import java.util.List;
 
-/// Where the results of rules go: the local store, or remote write.
+/// Receives rule results: the embedded store or remote write.
 public interface SampleSink {
     /// Appends samples of one evaluation. Appending the same sample again is harmless. Blocks until
     /// they are as durable as the sink promises.
@@ -15,17 +15,17 @@ public interface SampleSink {
     /// @return the samples that were refused, each with its reason; the rest is stored
     List<Refused> append(List<Sample> samples);
 
-    /// Whether all members see what is appended here, so that one of them is enough to evaluate.
+    /// Whether all members read these samples, so that only a group's owner needs to evaluate it.
     default boolean isShared() {
         return false;
     }
 
-    /// Where the results of a group go, where there are several places.
+    /// The sink of a group's storage.
     default SampleSink sinkOf(RuleGroupSpec group) {
         return this;
     }
 
-    /// One sample: a float, or a histogram when there is one.
+    /// A float sample, or a histogram sample if `histogram` is set.
     record Sample(
             Labels labels, long timestampMillis, double value, @Nullable FloatHistogram histogram) {
         /// A float sample.
@@ -37,11 +37,11 @@ public interface SampleSink {
     /// Why a sample was not stored.
     record Refused(Sample sample, Reason reason, String message) {}
 
-    /// The kinds of refusal that rules tell apart.
+    /// Reasons for rejecting a sample.
     enum Reason {
         /// Older than what the store accepts.
         OUT_OF_ORDER,
-        /// Another value has this time already.
+        /// A different value exists at this timestamp.
         DUPLICATE,
         /// Older than the out-of-order window or the retention.
         TOO_OLD,

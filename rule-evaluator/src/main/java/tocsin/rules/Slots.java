@@ -13,9 +13,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The instants at which a group is evaluated: every interval, shifted by a hash of the group's
-/// file and name so that groups spread over the interval. The same on every member and in every
-/// run, and the same that Prometheus would choose.
+/// A group's evaluation times. A hash of its file and name sets the offset within the interval,
+/// exactly as in Prometheus.
 record Slots(long offsetNanos, Duration interval) {
     private static final BigInteger BILLION = BigInteger.valueOf(1_000_000_000L);
 
@@ -24,7 +23,7 @@ record Slots(long offsetNanos, Duration interval) {
         return new Slots(Long.remainderUnsigned(hash, interval.toNanos()), interval);
     }
 
-    /// The last slot at or before `at`.
+    /// The last evaluation time at or before `at`.
     Instant atOrBefore(Instant at) {
         BigInteger nanos =
                 BigInteger.valueOf(at.getEpochSecond())
@@ -38,8 +37,7 @@ record Slots(long offsetNanos, Duration interval) {
         return Instant.ofEpochSecond(parts[0].longValueExact(), parts[1].longValueExact());
     }
 
-    /// The slots after one and before another, the last of them when there are more than `most`, to
-    /// the millisecond.
+    /// The evaluation times strictly between two instants, going back at most `most` intervals.
     List<Instant> between(Instant after, Instant end, int most) {
         Instant reach = end.minus(interval.multipliedBy(most));
         Instant oldest = after.isBefore(reach) ? reach : after;
@@ -54,12 +52,12 @@ record Slots(long offsetNanos, Duration interval) {
         return slots;
     }
 
-    /// Samples have milliseconds, and so has the state of alerts: one instant for both.
+    /// Truncates to the precision of samples and stored alert state.
     static Instant millis(Instant slot) {
         return slot.truncatedTo(ChronoUnit.MILLIS);
     }
 
-    /// Upstream's hash of a label set: xxHash64 over each length and text in turn.
+    /// Prometheus's label set hash: xxHash64 over length-prefixed names and values.
     static long hash(Labels labels) {
         var bytes = new ByteArrayOutputStream();
         labels.forEachLabel((name, value) -> {

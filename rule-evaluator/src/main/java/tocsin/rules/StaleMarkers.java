@@ -7,7 +7,7 @@ import tocsin.rules.SampleSink.Sample;
 import java.util.Collection;
 import java.util.List;
 
-/// What says of series that they have come to their end.
+/// Creates stale markers.
 final class StaleMarkers {
     private StaleMarkers() {}
 

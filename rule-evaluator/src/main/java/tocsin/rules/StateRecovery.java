@@ -106,7 +106,7 @@ final class StateRecovery {
             return;
         }
         if (rule.isFresh()) {
-            rule.forgoRestoration();
+            rule.cancelRestoration();
         }
 
         if (!source.equals(group.key())) {

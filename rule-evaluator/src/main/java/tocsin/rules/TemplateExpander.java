@@ -5,20 +5,20 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.promql.value.FloatHistogram;
 
-/// Expands the templates in labels and annotations of alerting rules. May block, for a template may
-/// query.
+/// Expands the label and annotation templates of alerting rules. May block, because templates can
+/// run queries.
 @FunctionalInterface
 public interface TemplateExpander {
-    /// The expanded text. A template that fails expands to its error between angle brackets, as
-    /// upstream has it, so that an alert is never lost to a typing error in its annotation.
+    /// Expands a template. As in Prometheus, a failure expands to the error in angle brackets, so
+    /// that a typo never loses an alert.
     String expand(String text, Data data);
 
-    /// The templates of a group, where groups query several places.
+    /// The expander that queries a group's storage.
     default TemplateExpander templatesOf(RuleGroupSpec group) {
         return this;
     }
 
-    /// What a template sees.
+    /// The data available to a template.
     ///
     /// @param rule the rule's name
     /// @param labels the sample's labels, before the rule's own are added

@@ -34,7 +34,7 @@ class AlertStateTest {
     }
 
     @Test
-    void anAlertRipensFiresLingersAndResolves() {
+    void anAlertIsPendingFiresKeepsFiringAndResolves() {
         assertThat(life("1 1 1 1 0 0 0", delays(2, 1)))
                 .containsExactly(
                         "Pending", "Pending", "Firing", "Firing", "Firing", "Resolved", "Resolved");
@@ -46,13 +46,13 @@ class AlertStateTest {
     }
 
     @Test
-    void aPendingAlertWhoseConditionIsGoneIsForgottenAndBeginsAnew() {
+    void aPendingAlertRestartsWhenItsConditionIsInterrupted() {
         assertThat(life("1 0 1 1 1", delays(2, 0)))
                 .containsExactly("Pending", "-", "Pending", "Pending", "Firing");
     }
 
     @Test
-    void aConditionThatComesBackWhileTheAlertLingersStopsTheClock() {
+    void aReturningConditionResetsKeepFiringFor() {
         assertThat(life("1 0 1 0 0 0", delays(0, 2)))
                 .containsExactly("Firing", "Firing", "Firing", "Firing", "Firing", "Resolved");
     }

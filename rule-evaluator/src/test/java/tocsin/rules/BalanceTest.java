@@ -30,14 +30,14 @@ class BalanceTest {
     }
 
     @Test
-    void aNewMemberIsGivenWhatTheBusiestHas() {
+    void aNewMemberGetsGroupsFromTheBusiest() {
         var groups = new ArrayList<>(on("a", 0.3, 0.1, 0.1, 0.1));
         groups.addAll(on("b", 0.3));
         assertThat(Balance.moves(THREE, groups, 16)).containsExactly(new Move("a0", "a", "c"));
     }
 
     @Test
-    void whatIsNearTheMeanStays() {
+    void loadsNearTheMeanAreNotRebalanced() {
         var groups = new ArrayList<>(on("a", 0.1, 0.1, 0.1));
         groups.addAll(on("b", 0.1, 0.1, 0.08));
         groups.addAll(on("c", 0.1, 0.1, 0.06));
@@ -45,12 +45,12 @@ class BalanceTest {
     }
 
     @Test
-    void oneLargeGroupIsNotSentAround() {
+    void aSingleLargeGroupIsNotMoved() {
         assertThat(Balance.moves(THREE, on("a", 0.9), 16)).isEmpty();
     }
 
     @Test
-    void whatIsBeingEvaluatedStays() {
+    void aRunningGroupIsNotMoved() {
         var busy = new Placed("a0", "a", 0.3, false);
         var idle = new Placed("a1", "a", 0.1, true);
         assertThat(Balance.moves(THREE, List.of(busy, idle), 16))
@@ -58,7 +58,7 @@ class BalanceTest {
     }
 
     @Test
-    void nothingIsMovedForNothing() {
+    void negligibleLoadsAreNotRebalanced() {
         assertThat(Balance.moves(THREE, on("a", 0.001, 0.001, 0.001), 16)).isEmpty();
         assertThat(Balance.moves(THREE, on("a", 0, 0, 0), 16)).isEmpty();
         assertThat(Balance.moves(List.of("a"), on("a", 0.5, 0.5), 16)).isEmpty();
@@ -66,7 +66,7 @@ class BalanceTest {
     }
 
     @Test
-    void noMoreThanAllowedAtATime() {
+    void movesAreLimitedPerRound() {
         double[] many = new double[100];
         java.util.Arrays.fill(many, 0.01);
         assertThat(Balance.moves(THREE, on("a", many), 7)).hasSize(7);
@@ -99,7 +99,7 @@ class BalanceTest {
                 .toList();
     }
 
-    /// However it begins, it ends, and then no move would help the busiest.
+    /// Balancing terminates from any start, and then no move would help the busiest member.
     @Property(tries = 300, seed = "1")
     void itComesToAnEnd(@ForAll("groups") List<Placed> start) {
         List<Placed> groups = start;
@@ -126,14 +126,14 @@ class BalanceTest {
         double smallest =
                 groups.stream()
                         .filter(each ->
-                                each.member().equals(busiest) && each.cost() > Balance.TRIFLE)
+                                each.member().equals(busiest) && each.cost() > Balance.MIN_COST)
                         .mapToDouble(Placed::cost)
                         .min()
                         .orElse(1);
         assertThat(
                         most <= 1.2 * mean + 1e-9
                                 || mean * 3 <= 0.01
-                                || most - least <= smallest / Balance.MOST_OF_GAP + 1e-9)
+                                || most - least <= smallest / Balance.MAX_SHARE_OF_GAP + 1e-9)
                 .as("%s", loads)
                 .isTrue();
     }

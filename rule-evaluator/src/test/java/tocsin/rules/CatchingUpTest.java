@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What becomes of slots in which nobody ran.
+/// Missed evaluations and clock jumps.
 class CatchingUpTest {
     private static final Labels NODE = Labels.of("__name__", "up", "instance", "n1");
     private static final Duration INTERVAL = Duration.ofSeconds(30);
@@ -65,7 +65,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void aClockThatWasBehindForAMomentHoldsUpNothing() {
+    void evaluationResumesAfterABackwardClockJump() {
         world.result("down", NODE, 1);
         world.run(DOWN);
         pass(65);
@@ -79,7 +79,7 @@ class CatchingUpTest {
 
     @ParameterizedTest
     @ValueSource(ints = {20, 45, 100, 3600, 86_400})
-    void aClockThatWasAheadForAMomentHoldsUpNothing(int seconds) {
+    void evaluationResumesAfterAForwardClockJump(int seconds) {
         world.result("down", NODE, 1);
         world.run(DOWN);
         pass(65);
@@ -91,18 +91,18 @@ class CatchingUpTest {
         world.evaluated.clear();
         pass(95);
         assertThat(world.evaluated).hasSizeBetween(2, 3);
-        // What began by the wrong clock may wait for as long again as that was ahead, and never
-        // longer than twice its `for`.
+        // A timer started under the wrong clock is extended by the skew, to at most twice its
+        // `for`.
         pass(340);
         assertThat(group().rules().getFirst().state()).isEqualTo("firing");
         world.alerts.clear();
         pass(95);
-        assertThat(world.alerts).as("told again, each minute").isNotEmpty();
+        assertThat(world.alerts).as("resent every minute").isNotEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {-86_400, -3600, -100, 100, 3600, 86_400})
-    void whatEndsWhileTheClockIsWrongOrSoonAfterIsTold(int seconds) {
+    void resolutionsAreSentDespiteAClockJump(int seconds) {
         world.result("down", NODE, 1);
         world.result("up", NODE, 1);
         world.run("groups: [{name: g, rules: [{alert: Down, expr: down}, {alert: Up, expr: up}]}]");
@@ -127,11 +127,11 @@ class CatchingUpTest {
                 .containsOnly("inactive");
     }
 
-    /// Which clock is wrong nobody knows: an alert that waits is not to fire early for it, and one
-    /// that fires goes on.
+    /// A member cannot tell which clock is wrong. Pending alerts must not fire early, and firing
+    /// ones must continue.
     @ParameterizedTest
     @ValueSource(ints = {20, 45, 100, 3600, 86_400})
-    void aClockThatWasBehindForAMomentMakesNothingFireEarlyNorEnd(int seconds) {
+    void aBackwardClockJumpNeitherFiresNorResolvesAlerts(int seconds) {
         world.result("up", NODE, 1);
         world.run(
                 "groups: [{name: g, rules: [{alert: Down, expr: down, for: 5m}, {alert: Up, expr:"
@@ -153,7 +153,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void slotsOfADowntimeAreEvaluatedAtTheirOwnTimesAndTheLedgerHasNoGap() {
+    void missedEvaluationsRunAtTheirOriginalTimes() {
         world.result("down", NODE, 1);
         world.run(DOWN);
         pass(65);
@@ -178,7 +178,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void aConditionThatEndedInADowntimeBeginsAnew() {
+    void aConditionThatEndedDuringDowntimeRestartsItsTimer() {
         world.result("down", NODE, 1);
         world.run(DOWN);
         pass(65);
@@ -195,7 +195,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void timeOfWhichThereIsNoDataNeitherCountsNorBreaks() {
+    void aPeriodWithoutSamplesPausesTheTimer() {
         world.result("down", NODE, 1);
         world.run(DOWN);
         pass(65);
@@ -208,11 +208,11 @@ class CatchingUpTest {
         world.run(DOWN);
         assertThat(activeAt()).isEqualTo(since.plusSeconds(180));
         assertThat(group().rules().getFirst().history().evaluations().getFirst().skipped())
-                .isEqualTo("there is no data of that time");
+                .isEqualTo("no samples exist for that time");
     }
 
     @Test
-    void aDowntimeCountsWhenThePolicySaysSo() {
+    void theCountPolicyCountsDowntime() {
         world.result("down", NODE, 1);
         with(Downtime.COUNT, 240);
         world.run(DOWN);
@@ -227,7 +227,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void aDowntimeDoesNotCountWhenThePolicySaysSo() {
+    void theFreezePolicyExcludesDowntime() {
         world.result("down", NODE, 1);
         with(Downtime.FREEZE, 240);
         world.run(DOWN);
@@ -240,7 +240,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void whatIsTooLongAgoIsLetGoAndSaid() {
+    void evaluationsBeyondTheCatchUpLimitAreRecordedAsSkipped() {
         world.result("down", NODE, 1);
         with(Downtime.RECHECK, 4);
         world.run(DOWN);
@@ -256,7 +256,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void aSlotThatTheOldOwnerDidNotReachIsTakenUpAtOnceByTheNewOne() {
+    void aNewOwnerImmediatelyRunsAMissedEvaluation() {
         world.result("down", NODE, 1);
         world.run(DOWN);
         pass(65);
@@ -296,7 +296,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void anEvaluationIsRememberedAcrossARestart() {
+    void ruleHealthSurvivesARestart() {
         world.failures.put("down", "no luck");
         world.run(DOWN);
         pass(35);
@@ -307,9 +307,9 @@ class CatchingUpTest {
         assertThat(group().lastEvaluation()).isPresent();
     }
 
-    /// Where each member has a storage of its own, what the owner has evaluated is missing here.
+    /// The owner records only into its own store.
     @Test
-    void whoIsLateRecordsForItselfThoughTheOwnerHasDoneSo() {
+    void aDelayedMemberStillRecordsIntoItsOwnStore() {
         world.result("up", NODE, 1);
         world.owner = false;
         world.run("groups: [{name: g, rules: [{record: r, expr: up}]}]");
@@ -324,9 +324,9 @@ class CatchingUpTest {
         assertThat(world.evaluated).isNotEmpty();
     }
 
-    /// Catching up takes longer than an interval: the slots that come meanwhile wait their turn.
+    /// Catching up takes longer than an interval, so new evaluations queue up.
     @Test
-    void aSlotThatComesWhileOthersAreCaughtUpIsNotMissed() {
+    void anEvaluationDueDuringCatchUpIsNotMissed() {
         world.result("down", NODE, 1);
         world.run(DOWN);
         pass(120);
@@ -344,9 +344,9 @@ class CatchingUpTest {
         assertThat(group().ticks()).noneMatch(tick -> tick.kind() == Kind.TOO_SLOW);
     }
 
-    /// Half an hour of slots of six seconds each would take six minutes, in which nobody is paged.
+    /// Half an hour of six-second evaluations would delay alerts by six minutes.
     @Test
-    void manySlowSlotsAreCaughtUpSoon() {
+    void catchingUpStaysWithinItsTimeBudget() {
         world.result("down", NODE, 1);
         world.run("groups: [{name: g, rules: [{alert: Down, expr: down}]}]");
         world.slow = true;
@@ -365,7 +365,7 @@ class CatchingUpTest {
     }
 
     @Test
-    void aSlowSharedGroupGoesOnAfterAClockThatWasAhead() {
+    void aSlowSharedGroupContinuesAfterAForwardClockJump() {
         world.shared = true;
         world.slow = true;
         world.pace = Duration.ofSeconds(10);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Groups that read what others record, and rules of a group that run beside one another.
+/// Dependencies between groups, and concurrency within a group.
 class GroupsInOrderTest {
     private final World world = new World();
 
@@ -34,7 +34,7 @@ class GroupsInOrderTest {
     }
 
     @Test
-    void aGroupGoesOnWhenItsInputsAreThere() {
+    void aGroupRunsWhenItsInputsAreReady() {
         Slots slots = Slots.of("f", "g", Duration.ofSeconds(30));
         assertThat(told(_ -> {})).isEmpty();
         assertThat(told(ticks -> ticks.done("g", slots.atOrBefore(world.loop.now()))))
@@ -43,13 +43,13 @@ class GroupsInOrderTest {
     }
 
     @Test
-    void aGroupGoesOnAfterAWhileWithoutThem() {
+    void aGroupRunsWithoutItsInputsAfterTheTimeout() {
         assertThat(told(_ -> world.loop.advance(Duration.ofSeconds(4)))).isEmpty();
         assertThat(told(_ -> world.loop.advance(Duration.ofSeconds(5)))).containsExactly("on [g]");
     }
 
     @Test
-    void independentRulesAreEvaluatedAtTheSameTimeAndOthersInTurn() {
+    void onlyIndependentRulesRunConcurrently() {
         world.slow = true;
         for (String each : List.of("x", "y", "z", "a")) {
             world.result(each, Labels.of("l", each), 1);
@@ -100,7 +100,7 @@ class GroupsInOrderTest {
     }
 
     @Test
-    void aShiftOfLinesChangesNoGroup() {
+    void changedLineNumbersDoNotRestartAGroup() {
         world.result("x", Labels.of("l", "1"), 1);
         world.run("groups: [{name: g, rules: [{record: a, expr: x}]}]");
         RuleGroupView before = world.groups().getFirst();

@@ -27,8 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Members that share their groups: what each evaluates, and what becomes of it when members come
-/// and go, in virtual time.
+/// The distribution of groups as members join and leave, in virtual time.
 class PlacementTest {
     private static final Duration INTERVAL = Duration.ofSeconds(30);
     private static final int GROUPS = 24;
@@ -43,7 +42,7 @@ class PlacementTest {
     /// An expression that was evaluated.
     private record Evaluation(String member, String expression, Instant at) {}
 
-    /// What one member evaluates with. Each evaluation takes a second.
+    /// One member's storage. Each evaluation takes a second.
     private final class Own implements Expressions, SampleSink {
         private final String member;
 
@@ -122,7 +121,7 @@ class PlacementTest {
         var opened = RuleManager.open(around, settings());
         loop.settle();
         RuleManager manager = opened.join();
-        pass(Duration.ofMillis(20)); // a member settles first: what the others know comes before
+        pass(Duration.ofMillis(20)); // replicated state arrives before the rules load
         var _ = manager.update(groups().subList(0, known));
         loop.settle();
         managers.put(member, manager);
@@ -161,7 +160,7 @@ class PlacementTest {
         loop.advance(span);
     }
 
-    /// How many groups each member evaluated since.
+    /// How many groups each member has evaluated since a time.
     private Map<String, Long> counted(Instant since) {
         return evaluations.stream()
                 .filter(each -> each.at().isAfter(since) && each.expression().startsWith("e"))
@@ -176,8 +175,7 @@ class PlacementTest {
         return groups.join();
     }
 
-    /// Every slot of every group was evaluated, and none by two but the last two before a move,
-    /// which who is given a group evaluates once more.
+    /// Every evaluation ran exactly once, except the two that a new owner repeats.
     private void assertEachOnce(Instant from) {
         Map<String, List<Instant>> slots =
                 evaluations.stream()
@@ -226,7 +224,7 @@ class PlacementTest {
     }
 
     @Test
-    void aMemberThatJoinsIsGivenItsShareWithoutASlotMissed() {
+    void aJoiningMemberGetsItsShareWithoutAMissedEvaluation() {
         start("a");
         Instant begin = loop.now();
         pass(Duration.ofMinutes(3));
@@ -236,12 +234,12 @@ class PlacementTest {
         assertEachOnce(begin);
         Map<String, Long> now = counted(loop.now().minus(Duration.ofMinutes(2)));
         assertThat(now).hasSize(3);
-        // Two seconds each of thirty: within a fifth of the mean of eight.
+        // Each group costs 2 s in 30 s, and the tolerance is 20% around the mean of eight groups.
         assertThat(now.values()).allSatisfy(count -> assertThat(count).isBetween(6L, 9L));
     }
 
     @Test
-    void theGroupsOfAMemberThatDiesGoOnElsewhere() {
+    void theGroupsOfADeadMemberFailOver() {
         start("a");
         start("b");
         start("c");
@@ -253,7 +251,7 @@ class PlacementTest {
         pass(Duration.ofMinutes(10));
         Map<String, Long> atLast = counted(loop.now().minus(Duration.ofMinutes(2)));
         assertThat(atLast.keySet()).containsExactlyInAnyOrder("a", "b", "c");
-        // What b had begun when it died may have been begun again.
+        // The evaluation that b was running when it died may be repeated.
         Map<String, Set<Instant>> slots =
                 evaluations.stream()
                         .filter(each -> each.at().isAfter(begin))
@@ -262,7 +260,7 @@ class PlacementTest {
                                         Evaluation::expression,
                                         Collectors.mapping(Evaluation::at, Collectors.toSet())));
         slots.forEach((expression, at) -> assertNoGap(expression, at.stream().sorted().toList()));
-        assertThat(views("c")).allSatisfy(PlacementTest::assertWholeLedger);
+        assertThat(views("c")).allSatisfy(PlacementTest::assertCompleteHistory);
     }
 
     private static void assertNoGap(String what, List<Instant> slots) {
@@ -272,7 +270,7 @@ class PlacementTest {
     }
 
     @Test
-    void everyMemberAnswersForAll() {
+    void everyMemberReportsAllGroups() {
         start("a");
         start("b");
         pass(Duration.ofMinutes(5));
@@ -280,12 +278,12 @@ class PlacementTest {
                 .allSatisfy(group ->
                         assertThat(group.rules())
                                 .allSatisfy(rule -> assertThat(rule.health()).isEqualTo("ok")))
-                .allSatisfy(PlacementTest::assertWholeLedger);
+                .allSatisfy(PlacementTest::assertCompleteHistory);
     }
 
-    /// Each evaluates the recording rules for its own store, and one of them the alerts.
+    /// Every member runs the recording rules, and only the owner the alerting rules.
     @Test
-    void everyMemberAnswersForAlertsThatAnotherOneEvaluates() {
+    void everyMemberReportsAlertingRulesThatAPeerEvaluates() {
         shared = false;
         start("a");
         start("b");
@@ -301,7 +299,7 @@ class PlacementTest {
         }
     }
 
-    private static void assertWholeLedger(RuleGroupView group) {
+    private static void assertCompleteHistory(RuleGroupView group) {
         List<Tick> ticks = group.ticks();
         assertThat(ticks).isNotEmpty();
         assertNoGap(group.spec().name(), ticks.reversed().stream().map(Tick::slot).toList());
@@ -318,9 +316,9 @@ class PlacementTest {
         assertThat(written).noneMatch(sample -> tocsin.promql.value.StaleMarker.is(sample.value()));
     }
 
-    /// A rolling change of the rule files: a member is given groups that it does not have yet.
+    /// During a rolling change of rule files, one member lacks half of the groups.
     @Test
-    void aGroupThatItsOwnerDoesNotEvaluateIsTakenOver() {
+    void sharedGroupsStayWithTheMembersThatLoadedThem() {
         start("a");
         pass(Duration.ofMinutes(3));
         start("b", GROUPS / 2);
@@ -341,9 +339,9 @@ class PlacementTest {
         assertThat(counted(joined)).containsOnlyKeys("a", "b");
     }
 
-    /// One member refuses its new files: what falls to it is alerted by others all the same.
+    /// Two members have failed to load the new files.
     @Test
-    void alertsOfALocalGroupThatItsOwnerDoesNotHaveAreEvaluatedElsewhere() {
+    void localGroupsStayWithTheMembersThatLoadedThem() {
         shared = false;
         start("a");
         start("b", 0);

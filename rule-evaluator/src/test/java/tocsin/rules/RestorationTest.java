@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Groups here are evaluated every 30 s; `for` is 30 minutes, upstream's tolerance an hour and its
-/// grace period ten minutes.
+/// Groups run every 30 s with a `for` of 30 minutes. The outage tolerance is an hour, and the grace
+/// period ten minutes.
 class RestorationTest {
     private static final Labels NODE = Labels.of("__name__", "up", "instance", "n1");
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
@@ -56,8 +56,7 @@ class RestorationTest {
         return Duration.between(start, world.loop.now()).toMinutes();
     }
 
-    /// A life in which the alert is pending for a while, and then an outage that leaves nothing but
-    /// the samples.
+    /// Runs with a pending alert, then loses everything except the samples.
     private void pendingThenLost(String rule, String pending, String outage) {
         world.result("up == 0", NODE, 0);
         world.run(rule);
@@ -84,14 +83,14 @@ class RestorationTest {
     }
 
     @Test
-    void aForGoesOnFromTheSamplesWhenNothingElseIsLeft() {
+    void aTimerIsRestoredFromSamplesWhenStateIsLost() {
         pendingThenLost(rule("30m"), "15M", "20M");
         world.run(rule("30m"));
         assertThat(minutesUntilFiring()).isBetween(15L, 16L);
     }
 
     @Test
-    void nothingIsWrittenThatWouldCoverWhatIsLookedFor() {
+    void noSamplesAreWrittenBeforeRestoration() {
         pendingThenLost(rule("30m"), "15M", "20M");
         world.written.clear();
         world.run(rule("30m"));
@@ -105,7 +104,7 @@ class RestorationTest {
     }
 
     @Test
-    void labelsOfTemplatesMayBeAnything() {
+    void templatedLabelsAreNotMatched() {
         world.run(rule("30m"));
         pass("65S");
         assertThat(world.lookedFor).hasSize(1);
@@ -130,7 +129,7 @@ class RestorationTest {
     }
 
     @Test
-    void anAlertThatWasOverBeginsAnew() {
+    void aResolvedAlertIsNotRestored() {
         world.result("up == 0", NODE, 0);
         world.run(rule("30m"));
         pass("15M");
@@ -143,14 +142,14 @@ class RestorationTest {
     }
 
     @Test
-    void whatIsTooLongAgoIsForgotten() {
+    void samplesBeyondTheOutageToleranceAreIgnored() {
         pendingThenLost(rule("30m"), "15M", "70M");
         world.run(rule("30m"));
         assertThat(minutesUntilFiring()).isGreaterThanOrEqualTo(30);
     }
 
     @Test
-    void aShortForBeginsAnewAndIsWrittenAtOnce() {
+    void aShortForIsNotRestored() {
         pendingThenLost(rule("9m"), "5M", "1M");
         world.written.clear();
         world.run(rule("9m"));
@@ -161,7 +160,7 @@ class RestorationTest {
     }
 
     @Test
-    void aMemberThatRemembersLooksForNothing() {
+    void storedStateMakesRestorationUnnecessary() {
         world.result("up == 0", NODE, 0);
         world.run(rule("30m"));
         pass("15M");
@@ -174,7 +173,7 @@ class RestorationTest {
     }
 
     @Test
-    void whoTakesOverFromAMemberThatRemembersLooksForNothing() {
+    void replicatedStateMakesRestorationUnnecessary() {
         world.result("up == 0", NODE, 0);
         world.run(rule("30m"));
         pass("5M");
@@ -195,7 +194,7 @@ class RestorationTest {
     }
 
     @Test
-    void aRuleOfAReloadBeginsAnew() {
+    void aRuleAddedByAReloadIsNotRestored() {
         world.run("groups: [{name: other, rules: [{record: r, expr: x}]}]");
         pass("2M");
         world.run(rule("30m"));
@@ -204,7 +203,7 @@ class RestorationTest {
     }
 
     @Test
-    void whatAnotherMemberHasToldIsBetterThanTheSamples() {
+    void replicatedStateTakesPrecedenceOverSamples() {
         var alert =
                 new RuleAlert(
                         Labels.of("alertname", "Down"),
@@ -220,7 +219,7 @@ class RestorationTest {
     }
 
     @Test
-    void secondsAreWholeAsUpstreamHasThem() {
+    void timesAreTruncatedToSecondsAsInPrometheus() {
         var sample =
                 new Sample(
                         Labels.of("__name__", "ALERTS_FOR_STATE", "alertname", "Down"),
@@ -230,9 +229,9 @@ class RestorationTest {
                 .isEqualTo(Map.of(Labels.of("alertname", "Down"), NOW.minusSeconds(300)));
     }
 
-    /// An alert of `up == 0` has the label of those who sent `up`, one that counts them has not.
+    /// An alert on `up == 0` has the sender's external label, but an aggregated alert does not.
     @Test
-    void whatWasSentWithExternalLabelsIsThatOfAlertsWithoutToo() {
+    void samplesWithExternalLabelsAlsoRestoreAlertsWithoutThem() {
         Labels sent =
                 Labels.of("__name__", "ALERTS_FOR_STATE", "alertname", "Down", "cluster", "eu");
         var sample = new Sample(sent, NOW.toEpochMilli(), NOW.minusSeconds(300).getEpochSecond());

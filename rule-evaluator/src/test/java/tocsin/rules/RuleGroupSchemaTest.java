@@ -89,7 +89,7 @@ class RuleGroupSchemaTest {
     }
 
     @Property(tries = 200, seed = "1")
-    void bytesThatAreCutShortAreRefused(@ForAll("entries") Versioned<RuleGroupMark> entry) {
+    void truncatedValuesAreRejected(@ForAll("entries") Versioned<RuleGroupMark> entry) {
         byte[] bytes = schema.values().encode(entry.value());
         for (int length = 0; length < bytes.length; length++) {
             byte[] cut = Arrays.copyOf(bytes, length);

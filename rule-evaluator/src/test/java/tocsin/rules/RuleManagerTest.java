@@ -44,9 +44,9 @@ class RuleManagerTest {
         world.loop.advance(Duration.ofSeconds(seconds));
     }
 
-    /// Its alerts would time out, and all be told as resolved.
+    /// Otherwise its alerts would expire and be notified as resolved.
     @Test
-    void aRuleThatCannotBeEvaluatedGoesOnSayingThatItFires() {
+    void aFailingRuleKeepsResendingItsAlerts() {
         world.result("up == 0", NODE, 0);
         world.run(DOWN);
         pass(120);
@@ -63,7 +63,7 @@ class RuleManagerTest {
     }
 
     @Test
-    void norDoAlertsTimeOutWhileAStorageKeepsTheirRulesWaiting() {
+    void alertsDoNotExpireWhileAQueryHangs() {
         world.result("up == 0", NODE, 0);
         world.run(DOWN);
         pass(120);
@@ -78,9 +78,9 @@ class RuleManagerTest {
         }
     }
 
-    /// What an older version wrote stands under labels in the order of the file.
+    /// Older state is keyed by labels in file order.
     @Test
-    void theStateOfAnOlderVersionGoesOn() {
+    void stateUnderTheFormerKeyIsMigrated() {
         String two = DOWN.replace("{severity: page}", "{team: core, severity: page}");
         world.result("up == 0", NODE, 0);
         world.run(two);
@@ -94,9 +94,9 @@ class RuleManagerTest {
         assertThat(sent()).allMatch(alert -> alert.endsAt().isAfter(world.loop.now()));
     }
 
-    /// Longer ago than it is remembered that an alert is over.
+    /// The state is older than the tombstone retention.
     @Test
-    void theStateThatAnOlderVersionLeftLongAgoDoesNotGoOn() {
+    void oldStateUnderTheFormerKeyIsIgnored() {
         String two =
                 DOWN.replace("{severity: page}", "{team: core, severity: page}")
                         .replace("for: 1m", "keep_firing_for: 10m");
@@ -127,7 +127,7 @@ class RuleManagerTest {
     }
 
     @Test
-    void aRuleThatWasAwayWaitsAnew() {
+    void aRemovedAndReaddedRuleRestartsItsTimer() {
         String kept =
                 DOWN.substring(0, DOWN.indexOf("      - alert")) + "      - {record: r, expr: x}\n";
         String both = kept + DOWN.substring(DOWN.indexOf("      - alert"));
@@ -145,7 +145,7 @@ class RuleManagerTest {
     }
 
     @Test
-    void aRuleThatIsBackBeforeAnybodyMissedItGoesOn() {
+    void aRuleReaddedBeforeTheNextEvaluationKeepsItsState() {
         world.result("up == 0", NODE, 0);
         world.run(DOWN);
         pass(65);
@@ -195,7 +195,7 @@ class RuleManagerTest {
     }
 
     @Test
-    void aRestartDoesNotBeginAForAnew() {
+    void aRestartDoesNotResetFor() {
         world.result("up == 0", NODE, 0);
         world.run(DOWN);
         pass(65);
@@ -209,11 +209,11 @@ class RuleManagerTest {
         world.run(DOWN);
         pass(35);
         assertThat(rule().state()).isEqualTo("firing");
-        assertThat(sent()).as("told a restart ago").isEmpty();
+        assertThat(sent()).as("sent before the restart").isEmpty();
     }
 
     @Test
-    void anAlertThatWasResolvedWhileNobodyRanIsToldAsResolved() {
+    void anAlertThatResolvedDuringDowntimeIsSentAsResolved() {
         world.result("up == 0", NODE, 0);
         world.run(DOWN);
         pass(95);
@@ -269,7 +269,7 @@ class RuleManagerTest {
     }
 
     @Test
-    void aFailureKeepsTheAlertsAndSaysWhy() {
+    void aFailureKeepsTheAlertsAndReportsTheError() {
         world.result("up == 0", NODE, 0);
         world.run(DOWN);
         pass(95);
@@ -311,7 +311,7 @@ class RuleManagerTest {
     }
 
     @Test
-    void aSlowGroupSkipsSlotsAndNeverRunsTwiceAtATime() {
+    void aSlowGroupSkipsEvaluationsAndNeverOverlaps() {
         world.slow = true;
         world.result("sum(x)", Labels.of("job", "a"), 5);
         world.run("groups: [{name: g, rules: [{record: r, expr: sum(x)}]}]");
@@ -320,10 +320,9 @@ class RuleManagerTest {
         assertThat(slots).isSorted().doesNotHaveDuplicates().hasSizeBetween(4, 7);
     }
 
-    /// As upstream: an evaluation of four thirds of an interval makes others late before any is
-    /// missing.
+    /// As in Prometheus, evaluations that take 4/3 of an interval run late before any is skipped.
     @Test
-    void oneSlotWaitsForTheEndOfASlowEvaluation() {
+    void oneEvaluationWaitsForASlowOne() {
         world.slow = true;
         world.pace = Duration.ofSeconds(20);
         world.result("sum(x)", Labels.of("job", "a"), 5);
@@ -356,7 +355,7 @@ class RuleManagerTest {
     }
 
     @Test
-    void whoDoesNotOwnAGroupEvaluatesOnlyItsRecordingRules() {
+    void aStandbyMemberEvaluatesOnlyRecordingRules() {
         world.owner = false;
         world.result("up == 0", NODE, 0);
         world.result("y", Labels.of("job", "a"), 1);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Who waits for whom, inside a group and across groups.
+/// Dependencies within and between groups.
 class RuleOrderTest {
     private static List<Rule> rules(String name, String yaml) {
         var expressions =
@@ -44,7 +44,7 @@ class RuleOrderTest {
     }
 
     @Test
-    void aRuleWaitsForThoseBeforeItThatItReads() {
+    void aRuleWaitsForEarlierRulesThatItReads() {
         int[][] waits =
                 RuleOrder.of(
                         rules(
@@ -59,7 +59,7 @@ class RuleOrderTest {
     }
 
     @Test
-    void aRuleThatIsReadFromBeforeItsPlaceKeepsIt() {
+    void aRuleWaitsForEarlierRulesThatReadIt() {
         int[][] waits =
                 RuleOrder.of(
                         rules(
@@ -72,7 +72,7 @@ class RuleOrderTest {
     }
 
     @Test
-    void alertsAreReadByTheirSeries() {
+    void readingAlertSeriesCreatesADependency() {
         int[][] waits =
                 RuleOrder.of(
                         rules(
@@ -87,7 +87,7 @@ class RuleOrderTest {
     }
 
     @Test
-    void whoMayReadAnythingWaitsForAll() {
+    void aRuleThatMayReadAnythingWaitsForAll() {
         int[][] waits =
                 RuleOrder.of(
                         rules(
@@ -104,7 +104,7 @@ class RuleOrderTest {
     }
 
     @Test
-    void twoThatWriteTheSameKeepTheirOrder() {
+    void rulesThatWriteTheSameMetricKeepTheirOrder() {
         int[][] waits =
                 RuleOrder.of(
                         rules(
@@ -131,7 +131,7 @@ class RuleOrderTest {
     }
 
     @Test
-    void groupsInACircleDoNotWaitAndAreTold() {
+    void groupsInACycleAreReportedAndDoNotWait() {
         RuleGraph graph =
                 graph(
                         "one", "  - {record: a, expr: c}\n",

@@ -82,7 +82,7 @@ class RuleStateSchemaTest {
     }
 
     @Property(seed = "1")
-    void bytesThatAreCutShortAreRefused(@ForAll("entries") Versioned<RuleAlert> entry) {
+    void truncatedValuesAreRejected(@ForAll("entries") Versioned<RuleAlert> entry) {
         byte[] bytes = schema.values().encode(entry.value());
         for (int length = 0; length < bytes.length; length++) {
             byte[] cut = Arrays.copyOf(bytes, length);

@@ -11,7 +11,7 @@ import java.time.Instant;
 
 class SlotsTest {
     @Test
-    void theHashIsUpstreams() {
+    void theHashMatchesPrometheus() {
         assertThat(Long.toHexString(Slots.hash(Labels.EMPTY))).isEqualTo("ef46db3751d8e999");
         assertThat(Long.toHexString(Slots.hash(Labels.of("__name__", "up"))))
                 .isEqualTo("ecd75f13400abdf5");

@@ -107,14 +107,14 @@ final class World implements Expressions, SampleSink, Replication {
         manager = manager();
     }
 
-    /// As [#restart()], with a folder without any state.
+    /// Restarts with an empty data directory.
     void restartEmpty() {
         maps.clear();
         home = new HomeReplication("a");
         restart();
     }
 
-    /// Gives the rules in the state another part of their key.
+    /// Replaces part of each rule key in the stored state.
     void renameRules(String part, String other) {
         ReplicatedMap<RuleAlertKey, RuleAlert> states = open(new RuleStateSchema(), member);
         ReplicatedMap<String, RuleGroupMark> marks = open(new RuleGroupSchema(), member);
@@ -220,7 +220,7 @@ final class World implements Expressions, SampleSink, Replication {
         };
     }
 
-    /// Of what was written until now.
+    /// Reads the samples written so far.
     @Override
     public List<Sample> lastOf(List<Matcher> matchers, long fromExclusive, long toInclusive) {
         lookedFor.add(matchers);

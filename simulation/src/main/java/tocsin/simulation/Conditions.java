@@ -12,15 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// What rules measure, as a matter of time alone: whoever asks about an instant, whenever, gets the
-/// same answer. Three instances come and go, for half a minute or for many.
+/// Query results that depend only on the evaluation time. Three instances appear and disappear for
+/// periods of 30 s or more.
 final class Conditions implements Expressions {
     private static final int INSTANCES = 3;
 
     private final long seed;
     private final Instant begin;
 
-    /// @param begin before it nothing holds
+    /// All results before `begin` are empty.
     Conditions(long seed, Instant begin) {
         this.seed = seed;
         this.begin = begin;
@@ -62,8 +62,8 @@ final class Conditions implements Expressions {
         return new SplittableRandom(what ^ atMillis / stretch).nextInt(5) < 3;
     }
 
-    /// The length of an evaluation, so that members have reasons to pass groups on.
-    static Duration pace(SplittableRandom chance) {
-        return Duration.ofMillis(chance.nextLong(1, 400));
+    /// A random evaluation duration, which gives the balancer a reason to move groups.
+    static Duration pace(SplittableRandom random) {
+        return Duration.ofMillis(random.nextLong(1, 400));
     }
 }

@@ -23,9 +23,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// One life of a member that evaluates rules, over the mesh as it is: from its start to its crash.
+/// One process of a member that evaluates rules over the real mesh, from start to crash.
 final class RuleMember {
-    /// As long as a member waits for others at its start.
+    /// How long a starting member waits for its peers.
     private static final Duration SETTLING = Duration.ofSeconds(4);
 
     private final String name;
@@ -34,25 +34,25 @@ final class RuleMember {
     private final SimDisk disk;
     private final RuleManager rules;
 
-    /// What all members work with.
+    /// The storage and alert sink that all members share.
     record Work(Expressions expressions, SampleSink samples, AlertSink alerts) {}
 
-    /// Where a member lives.
-    record Place(SimLoop time, SimNetwork network, SimDisk disk, SplittableRandom chance) {}
+    /// A member's simulated environment.
+    record Place(SimLoop time, SimNetwork network, SimDisk disk, SplittableRandom random) {}
 
     RuleMember(String name, Place place, Work work, List<RuleGroupSpec> groups) {
         this.name = name;
         this.network = place.network();
         this.disk = place.disk();
-        SplittableRandom chance = place.chance();
-        this.loop = new Skewed(place.time(), Duration.ofMillis(chance.nextLong(-20, 20)));
+        SplittableRandom random = place.random();
+        this.loop = new Skewed(place.time(), Duration.ofMillis(random.nextLong(-20, 20)));
         SimNetwork.Port links = network.plug(name, loop);
         var mesh = new Mesh(links, disk, MeshTiming.defaults(), new PrometheusRegistry());
         var opened =
                 RuleManager.open(
                         new RuleManager.Surroundings(
                                 loop,
-                                task -> loop.after(Conditions.pace(chance), task),
+                                task -> loop.after(Conditions.pace(random), task),
                                 mesh,
                                 work.expressions(),
                                 work.samples(),
@@ -76,7 +76,7 @@ final class RuleMember {
                 RuleSettings.Operation.DEFAULT);
     }
 
-    /// Groups fall to members by a hash of both.
+    /// Ranks members by a hash of member and group.
     private record ByHash(Links links) implements GroupOwnership {
         @Override
         public String self() {

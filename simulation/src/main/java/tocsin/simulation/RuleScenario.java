@@ -26,16 +26,15 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Members evaluate rules for one storage while everything breaks; beside them one engine that
-/// nothing happens to evaluates the same. In the end both have written the same: no slot is
-/// missing, no `for` began anew, nothing has two results.
+/// Members evaluate rules over a shared storage under faults, beside an undisturbed engine. Both
+/// must write the same samples: no missed evaluation, reset timer or conflicting result.
 public final class RuleScenario {
     private static final int GROUPS = 8;
     private static final int ROUNDS = 60;
     private static final Duration AT_FIRST = Duration.ofMinutes(2);
     private static final Duration AT_LAST = Duration.ofMinutes(4);
 
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final Trouble trouble;
     private final SimLoop loop = new SimLoop();
     private final SimNetwork network;
@@ -44,42 +43,42 @@ public final class RuleScenario {
     private final Map<String, RuleMember> live = new HashMap<>();
     private final Written written = new Written(loop);
     private final Written wanted = new Written(loop);
-    private final Set<Episode> told = new HashSet<>();
-    private final Set<Episode> toTell = new HashSet<>();
+    private final Set<Episode> sentFirings = new HashSet<>();
+    private final Set<Episode> expectedFirings = new HashSet<>();
     private final Conditions conditions;
     private final RuleManager undisturbed;
     private int edition;
 
-    /// What happens to members.
+    /// The faults to inject.
     public enum Trouble {
-        /// They come, are given groups, and rule files change.
+        /// Members join, groups move and rule files change.
         PLANNED,
-        /// One at a time dies and comes back.
+        /// One member at a time crashes and restarts.
         CRASHES,
-        /// All of that, and links break, packets are lost, members stand still.
+        /// All of the above, plus partitions, packet loss and process pauses.
         ANYTHING
     }
 
-    /// What became of a run.
+    /// The outcome of a run.
     ///
-    /// @param latest how long after its time the last result of a slot was written, at the worst
-    /// @param problem what was broken, or null
+    /// @param latest the longest delay from an evaluation time to its written result
+    /// @param problem the violation, or null
     public record Verdict(long seed, long samples, Duration latest, @Nullable String problem) {}
 
-    /// An alert that was told to fire.
+    /// One firing of an alert.
     private record Episode(Labels labels, Instant since) {}
 
     private RuleScenario(long seed, Trouble trouble) {
-        this.chance = new SplittableRandom(seed);
+        this.random = new SplittableRandom(seed);
         this.trouble = trouble;
-        this.network = new SimNetwork(loop, chance.split());
+        this.network = new SimNetwork(loop, random.split());
         this.conditions = new Conditions(seed, loop.now().plus(AT_FIRST));
-        this.names = List.of("a", "b", "c", "d", "e").subList(0, 3 + chance.nextInt(3));
-        names.forEach(name -> disks.put(name, new SimDisk(loop, chance.split())));
+        this.names = List.of("a", "b", "c", "d", "e").subList(0, 3 + random.nextInt(3));
+        names.forEach(name -> disks.put(name, new SimDisk(loop, random.split())));
         this.undisturbed = undisturbed();
     }
 
-    /// Runs the scenario of a seed: a quarter of an hour of trouble, healing, and the check.
+    /// Runs 15 minutes of faults, heals them, and compares the results.
     public static Verdict run(long seed, Trouble trouble) {
         return new RuleScenario(seed, trouble).run(seed);
     }
@@ -91,7 +90,7 @@ public final class RuleScenario {
         loop.advance(AT_FIRST);
         for (int round = 0; round < ROUNDS; round++) {
             disturb(round);
-            loop.advance(Duration.ofMillis(chance.nextLong(5_000, 25_000)));
+            loop.advance(Duration.ofMillis(random.nextLong(5_000, 25_000)));
         }
         network.loss(0);
         network.healAll();
@@ -111,7 +110,7 @@ public final class RuleScenario {
                                 new LoneReplication(),
                                 conditions,
                                 wanted,
-                                alerts -> note(alerts, toTell),
+                                alerts -> note(alerts, expectedFirings),
                                 (text, _) -> text,
                                 GroupOwnership.ALL,
                                 new RuleMetrics(new PrometheusRegistry())),
@@ -126,7 +125,7 @@ public final class RuleScenario {
         }
     }
 
-    /// The rule files as they are now. Of half of the groups the last rule has changed.
+    /// The current rule files. Each edition changes the last rule of half of the groups.
     private List<RuleGroupSpec> groups() {
         String yaml =
                 IntStream.range(0, GROUPS)
@@ -161,8 +160,8 @@ public final class RuleScenario {
     private void start(String name) {
         SimDisk disk = disks.get(name);
         if (disk != null && !live.containsKey(name)) {
-            var place = new RuleMember.Place(loop, network, disk, chance.split());
-            var work = new RuleMember.Work(conditions, written, alerts -> note(alerts, told));
+            var place = new RuleMember.Place(loop, network, disk, random.split());
+            var work = new RuleMember.Work(conditions, written, alerts -> note(alerts, sentFirings));
             live.put(name, new RuleMember(name, place, work, groups()));
         }
     }
@@ -188,10 +187,10 @@ public final class RuleScenario {
     }
 
     private void breakSomething() {
-        switch (chance.nextInt(12)) {
+        switch (random.nextInt(12)) {
             case 0, 1 -> crash(anyone());
             case 2, 3, 4 -> names.forEach(this::start);
-            case 5 -> network.loss(chance.nextInt(3) * 0.1);
+            case 5 -> network.loss(random.nextInt(3) * 0.1);
             case 6, 7 -> isolate(anyone());
             case 8, 9 -> network.healAll();
             case 10 -> reload();
@@ -200,7 +199,7 @@ public final class RuleScenario {
     }
 
     private String anyone() {
-        return names.get(chance.nextInt(names.size()));
+        return names.get(random.nextInt(names.size()));
     }
 
     private void crash(String name) {
@@ -213,7 +212,7 @@ public final class RuleScenario {
     private void pause(String name) {
         RuleMember member = live.get(name);
         if (member != null) {
-            member.pause(Duration.ofMillis(chance.nextLong(100, 30_000)));
+            member.pause(Duration.ofMillis(random.nextLong(100, 30_000)));
         }
     }
 
@@ -233,7 +232,7 @@ public final class RuleScenario {
         live.values()
                 .forEach(member ->
                         loop.after(
-                                Duration.ofMillis(chance.nextLong(3_000)),
+                                Duration.ofMillis(random.nextLong(3_000)),
                                 () -> member.reload(groups)));
     }
 
@@ -246,10 +245,10 @@ public final class RuleScenario {
         if (difference != null) {
             return difference;
         }
-        return told.stream()
-                .filter(each -> !toTell.contains(each))
+        return sentFirings.stream()
+                .filter(each -> !expectedFirings.contains(each))
                 .findFirst()
-                .map(each -> each + " was told, and did not begin then")
+                .map(each -> each + " was sent with a wrong start time")
                 .orElse(null);
     }
 }

@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A storage that all members write the results of rules to. The first value of a series and time
-/// stays; another one for the same is what must not happen.
+/// A shared storage for rule results. It keeps the first value for each series and time, and
+/// reports a different second one as a conflict.
 final class Written implements SampleSink {
-    /// What a rule writes that is edited while others run on; nobody compares it.
+    /// The metric of the rule that reloads edit. It is not compared.
     static final String EDITED = "edited";
 
     private static final String LAPSED = "missing \\{__name__=\"ALERTS.*: stale";
@@ -59,8 +59,8 @@ final class Written implements SampleSink {
                             .formatted(
                                     sample.labels(),
                                     Instant.ofEpochMilli(sample.timestampMillis()),
-                                    word(before),
-                                    word(sample.value()));
+                                    text(before),
+                                    text(sample.value()));
         }
     }
 
@@ -68,11 +68,11 @@ final class Written implements SampleSink {
         return Double.doubleToRawLongBits(a) == Double.doubleToRawLongBits(b);
     }
 
-    private static String word(double value) {
+    private static String text(double value) {
         return StaleMarker.is(value) ? "stale" : String.valueOf(value);
     }
 
-    /// How long after its time a sample was there, at the worst.
+    /// The longest delay between a sample's timestamp and its write.
     Duration latest() {
         return latest;
     }
@@ -82,15 +82,13 @@ final class Written implements SampleSink {
         return conflict;
     }
 
-    /// How many samples there are.
     long size() {
         return series.values().stream().mapToLong(Map::size).sum();
     }
 
-    /// The first difference to another storage in a stretch of time; null for none.
+    /// The first difference from another storage in a time range, or null.
     ///
-    /// @param deaths whether members died: who does so in the middle of an evaluation may leave the
-    ///   series of an alert without its end, so that it lapses after some minutes
+    /// @param deaths whether members crashed, which can lose the stale marker of an alert series
     @Nullable String difference(Written other, Instant from, Instant to, boolean deaths) {
         var differences = new TreeMap<Long, String>();
         compare(other, from, to, "missing", differences);
@@ -102,7 +100,8 @@ final class Written implements SampleSink {
                 : differences.size() + " times, first " + differences.firstEntry().getValue();
     }
 
-    /// Whether all that differs at a time are series that end which had ended: nobody sees it.
+    /// Whether the only differences at a time are redundant stale markers, which queries cannot
+    /// see.
     private boolean endsAgain(Written wanted, long at) {
         var all = new HashSet<>(series.keySet());
         all.addAll(wanted.series.keySet());
@@ -128,7 +127,7 @@ final class Written implements SampleSink {
     }
 
     private void compare(
-            Written other, Instant from, Instant to, String word, Map<Long, String> into) {
+            Written other, Instant from, Instant to, String text, Map<Long, String> into) {
         series.forEach((labels, samples) -> {
             Map<Long, Double> theirs = other.series.getOrDefault(labels, new TreeMap<>());
             samples.subMap(from.toEpochMilli(), to.toEpochMilli())
@@ -139,10 +138,10 @@ final class Written implements SampleSink {
                                     at,
                                     "%s %s at %s: %s"
                                             .formatted(
-                                                    got == null ? word : "another value",
+                                                    got == null ? text : "another value",
                                                     labels,
                                                     Instant.ofEpochMilli(at),
-                                                    word(value)));
+                                                    text(value)));
                         }
                     });
         });

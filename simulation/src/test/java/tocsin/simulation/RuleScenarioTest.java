@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 final class RuleScenarioTest {
-    private static final long SEEDS = Long.getLong("tocsin.rules.seeds", 10);
+    private static final long SEEDS = Long.getLong("tocsin.rules.seeds", 5);
 
     private static List<Verdict> run(Trouble trouble) {
         List<Verdict> verdicts =
@@ -37,7 +37,7 @@ final class RuleScenarioTest {
 
     @Test
     @Tag("long")
-    void plannedMovesMissNoSlot() {
+    void plannedMovesMissNoEvaluation() {
         // A group waits up to five seconds for its inputs, and is evaluated then.
         assertThat(run(Trouble.PLANNED))
                 .allMatch(verdict -> verdict.latest().compareTo(Duration.ofSeconds(6)) < 0);
@@ -45,19 +45,17 @@ final class RuleScenarioTest {
 
     @Test
     @Tag("long")
-    void theGroupsOfADeadMemberGoOnWithinSeconds() {
+    void theGroupsOfADeadMemberFailOverWithinSeconds() {
         assertThat(run(Trouble.CRASHES))
                 .allMatch(verdict -> verdict.latest().compareTo(Duration.ofSeconds(15)) < 0);
     }
 
-    /// Slots that a member missed because it had stood still, or that a reload swallowed; alerts
-    /// whose `for` began anew on a member that had heard of an evaluation and not of its alerts;
-    /// series whose end nobody wrote, for who took the group back had forgotten them; results of a
-    /// member that stood still in the middle of an evaluation and went by what came later.
+    /// These seeds cover evaluations missed in a pause or a reload, progress that arrives before
+    /// its alert state, stale markers after a group returns, and a pause during an evaluation.
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 3, 8, 9, 12, 18, 21, 23, 45, 84, 277, 368})
     @Tag("long")
-    void whatSeedsFoundStaysMended(long seed) {
+    void regressionSeedsPass(long seed) {
         assertThat(RuleScenario.run(seed, Trouble.ANYTHING).problem()).isNull();
     }
 

@@ -15,11 +15,11 @@ import java.util.Objects;
 
 /// The samples of one series in growing arrays, ascending in time.
 final class Column implements Series {
-    private static final int FIRST_ROOM = 16;
+    private static final int INITIAL_CAPACITY = 16;
 
     private final Labels labels;
-    private long[] times = new long[FIRST_ROOM];
-    private double[] values = new double[FIRST_ROOM];
+    private long[] times = new long[INITIAL_CAPACITY];
+    private double[] values = new double[INITIAL_CAPACITY];
     private @Nullable FloatHistogram @Nullable [] histograms;
     private int from;
     private int to;
@@ -86,15 +86,15 @@ final class Column implements Series {
         to = size;
     }
 
-    /// A histogram as a storage gives it back: with what is known of resets by the one before.
+    /// Sets the counter reset hint from the previous sample, as a storage would.
     private static FloatHistogram hinted(FloatHistogram histogram, @Nullable FloatHistogram past) {
         if (histogram.counterResetHint() == CounterResetHint.GAUGE
                 || StaleMarker.is(histogram.sum())) {
             return histogram;
         }
-        boolean told = histogram.counterResetHint() == CounterResetHint.COUNTER_RESET;
-        CounterResetHint hint = told ? CounterResetHint.COUNTER_RESET : CounterResetHint.UNKNOWN;
-        if (!told && past != null && past.counterResetHint() != CounterResetHint.GAUGE) {
+        boolean explicitReset = histogram.counterResetHint() == CounterResetHint.COUNTER_RESET;
+        CounterResetHint hint = explicitReset ? CounterResetHint.COUNTER_RESET : CounterResetHint.UNKNOWN;
+        if (!explicitReset && past != null && past.counterResetHint() != CounterResetHint.GAUGE) {
             boolean sameLayout =
                     past.schema() == histogram.schema()
                             && past.zeroThreshold() == histogram.zeroThreshold();
@@ -104,7 +104,7 @@ final class Column implements Series {
         return Histograms.hinted(histogram, hint);
     }
 
-    /// Forgets what is older than `millis`.
+    /// Drops samples older than `millis`.
     void dropBefore(long millis) {
         from = firstAfter(millis - 1);
         if (isEmpty()) {
@@ -118,7 +118,9 @@ final class Column implements Series {
         return found >= 0 ? found + 1 : -found - 1;
     }
 
-    @Override
+    @Override public boolean mayHold(long fromExclusive, long toInclusive) { return lastTime() > fromExclusive && times[from] <= toInclusive; }
+
+@Override
     public void read(long fromExclusive, long toInclusive, SampleBuffer into) {
         for (int i = firstAfter(fromExclusive); i < to && times[i] <= toInclusive; i++) {
             copy(i, into);

@@ -15,8 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Series in memory, as source and as sink. Samples of a series come in order of time. Confined to
-/// one thread.
+/// An in-memory source and sink. Each series accepts samples in time order. Confined to one thread.
 public final class MemorySeries implements SeriesSource, SampleSink {
     private final Map<Labels, Column> all = new HashMap<>();
     private final Map<String, List<Column>> byName = new HashMap<>();
@@ -57,7 +56,7 @@ public final class MemorySeries implements SeriesSource, SampleSink {
         allBirths++;
     }
 
-    /// Forgets samples older than `millis`, and series that have no others.
+    /// Drops samples older than `millis`, and series that become empty.
     public void dropBefore(long millis) {
         all.values()
                 .removeIf(column -> {
@@ -78,16 +77,16 @@ public final class MemorySeries implements SeriesSource, SampleSink {
 
     @Override
     public Selector prepare(List<Matcher> matchers) {
-        return new Standing(matchers);
+        return new CachedSelector(matchers);
     }
 
-    private final class Standing implements Selector {
+    private final class CachedSelector implements Selector {
         private final List<Matcher> matchers;
         private final @Nullable String name;
         private long seen = -1;
         private Selection selection = Selection.EMPTY;
 
-        private Standing(List<Matcher> matchers) {
+        private CachedSelector(List<Matcher> matchers) {
             this.matchers = matchers;
             this.name =
                     matchers.stream()

@@ -14,16 +14,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-/// History, with what rules write in a replay laid over it: series of names that are written anew
-/// are taken from the replay only, whatever history holds of them.
+/// Stored samples overlaid with the results of a replay. Metrics that the replay writes are read
+/// only from the replay.
 public final class Overlay implements SeriesSource {
     private final SeriesSource history;
     private final SeriesSource replayed;
     private final Set<String> names;
 
-    /// An overlay.
+    /// Creates an overlay.
     ///
-    /// @param names of the metrics that are written anew
+    /// @param names the metrics that the replay writes
     public Overlay(SeriesSource history, SeriesSource replayed, Set<String> names) {
         this.history = history;
         this.replayed = replayed;
@@ -34,8 +34,8 @@ public final class Overlay implements SeriesSource {
     public Selector prepare(List<Matcher> matchers) {
         for (Matcher matcher : matchers) {
             if (matcher.name().equals(Labels.METRIC_NAME) && matcher.type() == MatchType.EQUAL) {
-                boolean anew = names.contains(matcher.value());
-                return (anew ? replayed : history).prepare(matchers);
+                boolean fromReplay = names.contains(matcher.value());
+                return (fromReplay ? replayed : history).prepare(matchers);
             }
         }
         return new Both(history.prepare(matchers), replayed.prepare(matchers));
@@ -54,15 +54,15 @@ public final class Overlay implements SeriesSource {
         }
 
         @Override
-        @SuppressWarnings("ReferenceEquality") // A source gives the same selection while it holds.
+        @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
         public Selection select(long fromExclusive, long toInclusive, Patience patience)
                 throws SourceException {
             Selection old = below.select(fromExclusive, toInclusive, patience);
-            Selection anew = above.select(fromExclusive, toInclusive, patience);
-            if (old == lastBelow && anew == lastAbove) {
+            Selection fromReplay = above.select(fromExclusive, toInclusive, patience);
+            if (old == lastBelow && fromReplay == lastAbove) {
                 return last;
             }
-            var series = new ArrayList<Series>(anew.series());
+            var series = new ArrayList<Series>(fromReplay.series());
             for (Series each : old.series()) {
                 if (!names.contains(each.labels().get(Labels.METRIC_NAME))) {
                     series.add(each);
@@ -70,7 +70,7 @@ public final class Overlay implements SeriesSource {
             }
             series.sort(Comparator.comparing(Series::labels));
             lastBelow = old;
-            lastAbove = anew;
+            lastAbove = fromReplay;
             last = new Selection(List.copyOf(series), old.warnings());
             return last;
         }

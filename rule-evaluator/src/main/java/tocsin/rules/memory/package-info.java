@@ -1,5 +1,4 @@
-/// Series in memory: where unit tests of rules and replays keep what they load and what rules
-/// write.
+/// In-memory series for rule unit tests and replays.
 @NullMarked
 package tocsin.rules.memory;
 

@@ -30,7 +30,7 @@ public final class EmbeddedStoreExpressions implements Expressions {
 
     private record Input(List<Matcher> matchers, long offset) {}
 
-    /// Creates expressions that an engine evaluates.
+    /// Creates expressions that an engine evaluates. Its series must implement `mayHold`.
     ///
     /// @param tolerance how long after its newest sample a series may count as late instead of gone
     public EmbeddedStoreExpressions(Engine engine, Supplier<Duration> tolerance) {

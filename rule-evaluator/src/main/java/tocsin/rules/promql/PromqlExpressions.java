@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// Rules' expressions as prepared queries of an engine.
+/// Rule expressions as prepared queries, with exactly Prometheus's semantics.
 public final class PromqlExpressions implements Expressions {
     private final Engine engine;
     private final @Nullable Sharing sharing;
@@ -82,10 +82,10 @@ public final class PromqlExpressions implements Expressions {
         return found;
     }
 
-    /// An expression.
+    /// A compiled expression.
     ///
-    /// @param prepared what is evaluated, which may take over what another rule evaluated
-    /// @param alone the same without others, to tell whether there is anything to read
+    /// @param prepared may reuse subexpressions that other rules evaluated
+    /// @param alone shares nothing, so its sample count is exact
     record Compiled(Prepared prepared, Prepared alone, List<List<Matcher>> selectors)
             implements Expression {
         @Override
@@ -110,7 +110,7 @@ public final class PromqlExpressions implements Expressions {
         Answer answerWith(long atMillis, Engine.Wishes wishes) throws EvaluationException {
             Result result = instant(prepared, atMillis, wishes);
             long read = result.stats().samplesRead();
-            // What another rule read for it is not known here.
+            // Samples read by a shared subexpression are not counted.
             boolean known = read > 0 || prepared.equals(alone);
             return new Answer(
                     samples(result.value()), known ? OptionalLong.of(read) : OptionalLong.empty());

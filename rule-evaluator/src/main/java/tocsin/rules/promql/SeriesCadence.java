@@ -89,7 +89,13 @@ final class SeriesCadence {
     /// Classifies the series at a time. All times are in milliseconds.
     void update(Series series, long at, long tolerance, long grace, SampleBuffer buffer)
             throws SourceException {
-        buffer.clear();
+        // The common case needs only the series' time range, and decodes no sample.
+if (isStreaming() && at < estimateAfter && series.mayHold(at - interval, Long.MAX_VALUE)) {
+state = State.ON_TIME;
+lastOnTime = at;
+return;
+}
+buffer.clear();
         series.last(at - tolerance, at, buffer);
         if (buffer.size() == 0 || StaleMarker.is(buffer.value(0))) {
             state = buffer.size() == 0 && state == State.LATE ? State.EXPIRED : State.GONE;

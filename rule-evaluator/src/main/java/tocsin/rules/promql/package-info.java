@@ -1,4 +1,4 @@
-/// Gives rules their expressions: PromQL, compiled once.
+/// PromQL expressions for rules, and the detection of late input series.
 @NullMarked
 package tocsin.rules.promql;
 

@@ -33,7 +33,7 @@ class PromqlExpressionsTest {
                     new EngineMetrics(new PrometheusRegistry()));
 
     @Test
-    void rulesAreGivenSamples() throws EvaluationException {
+    void expressionsReturnSamples() throws EvaluationException {
         series.append(List.of(new Sample(ON, 590_000, 1200), new Sample(OVER, 590_000, 600)));
         var expression = new PromqlExpressions(engine).compile("sum(x)");
         assertThat(expression.canonical()).isEqualTo("sum(x)");
@@ -42,7 +42,7 @@ class PromqlExpressionsTest {
     }
 
     @Test
-    void theLastSampleOfEachSeriesTellsAlsoThatItIsOver() throws EvaluationException {
+    void lastSamplesIncludeStaleMarkers() throws EvaluationException {
         series.append(
                 List.of(
                         new Sample(OLD, 1_000, 1),

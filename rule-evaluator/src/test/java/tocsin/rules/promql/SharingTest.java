@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/// What rules of a group have in common is evaluated once an instant, and changes no answer.
+/// Common subexpressions of a group are evaluated once, without changing any result.
 final class SharingTest {
     private static final int SEEDS = 8;
 
@@ -70,7 +70,7 @@ final class SharingTest {
     }
 
     @Test
-    void whatTwoRulesContainIsReadOnce() throws EvaluationException {
+    void aCommonSubexpressionIsReadOnce() throws EvaluationException {
         assertThat(
                         reads(
                                 Set.of(),
@@ -81,7 +81,7 @@ final class SharingTest {
     }
 
     @Test
-    void whatARuleWritesIsReadAgain() throws EvaluationException {
+    void recordedMetricsAreNotShared() throws EvaluationException {
         assertThat(reads(Set.of("hits_total"), "sum(hits_total) > 1", "2 * sum(hits_total)"))
                 .isEqualTo(4);
         assertThat(
@@ -93,14 +93,14 @@ final class SharingTest {
     }
 
     @Test
-    void closedRulesLetGoOfTheirSelections() throws EvaluationException {
+    void closingRulesReleasesTheirSelectors() throws EvaluationException {
         assertThat(reads(Set.of(), "sum(hits_total)", "max_over_time(sum(hits_total)[5m:])"))
                 .isPositive();
         assertThat(source.prepared).isZero();
     }
 
     @Test
-    void randomGroupsAnswerAsTheirRulesAlone() {
+    void sharingDoesNotChangeTheResultsOfRandomGroups() {
         for (int seed = 1; seed <= SEEDS; seed++) {
             var random = new Random(seed);
             var series = new RandomSeries(random, true);

@@ -10,8 +10,7 @@ import tocsin.duration.DurationText;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The configuration of the rule engine in the form that Prometheus's has, for `/status/config`:
-/// what of it there is here.
+/// Prints the rule engine's settings in Prometheus's format, for `/status/config`.
 final class RuleEngineYaml {
     private RuleEngineYaml() {}
 
@@ -43,7 +42,7 @@ final class RuleEngineYaml {
         return yaml.toString();
     }
 
-    /// What is not secret of it.
+    /// Omits secrets.
     private static void alerting(Alerting alerting, StringBuilder yaml) {
         if (alerting.alertmanagers().isEmpty()) {
             return;

@@ -33,30 +33,30 @@ public final class Forwarding implements ContainerRequestFilter {
             Set.of("query", "query_range", "query_exemplars", "series", "labels", "metadata");
     private static final int MAX_FORM = 10 * 1024 * 1024;
 
-    private static final int MOST_AT_ONCE = 64;
+    private static final int MAX_CONCURRENT = 64;
 
     private final Supplier<Optional<Target>> target;
-    private final Semaphore slots = new Semaphore(MOST_AT_ONCE);
+    private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
 
-    /// Asks a server, by `GET` too.
+    /// Sends HTTP requests with any method.
     @FunctionalInterface
-    public interface Asking {
-        /// Asks and blocks for the answer.
+    public interface Client {
+        /// Sends a request and waits for the response.
         Transport.Answer ask(String method, URI target, Map<String, String> headers, byte[] body)
                 throws IOException;
     }
 
-    /// Who answers.
+    /// The remote storage.
     ///
-    /// @param servers that have the same
-    public record Target(List<URI> servers, Duration timeout, Asking transport) {
+    /// @param servers equivalent servers, tried in order
+    public record Target(List<URI> servers, Duration timeout, Client transport) {
         /// Copies the list.
         public Target {
             servers = List.copyOf(servers);
         }
     }
 
-    /// Hands on to whom there is; to nobody while the API reads what is here.
+    /// Creates the filter. The target is empty while queries are evaluated locally.
     public Forwarding(Supplier<Optional<Target>> target) {
         this.target = target;
     }
@@ -91,7 +91,7 @@ public final class Forwarding implements ContainerRequestFilter {
         }
         if (!slots.tryAcquire()) {
             return Optional.of(
-                    error(503, "unavailable", "too many questions are handed on already"));
+                    error(503, "unavailable", "too many concurrent queries to the remote storage"));
         }
         try {
 
@@ -116,7 +116,7 @@ public final class Forwarding implements ContainerRequestFilter {
                         ? Map.of("Content-Type", "application/x-www-form-urlencoded")
                         : Map.of("Accept", "application/json");
         var failures = new StringBuilder();
-        Transport.@Nullable Answer said = null;
+        Transport.@Nullable Answer lastError = null;
         for (URI server : to.servers()) {
             try {
 
@@ -128,16 +128,16 @@ public final class Forwarding implements ContainerRequestFilter {
                                         headers,
                                         form);
                 if (answer.status() / 100 != 5 && answer.status() != 429) {
-                    return handedBack(answer);
+                    return toResponse(answer);
                 }
-                said = answer.contentType().startsWith("application/json") ? answer : said;
+                lastError = answer.contentType().startsWith("application/json") ? answer : lastError;
                 note(failures, server, "status " + answer.status());
             } catch (IOException e) {
                 note(failures, server, String.valueOf(e.getMessage()));
             }
         }
-        if (said != null) {
-            return handedBack(said);
+        if (lastError != null) {
+            return toResponse(lastError);
         }
         return error(
                 503,
@@ -145,16 +145,16 @@ public final class Forwarding implements ContainerRequestFilter {
                 "no server answered within " + to.timeout().toSeconds() + " s each: " + failures);
     }
 
-    private static Response handedBack(Transport.Answer answer) {
+    private static Response toResponse(Transport.Answer answer) {
         return Response.status(answer.status())
                 .type(answer.contentType())
                 .entity(answer.body())
                 .build();
     }
 
-    private static void note(StringBuilder failures, URI server, String why) {
+    private static void note(StringBuilder failures, URI server, String reason) {
         failures.append(failures.isEmpty() ? "" : "; ").append(Transport.shown(server));
-        failures.append(": ").append(why);
+        failures.append(": ").append(reason);
     }
 
     private static Response error(int status, String type, String message) {

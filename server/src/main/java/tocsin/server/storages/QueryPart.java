@@ -15,9 +15,9 @@ import tocsin.server.flags.Options;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// The query engines of a member: one for each source of series, within the bounds of the flags.
+/// Creates query engines with the features and limits set by flags.
 public final class QueryPart {
-    /// All queries together may hold this many times what one may.
+    /// The sample limit of all queries together, as a multiple of one query's.
     private static final long SHARE = 4;
 
     private final ParserOptions syntax;
@@ -30,7 +30,7 @@ public final class QueryPart {
         this.limits = limits;
     }
 
-    /// The language as the flags have it.
+    /// The parser features that the flags enable.
     public static ParserOptions syntax(Options.Query query) {
         Set<String> features = query.features();
         return new ParserOptions(
@@ -40,9 +40,9 @@ public final class QueryPart {
                 features.contains("promql-binop-fill-modifiers"));
     }
 
-    /// Engines within the bounds of the flags.
+    /// Reads the flags.
     ///
-    /// @param own what `tocsin.yml` says at the time
+    /// @param own the current `tocsin.yml`
     public static QueryPart of(Options options, Supplier<TocsinFile.Read> own) {
         Options.Query query = options.query();
         Set<String> features = query.features();
@@ -71,12 +71,12 @@ public final class QueryPart {
         return Engine.watched(source, settings, limits, new EngineMetrics(registry));
     }
 
-    /// What of the language is enabled.
+    /// The enabled parser features.
     public ParserOptions language() {
         return syntax;
     }
 
-    /// An expression as it is understood; IllegalArgumentException when it is not well formed.
+    /// Parses an expression, or throws [IllegalArgumentException].
     public Expr parse(String text) {
         return Parser.parse(text, syntax);
     }

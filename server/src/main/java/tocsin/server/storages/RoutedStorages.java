@@ -33,13 +33,13 @@ public final class RoutedStorages {
         }
     }
 
-    /// What rules get of a storage.
+    /// A storage's query, write and template interfaces for rules.
     public record Served(Expressions expressions, SampleSink samples, TemplateExpander templates) {}
 
-    /// Uses these from now on. A storage whose `Served` is the same object is the same for its
-    /// groups; others go on with the new one at the next update of rules.
+    /// Replaces the storages. Groups whose `Served` instance changed switch to it at the next rule
+    /// update.
     ///
-    /// @param byName each that `storages` names
+    /// @param byName an entry for every storage
     public void use(Storages storages, Map<String, Served> byName) {
         routes = new Routes(storages, Map.copyOf(byName));
     }

@@ -8,11 +8,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 
-/// Posts as an `http_config` says.
+/// A transport configured by an `http_config`.
 public final class SenderTransport implements Transport {
     private final HttpSender sender;
 
-    /// Posts by this sender.
+    /// Wraps a sender.
     public SenderTransport(HttpSender sender) {
         this.sender = sender;
     }
@@ -23,7 +23,7 @@ public final class SenderTransport implements Transport {
         return ask(new HttpSender.Request("POST", target, body, headers, timeout));
     }
 
-    /// Asks whatever is asked.
+    /// Sends a request with any method.
     public Answer ask(HttpSender.Request request) throws IOException {
         try {
             HttpSender.Whole whole = sender.whole(request);

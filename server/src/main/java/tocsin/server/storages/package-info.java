@@ -1,4 +1,4 @@
-/// Storages elsewhere, as the configuration names them, joined to rules and to the API.
+/// Connects the configured remote storages to rules and the API.
 @NullMarked
 package tocsin.server.storages;
 

@@ -32,8 +32,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// The way of rules' alerts to Alertmanagers elsewhere. It stops after the rules do, so that what
-/// their last evaluations told is still sent.
+/// Sends the alerts of rules to external Alertmanagers. It stops after the rules, so that their
+/// last alerts are still sent.
 public final class AlertmanagersPart {
     private static final Logger LOG = LoggerFactory.getLogger(AlertmanagersPart.class);
     private static final int LOOP_LIMIT = 10_000;
@@ -50,9 +50,9 @@ public final class AlertmanagersPart {
         this.alertmanagers = alertmanagers;
     }
 
-    /// A part that sends to those that the configuration names.
+    /// Starts sending to the configured Alertmanagers.
     ///
-    /// @throws StartException when one cannot be spoken to as configured
+    /// @throws StartException if an HTTP client configuration is invalid
     public static AlertmanagersPart open(
             Options options, TocsinFile.Read own, Lifecycle lifecycle, PrometheusRegistry registry)
             throws StartException {
@@ -87,14 +87,14 @@ public final class AlertmanagersPart {
             alertmanagers.stop().get(DRAIN.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException _) {
             LOG.atWarn()
-                    .addKeyValue("patience", DRAIN)
-                    .log("Alerts of rules that wait for Alertmanagers are left unsent");
+                    .addKeyValue("timeout", DRAIN)
+                    .log("Timed out sending queued alerts to Alertmanagers at shutdown");
         }
     }
 
-    /// Sends to those of this configuration from now on.
+    /// Applies a new configuration.
     ///
-    /// @throws StartException when one cannot be spoken to as configured: nothing has changed
+    /// @throws StartException if an HTTP client configuration is invalid; nothing is changed
     public void use(TocsinFile.Read own) throws StartException {
         Alerting alerting = own.outgoing().alerting();
         var ready = new ArrayList<Alertmanagers.Ready>();
@@ -133,23 +133,23 @@ public final class AlertmanagersPart {
                 .toList();
     }
 
-    /// What finds no room is sent again after the resend delay.
+    /// Alerts that the queue rejects are sent again after the resend delay.
     void send(List<Alert> alerts) {
         try {
             alertmanagers.send(alerts, external);
         } catch (RejectedExecutionException e) {
             LOG.atWarn()
                     .addKeyValue("alerts", alerts.size())
-                    .log("Too much waits for Alertmanagers; alerts wait for the next resend");
+                    .log("Alertmanager queue is full; alerts will be sent after the resend delay");
         }
     }
 
-    /// Which Alertmanagers there are.
+    /// The discovered Alertmanagers.
     public Alertmanagers.View view() throws InterruptedException {
         try {
             return alertmanagers.view().get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("nobody knows the Alertmanagers", e);
+            throw new IllegalStateException("listing Alertmanagers failed", e);
         }
     }
 }

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 
-/// Where the alerts of rules go: to the pipeline in this process, unless that is not wanted, and to
-/// Alertmanagers elsewhere.
+/// Sends the alerts of rules to external Alertmanagers and, unless disabled, to the local pipeline.
 public record AlertsOfRules(PipelinePart pipeline, AlertmanagersPart elsewhere)
         implements AlertSink {
     private static final Logger LOG = LoggerFactory.getLogger(AlertsOfRules.class);
@@ -24,18 +23,18 @@ public record AlertsOfRules(PipelinePart pipeline, AlertmanagersPart elsewhere)
         }
     }
 
-    /// What does not get through is sent again after the resend delay.
+    /// Alerts that the pipeline rejects are sent again after the resend delay.
     private void hand(List<Alert> alerts) {
         try {
             pipeline.loop().execute(() -> put(alerts));
         } catch (RejectedExecutionException e) {
             LOG.atWarn()
                     .addKeyValue("alerts", alerts.size())
-                    .log("The pipeline is full; alerts of rules wait for the next resend");
+                    .log("Alert pipeline is full; rule alerts will be sent after the resend delay");
         }
     }
 
-    /// On the pipeline's loop, which nothing may wait on: a failure is told when it comes.
+    /// Runs on the pipeline's loop, which must not block, so failures are logged asynchronously.
     private void put(List<Alert> alerts) {
         CompletableFuture<Integer> _ =
                 pipeline.telemetry()
@@ -43,7 +42,7 @@ public record AlertsOfRules(PipelinePart pipeline, AlertmanagersPart elsewhere)
                         .exceptionally(failure -> {
                             LOG.atWarn()
                                     .addKeyValue("err", failure)
-                                    .log("Alerts of rules are not durable");
+                                    .log("Persisting rule alerts failed");
                             return 0;
                         });
     }

@@ -30,7 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// The rules on their loop: they read the store, and hand on what fires.
+/// Wires the rule manager and its event loop.
 public final class RulesPart {
     private static final Logger LOG = LoggerFactory.getLogger(RulesPart.class);
     private static final int LOOP_LIMIT = 100_000;
@@ -46,7 +46,7 @@ public final class RulesPart {
         this.externalUrl = externalUrl;
     }
 
-    /// What rules are joined to.
+    /// The components that rules use.
     public record Joined(
             RoutedStorages storages, MeshPart mesh, AlertSink alerts, SampleCoverage coverage) {
         /// For a store that has all samples.
@@ -55,7 +55,7 @@ public final class RulesPart {
         }
     }
 
-    /// A part without rules; [#use(ConfigPart.Loaded)] starts them.
+    /// Opens the manager without rules; [#use(ConfigPart.Loaded)] starts them.
     public static RulesPart open(
             Joined with,
             TocsinFile.Read own,
@@ -98,7 +98,7 @@ public final class RulesPart {
         }
     }
 
-    /// What the configuration says for all rules.
+    /// The global rule settings from `tocsin.yml`.
     static RuleSettings settings(TocsinFile.Read own, String externalUrl) {
         TocsinFile.Evaluation evaluation = own.evaluation();
         return new RuleSettings(
@@ -110,7 +110,7 @@ public final class RulesPart {
                 evaluation.operation());
     }
 
-    /// Groups belong to members by rendezvous.
+    /// Ranks members by rendezvous hash.
     private record ByRank(ClusterView cluster) implements GroupOwnership {
         @Override
         public String self() {
@@ -128,16 +128,16 @@ public final class RulesPart {
         }
     }
 
-    /// Runs these groups from now on, and as the file says.
+    /// Applies the loaded rule groups and settings.
     public void use(ConfigPart.Loaded loaded) {
         storages.rulesLoaded(loaded.rules());
         rules.routingLoaded(loaded.hash());
         rules.update(loaded.rules(), settings(loaded.own(), externalUrl)).join();
     }
 
-    /// Groups that read one another, each circle by their keys.
+    /// The keys of the groups in each dependency cycle.
     public List<List<String>> cycles() throws InterruptedException {
-        return answered(rules.cycles());
+        return await(rules.cycles());
     }
 
     /// The configuration and sample coverage of each live member.
@@ -145,16 +145,16 @@ public final class RulesPart {
         return rules.members().join();
     }
 
-    /// All groups as they are now.
+    /// The current state of all groups.
     public List<RuleGroupView> groups() throws InterruptedException {
-        return answered(rules.groups());
+        return await(rules.groups());
     }
 
-    private static <T> T answered(CompletableFuture<T> question) throws InterruptedException {
+    private static <T> T await(CompletableFuture<T> future) throws InterruptedException {
         try {
-            return question.get();
+            return future.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("the rules do not answer", e);
+            throw new IllegalStateException("reading rule state failed", e);
         }
     }
 }

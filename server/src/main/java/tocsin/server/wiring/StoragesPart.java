@@ -54,8 +54,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The local storage and those elsewhere, as `tocsin.yml` names them: who evaluates, where results
-/// go, and what the API reads. A reload opens what is new, and leaves alone what is the same.
+/// Opens the storages in `tocsin.yml` and routes rules and API queries to them. A reload reopens
+/// only those that changed.
 public final class StoragesPart {
     private static final Logger LOG = LoggerFactory.getLogger(StoragesPart.class);
     private static final Network.Limits LIMITS =
@@ -72,21 +72,20 @@ public final class StoragesPart {
     private final RoutedStorages rules = new RoutedStorages();
     private final Served local;
 
-    /// Held by whoever loads.
+    /// Serialises reloads.
     private final ReentrantLock loading = new ReentrantLock();
 
     private final Map<String, Open> open = new LinkedHashMap<>();
     private volatile SeriesSource source;
     private volatile Optional<Forwarding.Target> forwarding = Optional.empty();
 
-    /// One that is open.
     private record Open(Storage as, Side side, Served served) {}
 
-    /// The side of a storage that answers.
+    /// The read side of a storage.
     ///
-    /// @param served what rules get, once it is known where their results go
-    /// @param source of series, where they are evaluated here
-    /// @param target who evaluates, where that is elsewhere
+    /// @param served builds the interfaces for rules, given their sink
+    /// @param source present if queries are evaluated locally
+    /// @param target present if they are evaluated remotely
     private record Side(
             Function<SampleSink, Served> served,
             Optional<SeriesSource> source,
@@ -117,7 +116,7 @@ public final class StoragesPart {
         this.local = embedded(engine.over(store.store()));
     }
 
-    /// The series of whichever storage the API reads now.
+    /// Delegates to the storage that the API currently reads.
     private final class ReadByApi implements SeriesSource {
         @Override
         public Selector prepare(List<Matcher> matchers) {
@@ -139,8 +138,8 @@ public final class StoragesPart {
 
     /// Opens all storages.
     ///
-    /// @param own what `tocsin.yml` says at the time
-    /// @throws StartException when one cannot be used
+    /// @param own the current `tocsin.yml`
+    /// @throws StartException if one cannot be opened
     public static StoragesPart open(
             Options options,
             Supplier<TocsinFile.Read> own,
@@ -169,9 +168,9 @@ public final class StoragesPart {
                 InstantSource.system());
     }
 
-    /// Uses these from now on.
+    /// Applies a new configuration.
     ///
-    /// @throws StartException when one cannot be used: nothing has changed
+    /// @throws StartException if a storage cannot be opened; nothing is changed
     public void use(Storages storages) throws StartException {
         loading.lock();
         try {
@@ -206,7 +205,8 @@ public final class StoragesPart {
         forwarding = asked.flatMap(Side::target);
     }
 
-    /// Rules have slots and memory of their own, so that no query of a user keeps one waiting.
+    /// Rules have their own concurrency and memory limits, so that ad-hoc queries cannot delay
+    /// them.
     private Served served(Engine apart, SampleSink sink) {
         return new Served(new PromqlExpressions(apart), sink, templates(apart));
     }
@@ -298,32 +298,32 @@ public final class StoragesPart {
                 Optional.of(target));
     }
 
-    /// What rules are joined to.
+    /// The components that rules use.
     public RoutedStorages rules() {
         return rules;
     }
 
-    /// The language of all queries.
+    /// The query settings.
     public QueryPart queries() {
         return queries;
     }
 
-    /// What evaluates for the API and for pages.
+    /// The engine for the API and the web UI.
     public Engine engine() {
         return engine;
     }
 
-    /// The series of the API.
+    /// The series that the API reads.
     public SeriesSource source() {
         return engine.source();
     }
 
-    /// Hands the API's questions on while another server answers them.
+    /// Proxies API requests while the API reads a query storage.
     public Forwarding forwarding() {
         return new Forwarding(() -> forwarding);
     }
 
-    /// What people type into pages.
+    /// Runs the web UI's queries.
     public tocsin.server.ui.graph.Queries typed() {
         return new TypedQueries(engine);
     }

@@ -27,7 +27,7 @@ final class QueryPartTest {
     }
 
     @Test
-    void theLanguageIsThatOfTheFlags() {
+    void flagsEnableParserFeatures() {
         assertThat(syntax()).isEqualTo(ParserOptions.SERVER);
         assertThatThrownBy(() -> Parser.parse("limitk(2, up)", syntax("classic-mode")))
                 .isInstanceOf(ParseException.class)

@@ -22,13 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Reads what a server answers to a request with one query, in either form.
+/// Decodes the remote-read response to one query, as samples or chunks.
 final class ReadAnswer {
     private static final String FRAMES = "application/x-streamed-protobuf";
     private static final int LARGEST_FRAME = 50 << 20;
     private static final int LARGEST_UNPACKED = 512 << 20;
 
-    /// What a series, and a sample that was decoded, are worth in samples read.
+    /// The cost of a series and of a decoded sample, in units of samples read.
     private static final long SERIES = 200;
 
     private static final long DECODED = 5;
@@ -43,9 +43,9 @@ final class ReadAnswer {
         this.patience = patience;
     }
 
-    /// The series of an answer, sorted by labels.
+    /// The series of a response, sorted by labels.
     ///
-    /// @throws CorruptDataException when it is none, or larger than it may be
+    /// @throws CorruptDataException if it is malformed or too large
     static List<Series> read(String contentType, byte[] body, long mostSamples, Patience patience)
             throws CorruptDataException {
         var answer = new ReadAnswer(mostSamples, patience);
@@ -64,13 +64,13 @@ final class ReadAnswer {
             var snappy = new SnappyJavaDecompressor();
             int length = snappy.getUncompressedLength(packed, 0);
             if (length < 0 || length > LARGEST_UNPACKED) {
-                throw new CorruptDataException("an answer that claims " + length + " bytes");
+                throw new CorruptDataException("invalid uncompressed response size: " + length + " bytes");
             }
             byte[] message = new byte[length];
             int got = snappy.decompress(packed, 0, packed.length, message, 0, length);
             return got == length ? message : Arrays.copyOf(message, got);
         } catch (MalformedInputException | IndexOutOfBoundsException e) {
-            throw new CorruptDataException("an answer that is not compressed by snappy", e);
+            throw new CorruptDataException("response is not Snappy-compressed", e);
         }
     }
 
@@ -155,7 +155,7 @@ final class ReadAnswer {
             int at = in.position() + 4;
             if (length < 0 || length > LARGEST_FRAME || length > body.length - at) {
                 throw in.wrong(
-                        "a frame of "
+                        "invalid frame size: "
                                 + length
                                 + " bytes where "
                                 + (body.length - at)
@@ -244,7 +244,7 @@ final class ReadAnswer {
         patience.spend(SERIES + DECODED * more.size());
         samples += more.size();
         if (samples > mostSamples) {
-            throw new CorruptDataException("an answer of more than " + mostSamples + " samples");
+            throw new CorruptDataException("response has more than " + mostSamples + " samples");
         }
         SampleBuffer before = found.get(labels);
         if (before == null) {

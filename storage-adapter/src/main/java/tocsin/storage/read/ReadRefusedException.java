@@ -1,10 +1,10 @@
 package tocsin.storage.read;
 
-/// A request of remote read that is not answered, for a reason that lies with the asker.
+/// A remote-read request was rejected because of a client error.
 public final class ReadRefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /// Why, for whoever asked.
+    /// Creates an exception with a message for the client.
     public ReadRefusedException(String message) {
         super(message);
     }

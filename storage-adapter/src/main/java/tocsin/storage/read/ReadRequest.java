@@ -11,11 +11,11 @@ import java.util.List;
 
 /// A `prometheus.ReadRequest`.
 ///
-/// @param accepted the forms of answers that the asker can read, the best first
+/// @param accepted the response types that the client supports, in order of preference
 record ReadRequest(List<Query> queries, List<Integer> accepted) {
     static final int SAMPLES = 0;
     static final int CHUNKS = 1;
-    private static final int MOST_QUERIES = 1_000;
+    private static final int MAX_QUERIES = 1_000;
 
     /// Copies the lists.
     ReadRequest {
@@ -23,12 +23,9 @@ record ReadRequest(List<Query> queries, List<Integer> accepted) {
         accepted = List.copyOf(accepted);
     }
 
-    /// One selection.
-    ///
-    /// @param from the first time that counts
-    /// @param to the last time that counts
+    /// One query. Both ends of its time range are inclusive.
     record Query(long from, long to, List<Matcher> matchers) {
-        /// Copies the matchers; leaves room before the first time.
+        /// Copies the matchers, and keeps `from - 1` from overflowing.
         Query {
             from = Math.max(from, Long.MIN_VALUE + 1);
             matchers = List.copyOf(matchers);
@@ -68,9 +65,9 @@ record ReadRequest(List<Query> queries, List<Integer> accepted) {
         };
     }
 
-    /// Reads a message.
+    /// Decodes a request.
     ///
-    /// @throws CorruptDataException when it is none, or a matcher of it cannot be one
+    /// @throws CorruptDataException if the message or a matcher is invalid
     static ReadRequest read(byte[] message) throws CorruptDataException {
         var in = new ProtoIn(message);
         var queries = new ArrayList<Query>();
@@ -81,8 +78,8 @@ record ReadRequest(List<Query> queries, List<Integer> accepted) {
                 case 2 -> accepted(in, accepted);
                 default -> in.skip();
             }
-            if (queries.size() > MOST_QUERIES) {
-                throw in.wrong("more than " + MOST_QUERIES + " queries");
+            if (queries.size() > MAX_QUERIES) {
+                throw in.wrong("more than " + MAX_QUERIES + " queries");
             }
         }
         return new ReadRequest(queries, accepted);

@@ -22,26 +22,25 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/// Lets other servers read this store: as samples, or as chunks that are passed on without being
-/// decoded. External labels are the installation's, so a selection by them selects everything, and
-/// every answer bears them.
+/// Serves remote read, as samples or as undecoded chunks. Matchers on external labels match every
+/// series, and responses include those labels.
 public final class RemoteReadServer {
     private final SeriesSource source;
     private final Supplier<Labels> external;
     private final Limits limits;
     private final Semaphore gate;
 
-    /// How much is read at once.
+    /// Remote-read limits.
     ///
-    /// @param samples of one answer, at most
-    /// @param concurrent requests; more wait
-    /// @param frameBytes from which on a frame of chunks ends
+    /// @param samples the maximum in one response
+    /// @param concurrent the number of requests served at once; others wait
+    /// @param frameBytes the size at which a chunk frame is ended
     public record Limits(long samples, int concurrent, int frameBytes) {
-        /// Upstream's.
+        /// Prometheus's defaults.
         public static final Limits DEFAULT = new Limits(50_000_000, 10, 1 << 20);
     }
 
-    /// What to answer.
+    /// A response.
     public sealed interface Answer {
         /// A `prometheus.ReadResponse`, to be compressed.
         record Samples(byte[] message) implements Answer {
@@ -56,7 +55,7 @@ public final class RemoteReadServer {
             }
         }
 
-        /// Frames of `prometheus.ChunkedReadResponse`, made as they are written.
+        /// Frames of `prometheus.ChunkedReadResponse`, generated while streaming.
         record Chunks(RemoteReadServer server, ReadRequest request) implements Answer {
             @Override
             public boolean isChunked() {
@@ -76,9 +75,9 @@ public final class RemoteReadServer {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /// Reads from a source.
+    /// Serves a source.
     ///
-    /// @param external the labels in force
+    /// @param external the current external labels
     public RemoteReadServer(SeriesSource source, Supplier<Labels> external, Limits limits) {
         this.source = source;
         this.external = external;
@@ -86,11 +85,11 @@ public final class RemoteReadServer {
         this.gate = new Semaphore(limits.concurrent(), true);
     }
 
-    /// Answers a request, already decompressed.
+    /// Serves a decompressed request.
     ///
-    /// @throws CorruptDataException when it is none
-    /// @throws ReadRefusedException when it asks for what cannot be had
-    /// @throws SourceException when the store fails
+    /// @throws CorruptDataException if it is malformed
+    /// @throws ReadRefusedException if it is unsupported or exceeds a limit
+    /// @throws SourceException if the store fails
     public Answer read(byte[] message)
             throws CorruptDataException,
                     ReadRefusedException,
@@ -125,23 +124,24 @@ public final class RemoteReadServer {
                         + "; supported: map[SAMPLES:{} STREAMED_XOR_CHUNKS:{}]");
     }
 
-    /// Takes a series that was selected.
-    private interface Taker {
+    /// Consumes a selected series.
+    private interface SeriesConsumer {
         void take(Series series) throws SourceException, ReadRefusedException, IOException;
     }
 
-    private void each(Query query, Taker taker)
+    private void each(Query query, SeriesConsumer consumer)
             throws SourceException, ReadRefusedException, IOException {
         List<Matcher> matchers = query.matchers().stream().map(this::own).toList();
         long after = query.from() == Long.MIN_VALUE ? query.from() : query.from() - 1;
         try (var selector = source.prepare(matchers)) {
             for (Series series : selector.select(after, query.to()).series()) {
-                taker.take(series);
+                consumer.take(series);
             }
         }
     }
 
-    /// No sample here bears the external labels, so what asks for them asks for none.
+    /// Stored series lack the external labels, so a matcher on one becomes a matcher on its
+    /// absence.
     private Matcher own(Matcher matcher) {
         boolean isExternal =
                 matcher.type() == MatchType.EQUAL
@@ -224,7 +224,7 @@ public final class RemoteReadServer {
     private void addFrames(Query query, int index, Series series, OutputStream into)
             throws IOException {
         if (!(series instanceof ChunkedSeries chunked)) {
-            throw new IOException("series " + series.labels() + " has no chunks to pass on");
+            throw new IOException("series " + series.labels() + " cannot be read as chunks");
         }
         var waiting = new ArrayList<Chunk>();
         long bytes = 0;

@@ -21,12 +21,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Series that another server keeps, read by remote read and evaluated here. The next server is
-/// asked when one is away or in trouble; one that says that the request is wrong is believed. A
-/// failure is never an empty answer.
+/// Fetches series by remote read. Connection failures, 5xx and 429 fail over to the next server;
+/// other client errors are final. A failure is never an empty result.
 public final class RemoteReadSource implements SeriesSource {
-    private static final int SHOWN = 200;
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
+    private static final int MAX_EXCERPT = 200;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Map<String, String> HEADERS =
             Map.of(
                     "Content-Type",
@@ -38,8 +37,8 @@ public final class RemoteReadSource implements SeriesSource {
                     "X-Prometheus-Remote-Read-Version",
                     "0.1.0");
 
-    /// Without a matcher a server finds nothing. With this one it reads all that it has, so whoever
-    /// asks for everything, to know its names, is told of what is there now.
+    /// Replaces an empty matcher list, which servers answer with nothing. It selects every series,
+    /// so such requests are limited to recent samples.
     private static final Matcher ANY = Matcher.promql(MatchType.NOT_EQUAL, Labels.METRIC_NAME, "");
 
     private static final Duration RECENT = Duration.ofMinutes(5);
@@ -48,25 +47,23 @@ public final class RemoteReadSource implements SeriesSource {
     private final Transport transport;
     private final InstantSource clock;
 
-    /// How a store elsewhere is read.
+    /// Remote-read settings.
     ///
-    /// @param servers to ask, in order: addresses of remote read, such as
-    ///   `http://prometheus:9090/api/v1/read`
-    /// @param timeout of one request
-    /// @param chunks whether chunks are asked for where the server can give them, which costs it
-    ///   less than samples
-    /// @param mostSamples of one answer
+    /// @param servers endpoints to try in order, such as `http://prometheus:9090/api/v1/read`
+    /// @param timeout for each request
+    /// @param chunks whether to prefer streamed chunks, which cost the server less
+    /// @param mostSamples the maximum in one response
     public record Settings(List<URI> servers, Duration timeout, boolean chunks, long mostSamples) {
-        /// Copies the list; refuses an empty one.
+        /// Validates the settings and copies the list.
         public Settings {
             servers = List.copyOf(servers);
             if (servers.isEmpty() || timeout.isNegative() || timeout.isZero()) {
-                throw new IllegalArgumentException("no server to read from, or no time for it");
+                throw new IllegalArgumentException("remote read needs a server and a positive timeout");
             }
         }
     }
 
-    /// A source that asks these servers.
+    /// Creates a source.
     public RemoteReadSource(Settings settings, Transport transport, InstantSource clock) {
         this.clock = clock;
         this.settings = settings;
@@ -113,20 +110,20 @@ public final class RemoteReadSource implements SeriesSource {
                                     patience),
                             List.of());
                 }
-                String why = "status " + answer.status() + ": " + shown(answer.body());
+                String reason = "status " + answer.status() + ": " + shown(answer.body());
                 if (answer.status() / 100 == 4 && answer.status() != 429) {
                     throw new SourceException(
-                            "remote read: " + Transport.shown(server) + ": " + why);
+                            "remote read: " + Transport.shown(server) + ": " + reason);
                 }
-                failure(failures, server, why);
+                failure(failures, server, reason);
             } catch (IOException e) {
                 failure(failures, server, String.valueOf(e.getMessage()));
             }
         }
-        throw new SourceException("no server answered the remote read: " + failures);
+        throw new SourceException("remote read failed on all servers: " + failures);
     }
 
-    /// Posts from a thread of its own, which is interrupted when nobody waits any more.
+    /// Posts from a separate thread, which is interrupted if the query is cancelled.
     private Transport.Answer post(URI server, byte[] body, Patience patience) throws IOException {
         var asked =
                 new FutureTask<>(() -> transport.post(server, HEADERS, body, settings.timeout()));
@@ -135,9 +132,9 @@ public final class RemoteReadSource implements SeriesSource {
             while (true) {
                 patience.ask();
                 try {
-                    return asked.get(BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
+                    return asked.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException _) {
-                    // Whoever waits is asked again, as long as the transport takes.
+                    // Check for cancellation, then keep waiting.
                 }
             }
         } catch (InterruptedException e) {
@@ -153,12 +150,12 @@ public final class RemoteReadSource implements SeriesSource {
         }
     }
 
-    private static void failure(StringBuilder failures, URI server, String why) {
+    private static void failure(StringBuilder failures, URI server, String reason) {
         failures.append(failures.isEmpty() ? "" : "; ").append(Transport.shown(server));
-        failures.append(": ").append(why);
+        failures.append(": ").append(reason);
     }
 
     private static String shown(byte[] body) {
-        return new String(body, 0, Math.min(body.length, SHOWN), StandardCharsets.UTF_8).strip();
+        return new String(body, 0, Math.min(body.length, MAX_EXCERPT), StandardCharsets.UTF_8).strip();
     }
 }

@@ -7,12 +7,12 @@ import tocsin.storage.chunk.Merging;
 
 import java.util.Arrays;
 
-/// A series as another server gave it.
+/// A series fetched by remote read.
 final class RemoteSeries implements Series {
     private final Labels labels;
     private final SampleBuffer samples;
 
-    /// @param samples in order of time
+    /// The samples must be in time order.
     RemoteSeries(Labels labels, SampleBuffer samples) {
         this.labels = labels;
         this.samples = samples;
@@ -38,7 +38,7 @@ final class RemoteSeries implements Series {
         }
     }
 
-    /// The first sample beyond a time.
+    /// The index of the first sample after a time.
     private int after(long timestamp) {
         int found = Arrays.binarySearch(samples.timestamps(), 0, samples.size(), timestamp);
         return found >= 0 ? found + 1 : -found - 1;

@@ -1,5 +1,4 @@
-/// Remote read, both ends: other servers read this store, and a store elsewhere is a source of
-/// series here.
+/// The remote-read server and client.
 @NullMarked
 package tocsin.storage.read;
 

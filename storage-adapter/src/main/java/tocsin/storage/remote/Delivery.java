@@ -5,30 +5,30 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 
-/// What became of one request of remote write.
+/// The result of one remote-write request.
 sealed interface Delivery {
-    /// How long a target may ask for a pause.
-    Duration LONGEST_ASKED_PAUSE = Duration.ofMinutes(5);
+    /// The longest `Retry-After` that is honoured.
+    Duration MAX_RETRY_AFTER = Duration.ofMinutes(5);
 
-    /// What every request of remote write 1.0 bears.
+    /// The headers of remote write 1.0.
     Map<String, String> HEADERS =
             Map.of(
                     "Content-Encoding", "snappy",
                     "Content-Type", "application/x-protobuf",
                     "X-Prometheus-Remote-Write-Version", "0.1.0");
 
-    /// The target has it.
+    /// The target accepted the request.
     record Taken() implements Delivery {}
 
-    /// The target is busy or away.
+    /// The target is overloaded or unreachable.
     ///
-    /// @param asked the pause that it asked for; zero when it did not
+    /// @param asked its `Retry-After`, or zero
     record TryLater(Duration asked, String cause) implements Delivery {}
 
-    /// The target says that it is wrong.
+    /// The target rejected the request permanently.
     record Refused(String cause) implements Delivery {}
 
-    /// Posts a message and blocks for the answer.
+    /// Posts a message and waits for the response.
     static Delivery attempt(Transport transport, RemoteWriteSettings to, byte[] message) {
         try {
             Transport.Answer answer = transport.post(to.target(), HEADERS, message, to.timeout());
@@ -54,6 +54,6 @@ sealed interface Delivery {
             return Duration.ZERO;
         }
         Duration asked = Duration.ofSeconds(Long.parseLong(retryAfter));
-        return asked.compareTo(LONGEST_ASKED_PAUSE) > 0 ? LONGEST_ASKED_PAUSE : asked;
+        return asked.compareTo(MAX_RETRY_AFTER) > 0 ? MAX_RETRY_AFTER : asked;
     }
 }

@@ -5,16 +5,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The messages of one shard of one epoch, which go one request after the other. Confined to its
-/// loop.
+/// The messages of one shard in one epoch, sent one request at a time. Confined to its loop.
 final class Lane {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(30);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+    private static final Duration MIN_BACKOFF = Duration.ofMillis(30);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
 
     private final ArrayDeque<Queued> waiting = new ArrayDeque<>();
     private boolean busy;
     private int alone;
-    private Duration pause = FIRST_PAUSE;
+    private Duration pause = MIN_BACKOFF;
 
     void add(Queued message) {
         waiting.add(message);
@@ -24,13 +23,12 @@ final class Lane {
         return waiting.isEmpty();
     }
 
-    /// Whether it has something to send, and sends nothing.
+    /// Whether it has messages and no request in flight.
     boolean isReady() {
         return !busy && !waiting.isEmpty();
     }
 
-    /// What goes out next, in one request: the first message, and those behind it for which there
-    /// is room.
+    /// The next request: the first message and as many following ones as fit.
     List<Queued> begin(int mostSamples) {
         busy = true;
         var next = new ArrayList<Queued>();
@@ -46,29 +44,29 @@ final class Lane {
         return next;
     }
 
-    /// They are gone.
+    /// Removes the messages of a finished request.
     void done(List<Queued> messages) {
         busy = false;
-        pause = FIRST_PAUSE;
+        pause = MIN_BACKOFF;
         alone = Math.max(0, alone - 1);
         messages.forEach(_ -> waiting.remove());
     }
 
-    /// One of them is wrong: each goes alone, so that no other is lost with it.
+    /// Retries a rejected batch one message at a time, so that only the invalid one is dropped.
     void apart(List<Queued> messages) {
         busy = false;
         alone = messages.size();
     }
 
-    /// They go again after a pause, which grows.
+    /// Backs off before a retry.
     Duration fail(Duration asked) {
         Duration wait = asked.compareTo(pause) > 0 ? asked : pause;
         Duration doubled = pause.multipliedBy(2);
-        pause = doubled.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : doubled;
+        pause = doubled.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : doubled;
         return wait;
     }
 
-    /// The pause is over.
+    /// Ends the backoff.
     void resume() {
         busy = false;
     }

@@ -14,10 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads what a server answers to a query.
+/// Decodes a response of the instant query API.
 final class QueryAnswer {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int SHOWN = 200;
+    private static final int MAX_EXCERPT = 200;
 
     private QueryAnswer() {}
 
@@ -28,7 +28,7 @@ final class QueryAnswer {
             root = JSON.readTree(answer.body());
         } catch (IOException e) {
             throw new IOException(
-                    "status " + answer.status() + " with a body that is no JSON: " + shown(answer),
+                    "status " + answer.status() + " with invalid JSON: " + shown(answer),
                     e);
         }
         if (root == null || !root.path("status").asText().equals("success")) {
@@ -40,7 +40,7 @@ final class QueryAnswer {
             throw new EvaluationException(type + ": " + error);
         }
         if (root.path("isPartial").asBoolean() && partial == PartialAnswers.FAIL) {
-            throw new EvaluationException("the answer is not complete: it says isPartial");
+            throw new EvaluationException("partial response: the server set isPartial");
         }
         complete(root.path("warnings"), partial);
         return result(root.path("data"));
@@ -48,17 +48,17 @@ final class QueryAnswer {
 
     private static String shown(Transport.Answer answer) {
         String text = new String(answer.body(), StandardCharsets.UTF_8);
-        return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "…";
+        return text.length() <= MAX_EXCERPT ? text : text.substring(0, MAX_EXCERPT) + "…";
     }
 
-    /// What PromQL itself remarks is no sign that something is missing; any other warning is.
+    /// PromQL annotations do not indicate missing data. Any other warning may.
     private static void complete(JsonNode warnings, PartialAnswers partial)
             throws EvaluationException {
         for (JsonNode warning : warnings) {
             boolean remark = warning.asText().startsWith("PromQL ");
             if (!remark && partial == PartialAnswers.FAIL) {
                 throw new EvaluationException(
-                        "the answer may not be complete: " + warning.asText());
+                        "possibly partial response: " + warning.asText());
             }
         }
     }

@@ -4,26 +4,25 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
-/// Where queries are sent.
+/// Settings of a query storage.
 ///
-/// @param servers base addresses, such as `http://prometheus:9090`; asked in this order until one
-///   answers
-/// @param timeout of one request; the server is told it too
-/// @param partial what to make of an answer that the server says may not be complete
+/// @param servers base URLs to try in order, such as `http://prometheus:9090`
+/// @param timeout for each request; also passed to the server
+/// @param partial how to treat partial responses
 public record QuerySettings(List<URI> servers, Duration timeout, PartialAnswers partial) {
-    /// Copies the list; refuses an empty one.
+    /// Validates the settings and copies the list.
     public QuerySettings {
         servers = List.copyOf(servers);
         if (servers.isEmpty() || timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("no server to query, or no time for it");
+            throw new IllegalArgumentException("a query storage needs a server and a positive timeout");
         }
     }
 
-    /// What to make of an answer that may not be complete.
+    /// How to treat a partial response.
     public enum PartialAnswers {
-        /// The evaluation fails: what is missing must not look resolved.
+        /// Fail the evaluation, so that missing series do not resolve alerts.
         FAIL,
-        /// It is taken as it is.
+        /// Use the response.
         ACCEPT
     }
 }

@@ -9,19 +9,19 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/// A message that waits to be sent.
+/// A queued message.
 ///
-/// @param number by which the log knows it
-/// @param epoch in which it was queued: what is of an older one goes first
-/// @param shard of that epoch; those of one shard go in order
-/// @param newest time of its samples
-/// @param message compressed
+/// @param number its ID in the log
+/// @param epoch older epochs are sent first
+/// @param shard messages of one shard are sent in order
+/// @param newest its highest sample timestamp
+/// @param message the compressed request
 record Queued(long number, long epoch, int shard, int samples, long newest, byte[] message) {
     private static final int PLAIN = 1;
     private static final int DONE = 2;
     private static final int SHARDED = 3;
 
-    /// As it stands in the log.
+    /// Encodes the log record.
     byte[] toRecord() {
         return new ByteOut(message.length + 40)
                 .u8(SHARDED)
@@ -34,7 +34,7 @@ record Queued(long number, long epoch, int shard, int samples, long newest, byte
                 .toBytes();
     }
 
-    /// What the log gets when messages wait no more.
+    /// The log record that removes messages from the queue.
     static byte[] done(Collection<Queued> messages) {
         var record = new ByteOut(1 + 8 * messages.size()).u8(DONE);
         messages.forEach(each -> record.u64(each.number()));
@@ -49,10 +49,10 @@ record Queued(long number, long epoch, int shard, int samples, long newest, byte
         }
     }
 
-    /// Reads a record of the log.
+    /// Decodes a log record.
     ///
-    /// @param done takes the numbers of what waits no more
-    /// @return what waits; nothing when the record is about the other
+    /// @param done receives the IDs of removed messages
+    /// @return the queued message, or nothing for a removal record
     static List<Queued> read(byte[] record, LongConsumer done) throws CorruptDataException {
         checkFormat(record);
         var in = new ByteIn(record);
@@ -65,7 +65,7 @@ record Queued(long number, long epoch, int shard, int samples, long newest, byte
         }
         long number = in.u64();
         return switch (kind) {
-            // Of a version that had one sender.
+            // The older, unsharded record type.
             case PLAIN -> {
                 int samples = in.u32();
                 yield List.of(new Queued(number, 0, 0, samples, 0, in.raw(in.remaining())));
@@ -78,7 +78,7 @@ record Queued(long number, long epoch, int shard, int samples, long newest, byte
                 byte[] message = in.raw(in.remaining());
                 yield List.of(new Queued(number, epoch, shard, samples, newest, message));
             }
-            default -> throw new CorruptDataException("a record of kind " + kind);
+            default -> throw new CorruptDataException("unknown queue record type " + kind);
         };
     }
 }

@@ -19,11 +19,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/// Expressions that another server evaluates: anything with Prometheus's HTTP API. Syntax is
-/// checked here all the same, so that a rule file is judged without any network.
+/// Expressions evaluated by a server with Prometheus's HTTP API. Syntax is checked locally, so rule
+/// files load without the network.
 ///
-/// The next server is asked when one is away or in trouble. One that says that the query is wrong
-/// is believed. A failure is never an empty answer.
+/// Connection failures, 5xx and 429 fail over to the next server; query errors are final. A failure
+/// is never an empty result.
 public final class RemoteExpressions implements Expressions {
     private static final Map<String, String> HEADERS =
             Map.of(
@@ -32,9 +32,9 @@ public final class RemoteExpressions implements Expressions {
                     "Accept",
                     "application/json");
 
-    /// VictoriaMetrics answers for half a minute before the time asked about, unless it is told not
-    /// to look into its cache; others take no notice.
-    private static final String AS_ASKED = "&nocache=1";
+    /// Without this parameter, VictoriaMetrics evaluates 30 s before the requested time. Other
+    /// servers ignore it.
+    private static final String NO_CACHE = "&nocache=1";
 
     private final QuerySettings settings;
     private final Transport transport;
@@ -92,7 +92,7 @@ public final class RemoteExpressions implements Expressions {
                     failure(failures, server, String.valueOf(e.getMessage()));
                 }
             }
-            throw new EvaluationException("no server answered the query: " + failures);
+            throw new EvaluationException("query failed on all servers: " + failures);
         }
 
         private String form(long atMillis) {
@@ -103,14 +103,14 @@ public final class RemoteExpressions implements Expressions {
                     + "&timeout="
                     + settings.timeout().toMillis()
                     + "ms"
-                    + AS_ASKED;
+                    + NO_CACHE;
         }
     }
 
-    private static void failure(StringBuilder failures, URI server, String why) {
+    private static void failure(StringBuilder failures, URI server, String reason) {
         failures.append(failures.isEmpty() ? "" : "; ")
                 .append(Transport.shown(server))
                 .append(": ")
-                .append(why);
+                .append(reason);
     }
 }

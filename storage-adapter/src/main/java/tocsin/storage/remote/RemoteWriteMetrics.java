@@ -8,7 +8,7 @@ import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/// The instruments of remote write, under upstream's names.
+/// Remote-write metrics, with Prometheus's names.
 public final class RemoteWriteMetrics {
     private static final String PREFIX = "prometheus_remote_storage_";
     private static final String[] LABELS = {"remote_name", "url"};
@@ -27,29 +27,29 @@ public final class RemoteWriteMetrics {
     private final Gauge newestSent;
     private final Histogram took;
 
-    /// Instruments in a registry.
+    /// Registers the metrics.
     public RemoteWriteMetrics(PrometheusRegistry registry) {
         sent = counter(registry, "samples_total", "Samples sent.");
-        failed = counter(registry, "samples_failed_total", "Samples that the target refused.");
-        retried = counter(registry, "samples_retried_total", "Samples sent again.");
-        dropped = counter(registry, "samples_dropped_total", "Samples refused with a full queue.");
+        failed = counter(registry, "samples_failed_total", "Samples that the target rejected permanently.");
+        retried = counter(registry, "samples_retried_total", "Samples retried after a recoverable error.");
+        dropped = counter(registry, "samples_dropped_total", "Samples rejected because the queue was full.");
         bytes = counter(registry, "bytes_total", "Bytes of samples sent, compressed.");
-        pending = gauge(registry, "samples_pending", "Samples that wait to be sent.");
-        shards = gauge(registry, "shards", "Shards: requests there may be at once.");
-        minShards = gauge(registry, "shards_min", "The least number of shards.");
-        maxShards = gauge(registry, "shards_max", "The greatest number of shards.");
-        desired = gauge(registry, "shards_desired", "Shards that would be needed.");
+        pending = gauge(registry, "samples_pending", "Samples queued for sending.");
+        shards = gauge(registry, "shards", "Current number of shards, each with one request in flight at most.");
+        minShards = gauge(registry, "shards_min", "Minimum number of shards.");
+        maxShards = gauge(registry, "shards_max", "Maximum number of shards.");
+        desired = gauge(registry, "shards_desired", "Number of shards needed for the current sample rate.");
         samplesPerSend =
-                gauge(registry, "max_samples_per_send", "Samples of one request, at most.");
+                gauge(registry, "max_samples_per_send", "Maximum number of samples in a request.");
         newestSent =
                 gauge(
                         registry,
                         "queue_highest_sent_timestamp_seconds",
-                        "The newest sample that was sent.");
+                        "Highest sample timestamp sent.");
         took =
                 Histogram.builder()
                         .name(PREFIX + "sent_batch_duration_seconds")
-                        .help("How long requests took, those that failed among them.")
+                        .help("Duration of remote-write requests, including failed ones.")
                         .labelNames(LABELS)
                         .classicUpperBounds(
                                 .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10, 25, 60, 120, 300)
@@ -68,7 +68,7 @@ public final class RemoteWriteMetrics {
         return Gauge.builder().name(PREFIX + name).help(help).labelNames(LABELS).register(registry);
     }
 
-    /// Those of one target.
+    /// The metrics of one target.
     record OfTarget(
             CounterDataPoint sent,
             CounterDataPoint failed,
@@ -81,7 +81,7 @@ public final class RemoteWriteMetrics {
             GaugeDataPoint newestSent,
             DistributionDataPoint took) {}
 
-    /// The instruments of a target. Its address is shown without what may be secret in it.
+    /// Returns a target's metrics. The URL label omits parts that may be secret.
     OfTarget of(RemoteWriteSettings settings) {
         String url = Transport.shown(settings.target());
         String name = settings.name();

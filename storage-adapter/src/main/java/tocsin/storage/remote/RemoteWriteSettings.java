@@ -6,18 +6,15 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/// Where results are written.
+/// Remote-write settings.
 ///
-/// @param name by which metrics and logs call it
-/// @param target the address that takes remote write, such as `http://prometheus:9090/api/v1/write`
-/// @param external labels that every sample gets which has none of their names, as they are when it
-///   is written
-/// @param timeout of one request
-/// @param samplesPerMessage at most
-/// @param minShards requests at once, at least
-/// @param maxShards requests at once, at most
-/// @param mostPending samples that may wait; beyond, new ones are refused, for those that wait are
-///   older and would be missed sooner
+/// @param name used in metrics and logs
+/// @param target the endpoint, such as `http://prometheus:9090/api/v1/write`
+/// @param external the current external labels; a sample's own labels take precedence
+/// @param timeout for each request
+/// @param samplesPerMessage the maximum in one request
+/// @param mostPending the queue's capacity in samples; when it is full, new samples are rejected
+///   and older ones kept
 public record RemoteWriteSettings(
         String name,
         URI target,
@@ -27,13 +24,13 @@ public record RemoteWriteSettings(
         int minShards,
         int maxShards,
         int mostPending) {
-    /// Upstream's defaults, and a million samples that may wait: about 40 MB of memory and disk.
+    /// Prometheus's defaults, with a queue of a million samples: about 40 MB of memory and disk.
     public static RemoteWriteSettings of(String name, URI target) {
         return new RemoteWriteSettings(
                 name, target, () -> Labels.EMPTY, Duration.ofSeconds(30), 2000, 1, 50, 1_000_000);
     }
 
-    /// Refuses what cannot work.
+    /// Validates the settings.
     public RemoteWriteSettings {
         if (minShards < 1 || maxShards < minShards || samplesPerMessage < 1) {
             throw new IllegalArgumentException(

@@ -24,23 +24,22 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Writes results of rules to another storage. They are answered once they are in a log on disk,
-/// and sent from there, each series in order, again and again until the target takes them or says
-/// that they are wrong: whatever falls over in between, nothing that was answered is missed. After
-/// a crash some are sent twice, which receivers do not mind.
+/// Sends rule results by remote write from a durable queue. Samples are acknowledged once on disk,
+/// and retried in series order until the target accepts or permanently rejects them. A crash can
+/// send some twice, which is harmless.
 ///
-/// The queue belongs to its loop. `append` blocks, and must not be called on it.
+/// The queue is confined to its loop. `append` blocks, so it must not be called on that loop.
 public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteWriteSink.class);
     private static final Duration DESCRIBE = Duration.ofMinutes(1);
-    private static final int MOST_DESCRIBED = 2_000;
+    private static final int MAX_METADATA = 2_000;
 
     private final RemoteWriteMetrics allMetrics;
     private final RecordLog log;
     private final EventLoop loop;
     private final Executor io;
 
-    /// Where it goes, which a reload may change while samples wait.
+    /// The target, which a reload may change while samples are queued.
     private volatile RemoteWriteSettings settings;
 
     private volatile Transport transport;
@@ -84,7 +83,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         DurableLog.checkFormat(folder, Queued::checkFormat);
     }
 
-    /// Takes over what the log holds, and begins to send.
+    /// Recovers the queue from the log and starts sending.
     public static RemoteWriteSink start(
             RemoteWriteSettings settings,
             RecordLog log,
@@ -97,14 +96,14 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         sink.queue.recovered();
         sink.metrics.shards().set(settings.minShards());
         sink.metrics.desired().set(settings.minShards());
-        loop.execute(sink::tellPending);
+        loop.execute(sink::updatePendingMetric);
         loop.execute(sink::send);
         loop.after(DESCRIBE, sink::describe);
         loop.after(Sharding.UPDATE, sink::reshard);
         return sink;
     }
 
-    /// Sends to another place from now on, what waits too.
+    /// Changes the target, also for queued samples.
     public void use(RemoteWriteSettings other, Transport by) {
         loop.execute(() -> {
             settings = other;
@@ -124,14 +123,14 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         return offer(samples).join();
     }
 
-    /// Answers once all samples are in the log, or refused. Any thread.
+    /// Completes when all samples are logged or rejected. May be called from any thread.
     CompletableFuture<List<Refused>> offer(List<Sample> samples) {
         var answer = new CompletableFuture<List<Refused>>();
         loop.execute(() -> encode(samples, queue.current(), answer));
         return answer;
     }
 
-    /// Not on the loop: it takes long.
+    /// Encoding is slow, so it runs off the loop.
     private void encode(
             List<Sample> samples, Epoch epoch, CompletableFuture<List<Refused>> answer) {
         io.execute(() -> {
@@ -208,7 +207,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         }
         Queued queued = queue.expect(epoch, part.shard(), samples, part.newest(), part.message());
         sharding.arrived(samples);
-        tellPending();
+        updatePendingMetric();
         log.append(
                 queued.toRecord(),
                 failure -> loop.execute(() -> logged(epoch, queued, failure, answer)));
@@ -221,8 +220,8 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
             CompletableFuture<String> answer) {
         if (failure != null) {
             queue.lost(epoch, queued);
-            tellPending();
-            answer.complete("the queue of remote write cannot be written: " + failure);
+            updatePendingMetric();
+            answer.complete("writing the remote-write queue failed: " + failure);
             return;
         }
         queue.safe(epoch, queued);
@@ -230,12 +229,11 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         send();
     }
 
-    private void tellPending() {
+    private void updatePendingMetric() {
         metrics.pending().set((double) queue.pending());
     }
 
-    /// Tells the target once in a while what the metrics are. Nothing depends on it, so a message
-    /// that fails is not sent again before its next time.
+    /// Sends metric metadata periodically. Failures are not retried before the next period.
     private void describe() {
         if (closed) {
             return;
@@ -253,7 +251,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     private void note(List<Sample> samples) {
         for (Sample sample : samples) {
             String metric = sample.labels().get(Labels.METRIC_NAME);
-            if (described.size() < MOST_DESCRIBED && !metric.isEmpty()) {
+            if (described.size() < MAX_METADATA && !metric.isEmpty()) {
                 described.add(metric);
             }
         }
@@ -270,7 +268,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
                     .addKeyValue("target", settings.name())
                     .addKeyValue("from", queue.shards())
                     .addKeyValue("to", shards)
-                    .log("Remote write has another number of shards");
+                    .log("Resharding remote write");
             queue.reshard(shards);
             metrics.shards().set(shards);
             send();
@@ -312,7 +310,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
                 done(lane, messages);
             }
             case Delivery.Refused(String cause) when messages.size() > 1 -> {
-                LOG.atDebug().addKeyValue("why", cause).log("Remote write sends one by one");
+                LOG.atDebug().addKeyValue("err", cause).log("Remote write batch rejected; retrying its messages individually");
                 lane.apart(messages);
                 send();
             }
@@ -320,13 +318,13 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
                 metrics.failed().inc(samples);
                 LOG.atError()
                         .addKeyValue("samples", samples)
-                        .addKeyValue("why", cause)
-                        .log("Remote write refused samples; they are not sent again");
+                        .addKeyValue("err", cause)
+                        .log("Remote write target rejected samples; dropping them");
                 done(lane, messages);
             }
             case Delivery.TryLater(Duration asked, String cause) -> {
                 metrics.retried().inc(samples);
-                LOG.atDebug().addKeyValue("why", cause).log("Remote write is tried again");
+                LOG.atDebug().addKeyValue("err", cause).log("Remote write failed; retrying");
                 loop.after(
                         lane.fail(asked),
                         () -> {
@@ -340,23 +338,23 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     private void done(Lane lane, List<Queued> messages) {
         lane.done(messages);
         queue.done(messages);
-        tellPending();
+        updatePendingMetric();
         log.append(Queued.done(messages), _ -> {});
         if (log.isWorthCompacting()) {
             log.compact(queue.all().stream().map(Queued::toRecord).toList());
         }
-        tellIfDrained();
+        signalIfDrained();
         send();
     }
 
-    /// Waits until everything that was appended before is sent or refused, for so long.
+    /// Waits until all appended samples are sent or rejected.
     ///
-    /// @return whether it is
+    /// @return false on timeout
     public boolean drained(Duration patience) throws InterruptedException {
         var done = new CompletableFuture<Void>();
         loop.execute(() -> {
             waiting.add(done);
-            tellIfDrained();
+            signalIfDrained();
         });
         try {
             done.get(patience.toMillis(), TimeUnit.MILLISECONDS);
@@ -366,14 +364,14 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         }
     }
 
-    private void tellIfDrained() {
+    private void signalIfDrained() {
         if (queue.pending() == 0) {
             waiting.forEach(each -> each.complete(null));
             waiting.clear();
         }
     }
 
-    /// Begins no request any more; what waits is sent after the next start.
+    /// Stops sending. Queued samples are sent after the next start.
     @Override
     public void close() {
         loop.execute(() -> closed = true);

@@ -2,11 +2,10 @@ package tocsin.storage.remote;
 
 import java.time.Duration;
 
-/// How many shards a target needs, reckoned from what comes, what goes and how long that takes, as
-/// upstream reckons it: as many as are busy all the time with what comes, and a twentieth of the
-/// backlog each second. Small changes are not made, for each lets the old shards run empty first.
+/// Estimates the shards needed for the incoming sample rate plus 5% of the backlog per second, as
+/// Prometheus does. Small changes are ignored, because resharding first drains the old shards.
 final class Sharding {
-    /// How often it is reckoned anew.
+    /// How often the estimate is updated.
     static final Duration UPDATE = Duration.ofSeconds(10);
 
     private static final double WEIGHT = 0.2;
@@ -20,7 +19,7 @@ final class Sharding {
     private final Rate spent = new Rate();
     private double desired;
 
-    /// Events in a second, averaged with the newest weighing most.
+    /// An exponentially weighted rate per second.
     private static final class Rate {
         private double perSecond;
         private double since;
@@ -53,10 +52,10 @@ final class Sharding {
         spent.add(took.toNanos() / 1e9);
     }
 
-    /// How many shards there should be from now on.
+    /// The new number of shards.
     ///
-    /// @param shards there are
-    /// @param pending samples that wait
+    /// @param shards the current number
+    /// @param pending the number of queued samples
     int update(int shards, long pending) {
         boolean isStuck = out.since == 0;
         in.tick();
@@ -74,7 +73,7 @@ final class Sharding {
         return next < shards && isBehind ? shards : next;
     }
 
-    /// How many were reckoned the last time, whatever the bounds.
+    /// The last estimate, before applying the limits.
     double desired() {
         return desired;
     }

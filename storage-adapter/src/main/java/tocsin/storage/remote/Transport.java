@@ -7,29 +7,29 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 
-/// Posts to other servers. Credentials, TLS and proxies are its business.
+/// Posts to remote servers, handling credentials, TLS and proxies.
 @FunctionalInterface
 public interface Transport {
-    /// Posts a body and blocks for the answer.
+    /// Posts a body and waits for the response.
     ///
-    /// @param headers of this request, beside those that the transport adds
-    /// @throws IOException when there was no answer in time, or one too large
+    /// @param headers added to the transport's own
+    /// @throws IOException on a timeout or an oversized response
     Answer post(URI target, Map<String, String> headers, byte[] body, Duration timeout)
             throws IOException;
 
-    /// A message compressed as remote write and remote read have it.
+    /// Compresses a message for remote write or remote read.
     static byte[] packed(byte[] message) {
         return WriteMessage.packed(message);
     }
 
-    /// An address as errors may show it: without a login, a path or a query, which may be secret.
+    /// A URL's host and port, for error messages. The other parts may be secret.
     static String shown(URI server) {
         int port = WebUrl.port(server);
         return WebUrl.host(server).orElse("") + (port < 0 ? "" : ":" + port);
     }
 
-    /// An answer, whatever its status.
+    /// A response with any status.
     ///
-    /// @param retryAfter the header of that name, empty when there was none
+    /// @param retryAfter the `Retry-After` header, or empty
     record Answer(int status, String contentType, String retryAfter, byte[] body) {}
 }

@@ -29,7 +29,7 @@ final class WriteMessage {
         return packed(message.toBytes());
     }
 
-    /// What is known of metrics that rules make: little, but whose they are.
+    /// Minimal metadata for the metrics that rules write.
     static byte[] metadata(Collection<String> metrics) {
         var message = new ProtoOut(64 * metrics.size());
         for (String metric : metrics) {
@@ -40,7 +40,7 @@ final class WriteMessage {
         return packed(message.toBytes());
     }
 
-    /// Several compressed messages as one: fields that repeat may stand one after the other.
+    /// Merges compressed messages. Concatenating protobuf messages appends their repeated fields.
     static byte[] joined(List<byte[]> messages) {
         if (messages.size() == 1) {
             return messages.getFirst();
@@ -58,7 +58,7 @@ final class WriteMessage {
         return packed(all);
     }
 
-    /// Compressed as messages of remote write and remote read are.
+    /// Compresses with Snappy's block format.
     static byte[] packed(byte[] message) {
         var snappy = new SnappyJavaCompressor();
         byte[] packed = new byte[snappy.maxCompressedLength(message.length)];

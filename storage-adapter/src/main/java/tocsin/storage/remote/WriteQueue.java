@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Everything that waits to be sent, by shards. The samples of a series are all in one shard, whose
-/// messages go one after the other. When the number of shards changes, a new epoch begins, of which
-/// nothing goes before all of the old one is gone: so a series keeps its order however it moves.
-/// Confined to its loop.
+/// The remote-write queue. Each series maps to one shard, which sends in order. Resharding starts
+/// an epoch that waits until the previous one has drained, so series stay in order. Confined to its
+/// loop.
 final class WriteQueue {
     private static final Logger LOG = LoggerFactory.getLogger(WriteQueue.class);
 
@@ -24,7 +23,7 @@ final class WriteQueue {
     private long pending;
     private Epoch current;
 
-    /// A time with one number of shards.
+    /// A period with a fixed number of shards.
     static final class Epoch {
         private final long number;
         private final int shards;
@@ -54,7 +53,7 @@ final class WriteQueue {
         epochs.put(current.number, current);
     }
 
-    /// Takes a record of the log over. Once all are, `recovered` is due.
+    /// Replays a log record. Call `recovered` after the last one.
     void recover(byte[] record) {
         try {
             for (Queued each : Queued.read(record, this::forget)) {
@@ -63,7 +62,7 @@ final class WriteQueue {
                 pending += each.samples();
             }
         } catch (CorruptDataException e) {
-            LOG.warn("A record of the queue of remote write makes no sense", e);
+            LOG.warn("Skipping a malformed record in the remote-write queue", e);
         }
     }
 
@@ -73,7 +72,7 @@ final class WriteQueue {
         pending -= done == null ? 0 : done.samples();
     }
 
-    /// Begins with what was taken over, in the order in which it was queued.
+    /// Queues the recovered messages in their original order.
     void recovered() {
         int shards = current.shards;
         epochs.clear();
@@ -95,12 +94,12 @@ final class WriteQueue {
         trim();
     }
 
-    /// The epoch of what comes now.
+    /// The epoch for new messages.
     Epoch current() {
         return current;
     }
 
-    /// A message that is on its way into the log.
+    /// Registers a message that is being written to the log.
     Queued expect(Epoch epoch, int shard, int samples, long newest, byte[] message) {
         var queued = new Queued(next++, epoch.number, shard, samples, newest, message);
         all.put(queued.number(), queued);
@@ -109,13 +108,13 @@ final class WriteQueue {
         return queued;
     }
 
-    /// It is safe, and may go.
+    /// Makes a durable message available for sending.
     void safe(Epoch epoch, Queued message) {
         epoch.expected--;
         epoch.lane(message.shard()).add(message);
     }
 
-    /// It is not, and does not go.
+    /// Drops a message that could not be logged.
     void lost(Epoch epoch, Queued message) {
         epoch.expected--;
         all.remove(message.number());
@@ -123,14 +122,14 @@ final class WriteQueue {
         trim();
     }
 
-    /// The lanes that have something to send, and may.
+    /// The lanes that may send now.
     List<Lane> ready() {
         return epochs.firstEntry().getValue().lanes.values().stream()
                 .filter(Lane::isReady)
                 .toList();
     }
 
-    /// They wait no more.
+    /// Removes finished messages.
     void done(List<Queued> messages) {
         for (Queued each : messages) {
             all.remove(each.number());
@@ -145,7 +144,7 @@ final class WriteQueue {
         }
     }
 
-    /// Samples that wait.
+    /// The number of queued samples.
     long pending() {
         return pending;
     }
@@ -154,7 +153,7 @@ final class WriteQueue {
         return current.shards;
     }
 
-    /// All messages that wait, those on their way into the log among them.
+    /// All queued messages, including those still being logged.
     Collection<Queued> all() {
         return List.copyOf(all.values());
     }

@@ -1,5 +1,4 @@
-/// Storages elsewhere: queries pushed down to any server with Prometheus's HTTP API, results
-/// written back by remote write from a queue on disk.
+/// Remote storages: queries through Prometheus's HTTP API, and remote write from a durable queue.
 @NullMarked
 package tocsin.storage.remote;
 

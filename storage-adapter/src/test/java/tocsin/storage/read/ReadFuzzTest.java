@@ -15,12 +15,12 @@ import tocsin.storage.remote.Transport;
 
 import java.util.List;
 
-/// Questions and answers of remote read, damaged on their way.
+/// Corrupted remote-read requests and responses.
 class ReadFuzzTest {
     private static final int MOST = 100_000;
 
     @Test
-    void aDamagedQuestionIsReadOrRefused() {
+    void aCorruptRequestIsDecodedOrRejected() {
         var matchers =
                 List.of(
                         Matcher.equal("__name__", "m"),
@@ -36,7 +36,7 @@ class ReadFuzzTest {
     }
 
     @Test
-    void aDamagedAnswerIsReadOrRefused() {
+    void aCorruptResponseIsDecodedOrRejected() {
         var histogram =
                 new ProtoOut(64)
                         .varint(1, 3)
@@ -52,7 +52,7 @@ class ReadFuzzTest {
                         .message(2, new ProtoOut(16).f64(1, 1.5).varint(2, 1000))
                         .message(4, histogram);
         byte[] plain = new ProtoOut(64).message(1, new ProtoOut(64).message(1, series)).toBytes();
-        // Damaged below the compression, and in it.
+        // Corrupts both the message and its compressed form.
         int below =
                 Mutants.refused(
                         plain,
@@ -73,7 +73,7 @@ class ReadFuzzTest {
     }
 
     @Test
-    void aDamagedFrameIsReadOrRefused() throws Exception {
+    void aCorruptFrameIsDecodedOrRejected() throws Exception {
         var chunk = new OpenXor();
         for (int i = 0; i < 30; i++) {
             chunk.append(1000L * i, Double.doubleToRawLongBits(i / 3.0));

@@ -35,10 +35,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/// Random writes, deletions, restarts and compactions, done to a real Prometheus and to the store
-/// alike: what one takes the other takes, and what one gives the other gives. The seed and the time
-/// of the data are the same in each run; `-Ddifferential.seed=N`, `-Ddifferential.seeds=N` and
-/// `-Ddifferential.steps=N` ask for others, and for more.
+/// Applies the same random writes, deletions, restarts and compactions to a real Prometheus and to
+/// the store. Both must accept and return the same samples. Runs are deterministic; vary them with
+/// `-Ddifferential.seed=N`, `-Ddifferential.seeds=N` and `-Ddifferential.steps=N`.
 @Tag("peers")
 class DifferentialIT {
     private static final int SERIES = 12;
@@ -66,7 +65,7 @@ class DifferentialIT {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void whatOneGivesTheOtherGives(long seed) throws Exception {
+    void theStoreReturnsTheSameSamplesAsPrometheus(long seed) throws Exception {
         random = new Random(seed);
         clock = end - Duration.ofHours(60).toMillis();
         int steps = Integer.getInteger("differential.steps", 120);
@@ -110,7 +109,8 @@ class DifferentialIT {
                 store.close();
             }
             open();
-            // After a restart the first sender sets the bound, theirs stands where it was.
+            // After a restart, the first write sets our lower time bound, whereas Prometheus keeps
+            // its own.
             write(1);
         } else if (choice < 90) {
             history.append("restart of theirs; ");
@@ -127,8 +127,7 @@ class DifferentialIT {
         }
     }
 
-    /// Prometheus 2.42 can forget over a restart what was deleted from its head (the same samples
-    /// were gone before it), so what was deleted is deleted there again.
+    /// Prometheus 2.42 can lose head deletions in a restart, so repeat them.
     private void restartTheirs() throws Exception {
         peer.restart();
         for (String deletion : deletions) {
@@ -156,7 +155,7 @@ class DifferentialIT {
         };
     }
 
-    /// Scrapes, as they come: all series, a little time apart, some missing.
+    /// Simulates scrapes of all series, with jitter and gaps.
     private void write(int scrapes) throws Exception {
         history.append("write ").append(scrapes).append("; ");
         for (int i = 0; i < scrapes; i++) {
@@ -172,7 +171,7 @@ class DifferentialIT {
         }
     }
 
-    /// A connection from before its restart may be dead; the same samples twice are no harm.
+    /// A connection from before the restart may be dead. Resending samples is harmless.
     private int sent(List<Sample> samples) throws Exception {
         try {
             return sentOnce(samples);
@@ -191,7 +190,7 @@ class DifferentialIT {
                 .status();
     }
 
-    /// One sample that may come too late, or twice: both must say the same of it.
+    /// Both must treat a late or duplicate sample alike.
     private void odd() throws Exception {
         long at = clock - random.nextInt(3) * random.nextInt(8_000_000);
         var sample = new Sample(labels(random.nextInt(SERIES + 2)), at, random.nextInt(3));

@@ -35,9 +35,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 
-/// One data folder that changes hands: the store fills it with floats, native histograms, late
-/// samples and deletions, `promtool` looks into it, a Prometheus runs over it and gives what the
-/// store gave, and the store takes it back.
+/// The store writes floats, native histograms, out-of-order samples and deletions. Then `promtool`,
+/// Prometheus and the store again must read the same data from its directory.
 @Tag("peers")
 class FoldersIT {
     private static final Duration HOUR = Duration.ofHours(1);
@@ -128,7 +127,7 @@ class FoldersIT {
     }
 
     @Test
-    void aFolderChangesHands() throws Exception {
+    void aDataDirectoryMovesToPrometheusAndBack() throws Exception {
         SortedMap<String, String> before = filled();
         assertThat(promtool("list").lines().count()).isGreaterThan(3);
         assertThat(promtool("analyze")).contains("Series: ");

@@ -10,16 +10,16 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Map;
 
-/// Posts with the JDK's client. Answers beyond a limit are refused before they fill the heap.
+/// Posts with the JDK's client, and rejects oversized responses.
 public final class JdkTransport implements Transport {
     private final HttpClient client;
     private final Map<String, String> always;
     private final int mostBytes;
 
-    /// A transport.
+    /// Creates a transport.
     ///
-    /// @param always headers of every request, such as those that name a tenant
-    /// @param mostBytes of an answer
+    /// @param always headers for every request, such as a tenant ID
+    /// @param mostBytes the maximum response size
     public JdkTransport(HttpClient client, Map<String, String> always, int mostBytes) {
         this.client = client;
         this.always = Map.copyOf(always);
@@ -41,7 +41,7 @@ public final class JdkTransport implements Transport {
             try (InputStream in = response.body()) {
                 byte[] bytes = in.readNBytes(mostBytes + 1);
                 if (bytes.length > mostBytes) {
-                    throw new IOException("an answer of more than " + mostBytes + " bytes");
+                    throw new IOException("response has more than " + mostBytes + " bytes");
                 }
                 String retryAfter = response.headers().firstValue("Retry-After").orElse("");
                 String type = response.headers().firstValue("Content-Type").orElse("");

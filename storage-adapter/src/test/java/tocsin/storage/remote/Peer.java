@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/// A real server of somebody else's, on a port and in a folder of its own.
+/// A real third-party server with its own port and directory.
 final class Peer implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final List<String> command;
     private final Path log;
@@ -73,7 +73,7 @@ final class Peer implements AutoCloseable {
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                         .start();
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!isReady()) {
             assertThat(process.isAlive()).as("%s", Files.readString(log)).isTrue();
             assertThat(System.nanoTime()).as("%s is late", command).isLessThan(deadline);
@@ -90,7 +90,7 @@ final class Peer implements AutoCloseable {
         }
     }
 
-    /// Stops it in order, and starts it again.
+    /// Restarts it gracefully.
     void restart() throws Exception {
         stop();
         start();

@@ -47,13 +47,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
 
-/// Every way to and from the storages of others, against their real servers.
+/// Remote query, read and write against real servers.
 @Tag("peers")
 class PeersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String PLAIN = "global: {scrape_interval: 1h}\n";
 
-    /// Prometheus takes nothing far from its own clock.
+    /// Prometheus rejects samples far from the current time.
     private static final long NOW = Instant.now().toEpochMilli() / 60_000 * 60_000;
 
     @TempDir Path folder;
@@ -123,7 +123,7 @@ class PeersIT {
     }
 
     @Test
-    void prometheusTakesResultsAndAnswersForThem() throws Exception {
+    void prometheusStoresAndReturnsResults() throws Exception {
         try (var peer = Peer.prometheus(folder, PLAIN)) {
             write(peer.at("/api/v1/write"));
             askedFor(peer);
@@ -159,7 +159,7 @@ class PeersIT {
     }
 
     @Test
-    void victoriaMetricsTakesResultsAndAnswersForThem() throws Exception {
+    void victoriaMetricsStoresAndReturnsResults() throws Exception {
         try (var peer = Peer.victoriaMetrics(folder)) {
             write(peer.at("/api/v1/write"));
             long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -187,7 +187,7 @@ class PeersIT {
         return found;
     }
 
-    /// Prometheus evaluates over a store of ours.
+    /// Prometheus queries our store by remote read.
     @Test
     void prometheusReadsTheStore() throws Exception {
         try (var store =
@@ -196,8 +196,8 @@ class PeersIT {
                         new PrometheusRegistry(),
                         new Random(1))) {
             assertThat(store.append(samples())).isEmpty();
-            HttpServer door = serving(store);
-            int port = door.getAddress().getPort();
+            HttpServer endpoint = serving(store);
+            int port = endpoint.getAddress().getPort();
             var config =
                     PLAIN
                             + "remote_read:\n  - url: http://127.0.0.1:"
@@ -212,7 +212,7 @@ class PeersIT {
                                 .compile("count(count_over_time(m{n!~\"ö[12]\"}[1h]) == 30)");
                 assertThat(some.evaluate(NOW).getFirst().value()).isEqualTo(2);
             } finally {
-                door.stop(0);
+                endpoint.stop(0);
             }
         }
     }
@@ -220,12 +220,12 @@ class PeersIT {
     private static HttpServer serving(LocalStore store) throws IOException {
         var server =
                 new RemoteReadServer(store, () -> Labels.EMPTY, RemoteReadServer.Limits.DEFAULT);
-        var door =
+        var endpoint =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
-        door.createContext("/api/v1/read", exchange -> answer(server, exchange));
-        door.setExecutor(Runnable::run);
-        door.start();
-        return door;
+        endpoint.createContext("/api/v1/read", exchange -> answer(server, exchange));
+        endpoint.setExecutor(Runnable::run);
+        endpoint.start();
+        return endpoint;
     }
 
     private static void answer(RemoteReadServer server, HttpExchange exchange) throws IOException {

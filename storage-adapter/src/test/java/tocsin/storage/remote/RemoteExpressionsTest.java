@@ -78,7 +78,7 @@ class RemoteExpressionsTest {
     }
 
     @Test
-    void theNextServerIsAskedWhenOneIsAwayAndNoneIsNeverEmpty() throws Exception {
+    void queriesFailOverAndNeverReturnEmptyOnFailure() throws Exception {
         answers(0, "");
         answers(200, "{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":[]}}");
         assertThat(evaluate(PartialAnswers.FAIL)).isEmpty();
@@ -89,11 +89,11 @@ class RemoteExpressionsTest {
         assertThatThrownBy(() -> evaluate(PartialAnswers.FAIL))
                 .isInstanceOf(EvaluationException.class)
                 .hasMessageContaining("a:9090: status 503")
-                .hasMessageContaining("b:9090: status 200 with a body that is no JSON");
+                .hasMessageContaining("b:9090: status 200 with invalid JSON");
     }
 
     @Test
-    void aServerThatSaysThatTheQueryIsWrongIsBelieved() {
+    void aQueryErrorIsNotRetried() {
         answers(400, "{\"status\":\"error\",\"errorType\":\"bad_data\",\"error\":\"no\"}");
         assertThatThrownBy(() -> evaluate(PartialAnswers.FAIL)).hasMessage("bad_data: no");
         assertThat(asked).hasSize(1);
@@ -106,7 +106,7 @@ class RemoteExpressionsTest {
                         + "\"data\":{\"resultType\":\"vector\",\"result\":[]}}";
         answers(200, partial);
         assertThatThrownBy(() -> evaluate(PartialAnswers.FAIL))
-                .hasMessage("the answer may not be complete: store 3 is away");
+                .hasMessage("possibly partial response: store 3 is away");
         answers(200, partial);
         assertThat(evaluate(PartialAnswers.ACCEPT)).isEmpty();
         answers(200, partial.replace("store 3", "PromQL info: x"));

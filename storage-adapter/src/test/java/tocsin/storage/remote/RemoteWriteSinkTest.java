@@ -45,7 +45,7 @@ class RemoteWriteSinkTest {
     private final List<String> sent = new ArrayList<>();
     private final List<byte[]> messages = new ArrayList<>();
 
-    /// A log in memory that is safe at once, and survives the sink.
+    /// An in-memory log that confirms writes immediately and outlives the sink.
     private static final class Disk implements RecordLog {
         final List<byte[]> records = new ArrayList<>();
 
@@ -121,7 +121,7 @@ class RemoteWriteSinkTest {
     }
 
     @Test
-    void whatIsAnsweredIsSentInOrderAndAgainUntilItIsTaken() throws Exception {
+    void acknowledgedSamplesAreRetriedInOrder() throws Exception {
         statuses.addAll(List.of(0, 503, 429));
         RemoteWriteSink sink = sink(100);
         assertThat(append(sink, 3)).isEmpty();
@@ -136,7 +136,7 @@ class RemoteWriteSinkTest {
                         "{__name__=\"r\", cluster=\"x\", n=\"2\"} 2.0");
     }
 
-    /// What a receiver makes of the messages that were taken.
+    /// Decodes the accepted messages as a receiver would.
     private List<String> stored() throws Exception {
         var seen = new ArrayList<String>();
         try (LocalStore store =
@@ -164,7 +164,7 @@ class RemoteWriteSinkTest {
     }
 
     @Test
-    void whatWaitsSurvivesTheProcessAndAFullQueueRefuses() {
+    void theQueueSurvivesARestartAndRejectsWhenFull() {
         statuses.addAll(List.of(503, 503, 503));
         RemoteWriteSink sink = sink(4);
         assertThat(append(sink, 4)).isEmpty();
@@ -185,7 +185,7 @@ class RemoteWriteSinkTest {
     }
 
     @Test
-    void theTargetIsToldWhatTheMetricsAreEachMinute() throws Exception {
+    void metadataIsSentEveryMinute() throws Exception {
         append(sink(100), 3);
         loop.advance(Duration.ofSeconds(59));
         int before = messages.size();
@@ -204,7 +204,7 @@ class RemoteWriteSinkTest {
     }
 
     @Test
-    void whatTheTargetSaysIsWrongIsNotSentAgain() {
+    void rejectedSamplesAreNotRetried() {
         statuses.add(400);
         assertThat(append(sink(100), 3)).isEmpty();
         loop.advance(Duration.ofSeconds(50));

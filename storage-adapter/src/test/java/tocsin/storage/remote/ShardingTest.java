@@ -14,7 +14,7 @@ class ShardingTest {
     }
 
     @Test
-    void asManyAsAreBusyAllTheTime() {
+    void shardsMatchTheSendingLoad() {
         var sharding = new Sharding(1, 50);
         step(sharding, 10_000, 10_000, 45);
         // 4.5 ms of sending for each sample, a thousand of them a second.
@@ -23,7 +23,7 @@ class ShardingTest {
     }
 
     @Test
-    void aBacklogAsksForMoreAndKeepsWhatThereIs() {
+    void aBacklogAddsShardsAndPreventsScalingDown() {
         var sharding = new Sharding(1, 50);
         step(sharding, 10_000, 10_000, 10);
         assertThat(sharding.update(1, 40_000)).isEqualTo(3);
@@ -34,7 +34,7 @@ class ShardingTest {
     }
 
     @Test
-    void boundsHoldAndSmallChangesAreNotMade() {
+    void limitsApplyAndSmallChangesAreIgnored() {
         var sharding = new Sharding(2, 4);
         step(sharding, 10_000, 10_000, 900);
         assertThat(sharding.update(2, 0)).isEqualTo(4);
@@ -48,7 +48,7 @@ class ShardingTest {
     }
 
     @Test
-    void aTargetThatTakesNothingChangesNothing() {
+    void anUnavailableTargetCausesNoResharding() {
         var sharding = new Sharding(1, 50);
         sharding.arrived(10_000);
         assertThat(sharding.update(3, 1_000_000)).isEqualTo(3);

@@ -29,8 +29,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Requests that take a while, some of which fail: each series must arrive in order, whole, and
-/// several requests be on their way at once.
+/// With slow, failing and concurrent requests, each series must arrive complete and in order.
 class ShardsTest {
     private final SimLoop loop = new SimLoop();
     private PrometheusRegistry registry = new PrometheusRegistry();
@@ -95,7 +94,7 @@ class ShardsTest {
                 settings, log, loop, this::later, this::post, new RemoteWriteMetrics(registry));
     }
 
-    /// Whatever is not done on the loop takes a while, and any number of it may be under way.
+    /// Work off the loop is delayed, with unlimited concurrency.
     private void later(Runnable task) {
         if (latency.isZero()) {
             running.add(task);
@@ -229,7 +228,7 @@ class ShardsTest {
     }
 
     @Test
-    void aSlowTargetGetsMoreSendersAndNoSeriesOvertakesItself() {
+    void aSlowTargetGetsMoreShardsWithoutReordering() {
         RemoteWriteSink sink = sink(1, 4);
         latency = Duration.ofMillis(300);
         double shards = 0;
@@ -246,7 +245,7 @@ class ShardsTest {
     }
 
     @Test
-    void smallMessagesGoTogetherAndOneThatIsWrongGoesAlone() {
+    void smallMessagesAreBatchedAndARejectedOneIsIsolated() {
         failures = 3;
         RemoteWriteSink sink = sink(1, 1);
         poisoned = 3;
@@ -260,7 +259,7 @@ class ShardsTest {
     }
 
     @Test
-    void whatWaitsInShardsSurvivesTheProcess() {
+    void shardedMessagesSurviveARestart() {
         failures = Integer.MAX_VALUE;
         RemoteWriteSink sink = sink(3, 3);
         for (int step = 1; step <= 10; step++) {

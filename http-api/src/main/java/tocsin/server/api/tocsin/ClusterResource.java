@@ -19,8 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// `GET /api/tocsin/v1/cluster`: the members with their clocks, and each replicated map with its
-/// digest and how far every peer follows.
+/// `GET /api/tocsin/v1/cluster`: each member's clock skew and configuration, and each replicated
+/// map's digest and replication lag.
 @Path("/api/tocsin/v1/cluster")
 public final class ClusterResource {
     private static final JsonFactory JSON = new JsonFactory();
@@ -30,7 +30,7 @@ public final class ClusterResource {
     private final Supplier<List<RuleMemberView>> configurations;
     private final String version;
 
-    /// A page about this mesh.
+    /// Creates the resource.
     ///
     /// @param status `ready`, `settling` or `disabled`
     public ClusterResource(
@@ -44,7 +44,7 @@ public final class ClusterResource {
         this.version = version;
     }
 
-    /// The mesh as it is now.
+    /// Returns the current state of the cluster.
     @GET
     public Response cluster() {
         var text = new StringWriter();
