@@ -177,7 +177,7 @@ public final class TocsinFile {
         Operation defaults = Operation.DEFAULT;
         return new Operation(
                 fields.parsed("downtime", TocsinFile::downtime).orElse(defaults.downtime()),
-                number(fields, "catch_up_slots", defaults.mostCaughtUp()),
+                catchUpIterations(fields),
                 number(fields, "concurrency", defaults.concurrency()),
                 fields.duration("input_wait").orElse(defaults.inputWait()),
                 new Restoration(
@@ -186,6 +186,18 @@ public final class TocsinFile {
                         fields.duration("for_grace_period")
                                 .orElse(defaults.restoration().gracePeriod())),
                 fields.duration("late_data_tolerance"));
+    }
+
+    private static int catchUpIterations(Fields fields) {
+        if (fields.has("catch_up_slots") && fields.has("catch_up_iterations")) {
+            fields.problem(
+                    "catch_up_slots",
+                    "is the deprecated name of catch_up_iterations; set only one of them");
+        }
+        return number(
+                fields,
+                "catch_up_iterations",
+                number(fields, "catch_up_slots", Operation.DEFAULT.mostCaughtUp()));
     }
 
     private static Downtime downtime(String word) {

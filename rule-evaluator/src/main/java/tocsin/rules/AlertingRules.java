@@ -103,14 +103,17 @@ final class AlertingRules {
                 next.put(
                         fingerprint,
                         alert.evaluated(
-                                next(evaluation, fingerprint, alert.state(), false), evaluation.slot())));
+                                next(evaluation, fingerprint, alert.state(), false),
+                                evaluation.slot())));
         return conclude(evaluation, next, held, overtaken);
     }
 
     private Optional<AlertState> next(
             Evaluation evaluation, Fingerprint alert, Optional<AlertState> state, boolean holds) {
         var key = new RuleAlertKey(evaluation.rule().key(), alert);
-        var delays = new AlertState.Delays(evaluation.spec().holdFor(), evaluation.spec().keepFiringFor());
+        var delays =
+                new AlertState.Delays(
+                        evaluation.spec().holdFor(), evaluation.spec().keepFiringFor());
         Optional<AlertState> before = skewGuard.effective(key, state, evaluation.slot());
         return skewGuard.written(key, AlertState.next(before, holds, evaluation.slot(), delays));
     }
@@ -127,7 +130,10 @@ final class AlertingRules {
     }
 
     private Outcome conclude(
-            Evaluation evaluation, Map<Fingerprint, RuleAlert> next, List<RuleAlert> held, boolean overtaken)
+            Evaluation evaluation,
+            Map<Fingerprint, RuleAlert> next,
+            List<RuleAlert> held,
+            boolean overtaken)
             throws EvaluationException {
         long active = next.values().stream().filter(AlertingRules::isActive).count();
         if (evaluation.limit() > 0 && active > evaluation.limit()) {
@@ -151,7 +157,8 @@ final class AlertingRules {
             addSamples(evaluation.spec(), evaluation.sampleMillis(), alert, samples);
             fires |= alert.state().orElse(null) instanceof AlertState.Firing;
         }
-        held.forEach(alert -> states.put(evaluation.rule().key(), sendIfDue(evaluation, alert, toSend)));
+        held.forEach(
+                alert -> states.put(evaluation.rule().key(), sendIfDue(evaluation, alert, toSend)));
         return new Outcome(samples, toSend, fires, overtaken);
     }
 
@@ -162,7 +169,13 @@ final class AlertingRules {
         }
         // An alert from a missed evaluation must not arrive already expired.
         Instant validFrom = evaluation.tick().isPast() ? states.now() : evaluation.slot();
-        toSend.add(toSend(evaluation.rule(), evaluation.interval(), evaluation.slot(), validFrom, alert));
+        toSend.add(
+                toSend(
+                        evaluation.rule(),
+                        evaluation.interval(),
+                        evaluation.slot(),
+                        validFrom,
+                        alert));
         return alert.sent(evaluation.slot());
     }
 
@@ -175,7 +188,8 @@ final class AlertingRules {
                     case AlertState.Firing _ -> alert.lastSentAt().isEmpty();
                     case AlertState.Resolved resolved ->
                             resolved.resolvedAt().equals(evaluation.slot())
-                                    && !alert.lastSentAt().equals(Optional.of(evaluation.current()));
+                                    && !alert.lastSentAt()
+                                            .equals(Optional.of(evaluation.current()));
                     case null, default -> false;
                 };
         if (!due) {
@@ -184,11 +198,13 @@ final class AlertingRules {
         // The pipeline orders updates by time: after earlier resends, before the current
         // evaluation.
         Instant updatedAt =
-                evaluation.current()
+                evaluation
+                        .current()
                         .minusMillis(
                                 Duration.between(evaluation.slot(), evaluation.current())
                                         .dividedBy(evaluation.interval()));
-        toSend.add(toSend(evaluation.rule(), evaluation.interval(), updatedAt, states.now(), alert));
+        toSend.add(
+                toSend(evaluation.rule(), evaluation.interval(), updatedAt, states.now(), alert));
         return alert.sent(evaluation.current());
     }
 

@@ -52,7 +52,8 @@ final class Balancer {
         load =
                 Gauge.builder()
                         .name("tocsin_rule_groups_load")
-                        .help("Evaluation seconds per second of the remote-write groups that this member owns.")
+                        .help(
+                                "Evaluation seconds per second of the remote-write groups that this member owns.")
                         .register(registry);
         moved =
                 Counter.builder()

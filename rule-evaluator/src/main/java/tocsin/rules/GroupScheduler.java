@@ -212,7 +212,8 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
                 due.addAll(planner.missedBefore(slot));
             }
             long caughtUp = Math.min(due.size(), iterations - 1);
-            context.metrics().iterations(group.key(), iterations - caughtUp, iterations - 1 - caughtUp);
+            context.metrics()
+                    .iterations(group.key(), iterations - caughtUp, iterations - 1 - caughtUp);
             enqueue(slot);
             startNext();
         }

@@ -46,9 +46,16 @@ public final class RuleMetrics {
     /// Registers the metrics.
     public RuleMetrics(PrometheusRegistry registry) {
         this.registry = registry;
-        iterations = group("iterations_total", "Scheduled group evaluations, including missed ones.");
-        missed = group("iterations_missed_total", "Group evaluations skipped because of a slow evaluation or downtime.");
-        caughtUp = counter("tocsin_rule_group_iterations_caught_up_total", "Missed group evaluations that ran later.");
+        iterations =
+                group("iterations_total", "Scheduled group evaluations, including missed ones.");
+        missed =
+                group(
+                        "iterations_missed_total",
+                        "Group evaluations skipped because of a slow evaluation or downtime.");
+        caughtUp =
+                counter(
+                        "tocsin_rule_group_iterations_caught_up_total",
+                        "Missed group evaluations that ran later.");
         withoutInputs =
                 counter(
                         "tocsin_rule_group_inputs_late_total",
@@ -62,10 +69,18 @@ public final class RuleMetrics {
                 gauge(
                         "last_rule_duration_sum_seconds",
                         "Sum of the rule durations in the group's last evaluation.");
-        lastRestore = gauge("last_restore_duration_seconds", "Time spent restoring alert state from ALERTS_FOR_STATE.");
+        lastRestore =
+                gauge(
+                        "last_restore_duration_seconds",
+                        "Time spent restoring alert state from ALERTS_FOR_STATE.");
         lastEvaluation =
-                gauge("last_evaluation_timestamp_seconds", "Time at which the group's last evaluation finished.");
-        lastSamples = gauge("last_evaluation_samples", "Samples returned by the group's last evaluation.");
+                gauge(
+                        "last_evaluation_timestamp_seconds",
+                        "Time at which the group's last evaluation finished.");
+        lastSamples =
+                gauge(
+                        "last_evaluation_samples",
+                        "Samples returned by the group's last evaluation.");
         owned = groupGauge("tocsin_rule_group_owned", "1 if this member owns the group.");
         degraded =
                 groupGauge(
@@ -93,8 +108,11 @@ public final class RuleMetrics {
                         .help("Dependency cycles between rule groups.")
                         .register(registry);
         ruleDuration =
-                summary("prometheus_rule_evaluation_duration_seconds", "Duration of rule evaluations.");
-        groupDuration = summary("prometheus_rule_group_duration_seconds", "Duration of group evaluations.");
+                summary(
+                        "prometheus_rule_evaluation_duration_seconds",
+                        "Duration of rule evaluations.");
+        groupDuration =
+                summary("prometheus_rule_group_duration_seconds", "Duration of group evaluations.");
         ruleDurations =
                 histogram(
                         "prometheus_rule_evaluation_duration_histogram_seconds",

@@ -259,7 +259,8 @@ final class RuleRun {
                     .addKeyValue("group", group.spec().key())
                     .addKeyValue("rule", spec.name())
                     .addKeyValue("err", e)
-                    .log("Restoring alert state from ALERTS_FOR_STATE failed; pending timers restart");
+                    .log(
+                            "Restoring alert state from ALERTS_FOR_STATE failed; pending timers restart");
             return Map.of();
         }
     }

@@ -146,7 +146,8 @@ public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert>
     private static String readText(DataInputStream in) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > in.available()) {
-            throw new IllegalArgumentException("invalid string length of " + length + " bytes in a rule state");
+            throw new IllegalArgumentException(
+                    "invalid string length of " + length + " bytes in a rule state");
         }
         return new String(in.readNBytes(length), StandardCharsets.UTF_8);
     }

@@ -161,7 +161,8 @@ public final class RuleScenario {
         SimDisk disk = disks.get(name);
         if (disk != null && !live.containsKey(name)) {
             var place = new RuleMember.Place(loop, network, disk, random.split());
-            var work = new RuleMember.Work(conditions, written, alerts -> note(alerts, sentFirings));
+            var work =
+                    new RuleMember.Work(conditions, written, alerts -> note(alerts, sentFirings));
             live.put(name, new RuleMember(name, place, work, groups()));
         }
     }

@@ -2,6 +2,8 @@ package tocsin.jepsen.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,13 +23,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Upgrades a cluster of released processes one member at a time, then rolls one member back.
 @Tag("release")
 final class RollingUpgradeIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final int RULE_GROUPS = 12;
     private static final String CONFIG =
             """
             route: {receiver: pager, group_by: [alertname], group_wait: 0s, group_interval: 1s}
@@ -44,6 +51,7 @@ final class RollingUpgradeIT {
     @TempDir private Path folder;
     private final List<String> paged = new ArrayList<>();
     private final List<String> silenced = new ArrayList<>();
+    private final Map<String, String> pendingSince = new HashMap<>();
 
     @Test
     void keepsStateAndPagesOnceThroughUpgradeAndRollback() throws Exception {
@@ -53,6 +61,7 @@ final class RollingUpgradeIT {
                                 new Product.Tocsin(List.of()))
                         .with(
                                 List.of(
+                                        "--rules=" + writeRules(),
                                         "--cluster.peer-timeout=2s",
                                         "--cluster.reconnect-interval=1s"));
         try (var sink = new WebhookSink("127.0.0.1");
@@ -154,12 +163,51 @@ final class RollingUpgradeIT {
                     return paged.stream().allMatch(name -> sink.told(name, "firing") > 0);
                 });
         for (Member member : cluster.members()) {
+            assertRulesRun(member);
             assertThat(Http.get(member.uri("/metrics")).required().body().lines())
                     .filteredOn(line ->
                             line.matches(
                                     "tocsin_mesh_(wire_)?refused_total.*\"(frame|entry|version|recovery)\".*"))
                     .allMatch(line -> line.endsWith(" 0.0"));
         }
+    }
+
+    private Path writeRules() throws IOException {
+        String group =
+                "- {name: g%d, interval: 1s, rules: [{alert: R%<d, expr: vector(1), for: 1h}]}\n";
+        return Files.writeString(
+                folder.resolve("rules.yml"),
+                IntStream.range(0, RULE_GROUPS)
+                        .mapToObj(group::formatted)
+                        .collect(Collectors.joining("", "groups:\n", "")));
+    }
+
+    /// Every alerting rule is still evaluated, and its `for` timer has not restarted.
+    private void assertRulesRun(Member member) {
+        Instant start = Instant.now();
+        Waiting.until(
+                "every rule group is evaluated",
+                TIMEOUT,
+                () ->
+                        rules(member).stream()
+                                        .filter(rule ->
+                                                !rule.path("alerts").isEmpty()
+                                                        && Instant.parse(
+                                                                        rule.path("lastEvaluation")
+                                                                                .asText())
+                                                                .isAfter(start))
+                                        .count()
+                                == RULE_GROUPS);
+        for (JsonNode rule : rules(member)) {
+            String since = rule.at("/alerts/0/activeAt").asText();
+            assertThat(since)
+                    .isEqualTo(
+                            pendingSince.computeIfAbsent(rule.path("name").asText(), _ -> since));
+        }
+    }
+
+    private static List<JsonNode> rules(Member member) {
+        return Http.get(member.uri("/api/v1/rules")).required().json().findParents("query");
     }
 
     private void assertState(Member member) {

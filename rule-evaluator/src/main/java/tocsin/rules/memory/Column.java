@@ -93,7 +93,8 @@ final class Column implements Series {
             return histogram;
         }
         boolean explicitReset = histogram.counterResetHint() == CounterResetHint.COUNTER_RESET;
-        CounterResetHint hint = explicitReset ? CounterResetHint.COUNTER_RESET : CounterResetHint.UNKNOWN;
+        CounterResetHint hint =
+                explicitReset ? CounterResetHint.COUNTER_RESET : CounterResetHint.UNKNOWN;
         if (!explicitReset && past != null && past.counterResetHint() != CounterResetHint.GAUGE) {
             boolean sameLayout =
                     past.schema() == histogram.schema()
@@ -118,9 +119,12 @@ final class Column implements Series {
         return found >= 0 ? found + 1 : -found - 1;
     }
 
-    @Override public boolean mayHold(long fromExclusive, long toInclusive) { return lastTime() > fromExclusive && times[from] <= toInclusive; }
+    @Override
+    public boolean mayHold(long fromExclusive, long toInclusive) {
+        return lastTime() > fromExclusive && times[from] <= toInclusive;
+    }
 
-@Override
+    @Override
     public void read(long fromExclusive, long toInclusive, SampleBuffer into) {
         for (int i = firstAfter(fromExclusive); i < to && times[i] <= toInclusive; i++) {
             copy(i, into);

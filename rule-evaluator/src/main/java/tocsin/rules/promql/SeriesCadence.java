@@ -90,12 +90,12 @@ final class SeriesCadence {
     void update(Series series, long at, long tolerance, long grace, SampleBuffer buffer)
             throws SourceException {
         // The common case needs only the series' time range, and decodes no sample.
-if (isStreaming() && at < estimateAfter && series.mayHold(at - interval, Long.MAX_VALUE)) {
-state = State.ON_TIME;
-lastOnTime = at;
-return;
-}
-buffer.clear();
+        if (isStreaming() && at < estimateAfter && series.mayHold(at - interval, Long.MAX_VALUE)) {
+            state = State.ON_TIME;
+            lastOnTime = at;
+            return;
+        }
+        buffer.clear();
         series.last(at - tolerance, at, buffer);
         if (buffer.size() == 0 || StaleMarker.is(buffer.value(0))) {
             state = buffer.size() == 0 && state == State.LATE ? State.EXPIRED : State.GONE;

@@ -12,8 +12,7 @@ final class RuleFlags {
     @Option(
             names = "--rules.alert.for-outage-tolerance",
             paramLabel = "DURATION",
-            description =
-                    "Longest outage after which `for` timers are restored from samples (1h).")
+            description = "Longest outage after which `for` timers are restored from samples (1h).")
     @Nullable Duration outageTolerance;
 
     @Option(

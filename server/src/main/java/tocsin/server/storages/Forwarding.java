@@ -130,7 +130,8 @@ public final class Forwarding implements ContainerRequestFilter {
                 if (answer.status() / 100 != 5 && answer.status() != 429) {
                     return toResponse(answer);
                 }
-                lastError = answer.contentType().startsWith("application/json") ? answer : lastError;
+                lastError =
+                        answer.contentType().startsWith("application/json") ? answer : lastError;
                 note(failures, server, "status " + answer.status());
             } catch (IOException e) {
                 note(failures, server, String.valueOf(e.getMessage()));

@@ -48,12 +48,7 @@ public final class RulesPart {
 
     /// The components that rules use.
     public record Joined(
-            RoutedStorages storages, MeshPart mesh, AlertSink alerts, SampleCoverage coverage) {
-        /// For a store that has all samples.
-        public Joined(RoutedStorages storages, MeshPart mesh, AlertSink alerts) {
-            this(storages, mesh, alerts, () -> SampleCoverage.ALL);
-        }
-    }
+            RoutedStorages storages, MeshPart mesh, AlertSink alerts, SampleCoverage coverage) {}
 
     /// Opens the manager without rules; [#use(ConfigPart.Loaded)] starts them.
     public static RulesPart open(

@@ -64,7 +64,8 @@ final class ReadAnswer {
             var snappy = new SnappyJavaDecompressor();
             int length = snappy.getUncompressedLength(packed, 0);
             if (length < 0 || length > LARGEST_UNPACKED) {
-                throw new CorruptDataException("invalid uncompressed response size: " + length + " bytes");
+                throw new CorruptDataException(
+                        "invalid uncompressed response size: " + length + " bytes");
             }
             byte[] message = new byte[length];
             int got = snappy.decompress(packed, 0, packed.length, message, 0, length);

@@ -58,7 +58,8 @@ public final class RemoteReadSource implements SeriesSource {
         public Settings {
             servers = List.copyOf(servers);
             if (servers.isEmpty() || timeout.isNegative() || timeout.isZero()) {
-                throw new IllegalArgumentException("remote read needs a server and a positive timeout");
+                throw new IllegalArgumentException(
+                        "remote read needs a server and a positive timeout");
             }
         }
     }
@@ -156,6 +157,7 @@ public final class RemoteReadSource implements SeriesSource {
     }
 
     private static String shown(byte[] body) {
-        return new String(body, 0, Math.min(body.length, MAX_EXCERPT), StandardCharsets.UTF_8).strip();
+        return new String(body, 0, Math.min(body.length, MAX_EXCERPT), StandardCharsets.UTF_8)
+                .strip();
     }
 }

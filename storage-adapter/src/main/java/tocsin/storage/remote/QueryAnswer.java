@@ -28,8 +28,7 @@ final class QueryAnswer {
             root = JSON.readTree(answer.body());
         } catch (IOException e) {
             throw new IOException(
-                    "status " + answer.status() + " with invalid JSON: " + shown(answer),
-                    e);
+                    "status " + answer.status() + " with invalid JSON: " + shown(answer), e);
         }
         if (root == null || !root.path("status").asText().equals("success")) {
             String type = root == null ? "" : root.path("errorType").asText();
@@ -57,8 +56,7 @@ final class QueryAnswer {
         for (JsonNode warning : warnings) {
             boolean remark = warning.asText().startsWith("PromQL ");
             if (!remark && partial == PartialAnswers.FAIL) {
-                throw new EvaluationException(
-                        "possibly partial response: " + warning.asText());
+                throw new EvaluationException("possibly partial response: " + warning.asText());
             }
         }
     }

@@ -14,7 +14,8 @@ public record QuerySettings(List<URI> servers, Duration timeout, PartialAnswers 
     public QuerySettings {
         servers = List.copyOf(servers);
         if (servers.isEmpty() || timeout.isNegative() || timeout.isZero()) {
-            throw new IllegalArgumentException("a query storage needs a server and a positive timeout");
+            throw new IllegalArgumentException(
+                    "a query storage needs a server and a positive timeout");
         }
     }
 

@@ -30,15 +30,35 @@ public final class RemoteWriteMetrics {
     /// Registers the metrics.
     public RemoteWriteMetrics(PrometheusRegistry registry) {
         sent = counter(registry, "samples_total", "Samples sent.");
-        failed = counter(registry, "samples_failed_total", "Samples that the target rejected permanently.");
-        retried = counter(registry, "samples_retried_total", "Samples retried after a recoverable error.");
-        dropped = counter(registry, "samples_dropped_total", "Samples rejected because the queue was full.");
+        failed =
+                counter(
+                        registry,
+                        "samples_failed_total",
+                        "Samples that the target rejected permanently.");
+        retried =
+                counter(
+                        registry,
+                        "samples_retried_total",
+                        "Samples retried after a recoverable error.");
+        dropped =
+                counter(
+                        registry,
+                        "samples_dropped_total",
+                        "Samples rejected because the queue was full.");
         bytes = counter(registry, "bytes_total", "Bytes of samples sent, compressed.");
         pending = gauge(registry, "samples_pending", "Samples queued for sending.");
-        shards = gauge(registry, "shards", "Current number of shards, each with one request in flight at most.");
+        shards =
+                gauge(
+                        registry,
+                        "shards",
+                        "Current number of shards, each with one request in flight at most.");
         minShards = gauge(registry, "shards_min", "Minimum number of shards.");
         maxShards = gauge(registry, "shards_max", "Maximum number of shards.");
-        desired = gauge(registry, "shards_desired", "Number of shards needed for the current sample rate.");
+        desired =
+                gauge(
+                        registry,
+                        "shards_desired",
+                        "Number of shards needed for the current sample rate.");
         samplesPerSend =
                 gauge(registry, "max_samples_per_send", "Maximum number of samples in a request.");
         newestSent =

@@ -310,7 +310,9 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
                 done(lane, messages);
             }
             case Delivery.Refused(String cause) when messages.size() > 1 -> {
-                LOG.atDebug().addKeyValue("err", cause).log("Remote write batch rejected; retrying its messages individually");
+                LOG.atDebug()
+                        .addKeyValue("err", cause)
+                        .log("Remote write batch rejected; retrying its messages individually");
                 lane.apart(messages);
                 send();
             }

@@ -224,7 +224,7 @@ class RemoteReadTest {
         assertThatThrownBy(() -> Contents.of(source(true, 1_000_000)))
                 .isInstanceOf(SourceException.class)
                 .hasMessage(
-                        "no server answered the remote read: a: status 503: no; b: status 500: no");
+                        "remote read failed on all servers: a: status 503: no; b: status 500: no");
         readLocked.clear();
         statuses.add(400);
         assertThatThrownBy(() -> Contents.of(source(true, 1_000_000)))

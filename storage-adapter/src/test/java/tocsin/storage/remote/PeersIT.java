@@ -119,7 +119,7 @@ class PeersIT {
                 .containsExactly(new Sample(Labels.EMPTY, NOW, 29 * 10 + 1));
         assertThatThrownBy(() -> expressions(NOBODY, NOBODY).compile("m").evaluate(NOW))
                 .isInstanceOf(EvaluationException.class)
-                .hasMessageContaining("no server answered");
+                .hasMessageContaining("failed on all servers");
     }
 
     @Test
