@@ -10,34 +10,32 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The entries of a map by key, by the minute that ends them, and in a digest.
+/// The entries of a map, indexed by key, by expiry and in a digest tree.
 ///
-/// Entries stand in one list, each new one at its end, and everything else that is kept of them is
-/// numbers: the places of a table of references are all over the memory, and for each that changed
-/// the collector of garbage looks at what stands around it, which in a storm of new alerts took
-/// longer than to take them in. The table's buckets are in the order of the digest's leaves, so
-/// that what is below a node stands in neighbouring ones.
+/// Entries are appended to one list, and the indexes hold only row numbers. The garbage collector
+/// rescans every changed reference in the old generation, which would dominate an alert storm. Hash
+/// buckets follow the order of the digest's leaves, so a node's entries are adjacent.
 ///
-/// Members whose clocks differ by minutes forget at different moments, and would find differences
-/// for ever. So two members compare what is left at the later horizon of the two: `digestAt` takes
-/// what ends before it out of the digest, and puts it back when asked for an earlier one.
+/// Members with different clocks expire entries at different times, and would keep finding
+/// differences. They therefore compare at the later of their two watermarks; `digestAt` adjusts the
+/// digest to it.
 final class Contents<K, V> {
     private static final int SMALLEST = 16;
     private static final int NONE = -1;
 
     private final MapSchema<K, V> schema;
-    private final List<Held<K, V>> rows = new ArrayList<>();
-    private final DigestTree<Held<K, V>> digest = new DigestTree<>(this::within);
+    private final List<StoredEntry<K, V>> rows = new ArrayList<>();
+    private final DigestTree<StoredEntry<K, V>> digest = new DigestTree<>(this::within);
 
     /// The first row of each bucket.
     private int[] first = buckets(SMALLEST);
 
-    /// The next row in a row's bucket, above half of the row's place, so that others are passed
-    /// over without a look at them.
+    /// For each row, the next row of its bucket and half of its key hash, which lets a lookup skip
+    /// other keys.
     private long[] links = new long[SMALLEST];
 
-    /// The minute by whose end a row is over.
-    private int[] overBy = new int[SMALLEST];
+    /// The expiry minute of each row.
+    private int[] expiryMinute = new int[SMALLEST];
 
     private long cut;
 
@@ -55,14 +53,14 @@ final class Contents<K, V> {
     /// The entry of a key.
     ///
     /// @param place the hash of the key
-    @Nullable Held<K, V> get(long place, K key) {
+    @Nullable StoredEntry<K, V> get(long place, K key) {
         int row = first[bucket(place)];
         while (row != NONE) {
             long link = links[row];
             if ((int) link == half(place)) {
-                Held<K, V> held = rows.get(row);
-                if (held.place() == place && held.key().equals(key)) {
-                    return held;
+                StoredEntry<K, V> stored = rows.get(row);
+                if (stored.place() == place && stored.key().equals(key)) {
+                    return stored;
                 }
             }
             row = next(link);
@@ -95,44 +93,43 @@ final class Contents<K, V> {
         return rows.size();
     }
 
-    /// All entries, as long as none is added or removed.
-    List<Held<K, V>> all() {
+    /// A view of all entries, valid until the next change.
+    List<StoredEntry<K, V>> all() {
         return Collections.unmodifiableList(rows);
     }
 
-    /// Adds an entry that is not there.
-    void add(Held<K, V> held) {
+    /// Adds an entry with a new key.
+    void add(StoredEntry<K, V> stored) {
         int row = rows.size();
         if (row == links.length) {
             links = Arrays.copyOf(links, 2 * row);
-            overBy = Arrays.copyOf(overBy, 2 * row);
+            expiryMinute = Arrays.copyOf(expiryMinute, 2 * row);
         }
         if (row == first.length) {
             spread(2 * row);
         }
-        rows.add(held);
-        link(held, row);
-        count(held);
+        rows.add(stored);
+        link(stored, row);
+        count(stored);
     }
 
-    /// Puts an entry in the place of one of the same key.
-    void replace(Held<K, V> before, Held<K, V> after) {
+    void replace(StoredEntry<K, V> before, StoredEntry<K, V> after) {
         uncount(before);
         after.row(before.row());
         rows.set(before.row(), after);
         count(after);
     }
 
-    private void link(Held<K, V> held, int row) {
-        int bucket = bucket(held.place());
-        held.row(row);
-        link(row, held.place(), first[bucket]);
+    private void link(StoredEntry<K, V> stored, int row) {
+        int bucket = bucket(stored.place());
+        stored.row(row);
+        link(row, stored.place(), first[bucket]);
         first[bucket] = row;
     }
 
-    private void unlink(Held<K, V> held) {
-        int bucket = bucket(held.place());
-        int row = held.row();
+    private void unlink(StoredEntry<K, V> stored) {
+        int bucket = bucket(stored.place());
+        int row = stored.row();
         if (first[bucket] == row) {
             first[bucket] = next(links[row]);
             return;
@@ -151,29 +148,29 @@ final class Contents<K, V> {
         }
     }
 
-    private void count(Held<K, V> held) {
-        long minute = Horizon.overBy(schema.expiresAt(held.key(), held.value()));
-        overBy[held.row()] = Math.clamp(minute, Integer.MIN_VALUE, Integer.MAX_VALUE);
-        if (overBy[held.row()] > cut) {
-            digest.add(held);
+    private void count(StoredEntry<K, V> stored) {
+        long minute = ExpiryWatermark.expiryMinute(schema.expiresAt(stored.key(), stored.value()));
+        expiryMinute[stored.row()] = Math.clamp(minute, Integer.MIN_VALUE, Integer.MAX_VALUE);
+        if (expiryMinute[stored.row()] > cut) {
+            digest.add(stored);
         }
     }
 
-    private void uncount(Held<K, V> held) {
-        if (overBy[held.row()] > cut) {
-            digest.remove(held);
+    private void uncount(StoredEntry<K, V> stored) {
+        if (expiryMinute[stored.row()] > cut) {
+            digest.remove(stored);
         }
     }
 
-    /// Removes an entry; the last takes its place in the list.
-    void remove(Held<K, V> held) {
-        uncount(held);
-        unlink(held);
-        int row = held.row();
-        Held<K, V> last = rows.removeLast();
+    /// Removes an entry, moving the last row into its position.
+    void remove(StoredEntry<K, V> stored) {
+        uncount(stored);
+        unlink(stored);
+        int row = stored.row();
+        StoredEntry<K, V> last = rows.removeLast();
         if (last.row() != row) {
             unlink(last);
-            overBy[row] = overBy[last.row()];
+            expiryMinute[row] = expiryMinute[last.row()];
             rows.set(row, last);
             link(last, row);
         }
@@ -185,28 +182,28 @@ final class Contents<K, V> {
     private void shrink() {
         int length = first.length / 4;
         links = Arrays.copyOf(links, length);
-        overBy = Arrays.copyOf(overBy, length);
-        ((ArrayList<Held<K, V>>) rows).trimToSize();
+        expiryMinute = Arrays.copyOf(expiryMinute, length);
+        ((ArrayList<StoredEntry<K, V>>) rows).trimToSize();
         spread(length);
     }
 
-    /// What is over by a horizon.
-    List<Held<K, V>> over(long horizon) {
-        var over = new ArrayList<Held<K, V>>();
+    /// The entries that have expired at a watermark.
+    List<StoredEntry<K, V>> over(long horizon) {
+        var over = new ArrayList<StoredEntry<K, V>>();
         for (int row = 0; row < rows.size(); row++) {
-            if (overBy[row] <= horizon) {
+            if (expiryMinute[row] <= horizon) {
                 over.add(rows.get(row));
             }
         }
         return over;
     }
 
-    /// The digest of what is not over by a horizon.
-    DigestTree<Held<K, V>> digestAt(long horizon) {
+    /// The digest of the entries that have not expired at a watermark.
+    DigestTree<StoredEntry<K, V>> digestAt(long horizon) {
         for (int row = 0; horizon != cut && row < rows.size(); row++) {
-            if (cut < overBy[row] && overBy[row] <= horizon) {
+            if (cut < expiryMinute[row] && expiryMinute[row] <= horizon) {
                 digest.remove(rows.get(row));
-            } else if (horizon < overBy[row] && overBy[row] <= cut) {
+            } else if (horizon < expiryMinute[row] && expiryMinute[row] <= cut) {
                 digest.add(rows.get(row));
             }
         }
@@ -214,14 +211,14 @@ final class Contents<K, V> {
         return digest;
     }
 
-    /// Calls back for what the digest counts in a stretch of its order.
-    private void within(long from, long to, Consumer<Held<K, V>> each) {
+    /// Visits the digest's entries in a range of its order.
+    private void within(long from, long to, Consumer<StoredEntry<K, V>> each) {
         for (int bucket = bucketOf(from); bucket <= bucketOf(to - 1); bucket++) {
             for (int row = first[bucket]; row != NONE; row = next(links[row])) {
-                Held<K, V> held = rows.get(row);
-                long order = DigestTree.order(held.place());
-                if (overBy[row] > cut && from <= order && order < to) {
-                    each.accept(held);
+                StoredEntry<K, V> stored = rows.get(row);
+                long order = DigestTree.order(stored.place());
+                if (expiryMinute[row] > cut && from <= order && order < to) {
+                    each.accept(stored);
                 }
             }
         }

@@ -4,12 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What a map holds, as a tree of sums: the root stands for everything, each node has 64 children,
-/// and below the third level lie the entries, by the hash of their key. A sum is that of the hashes
-/// of all entries beneath, so that a write changes four numbers. Two members that differ in one
-/// entry of a million find it in three exchanges of half a kilobyte.
+/// A tree of hash sums over a map's entries, placed by key hash. Each node has 64 children and
+/// there are three levels, so a write changes four sums. Members find one differing entry in a
+/// million with three exchanges of half a kilobyte.
 ///
-/// Sums can be forged, so links must not let strangers in.
+/// Sums can be forged, so the transport must authenticate peers.
 ///
 /// @param <T> the entries
 final class DigestTree<T extends DigestTree.Item> {
@@ -21,16 +20,16 @@ final class DigestTree<T extends DigestTree.Item> {
 
     private static final int BITS = 6;
 
-    /// What hangs in the tree.
+    /// An entry of the tree.
     interface Item {
         /// The hash of its key.
         long place();
 
-        /// The hash of all of it.
+        /// The hash of the whole entry.
         long hash();
     }
 
-    /// A node by its level and its place in it.
+    /// A node, identified by its level and its index in that level.
     record Node(int level, int index) {
         static final Node ROOT = new Node(0, 0);
 
@@ -45,8 +44,8 @@ final class DigestTree<T extends DigestTree.Item> {
         }
     }
 
-    /// A place's bits in the order of the leaves; behind those of its leaf come others, so that
-    /// larger tables can be in this order too.
+    /// The bits of a position in leaf order. They are finer than the leaves, so that larger tables
+    /// can use the same order.
     static final int ORDER_BITS = 32;
 
     private static final int LEAF_BITS = BITS * LEAVES;
@@ -55,17 +54,17 @@ final class DigestTree<T extends DigestTree.Item> {
     private final long[][] sums = {new long[1], new long[WIDTH], new long[WIDTH * WIDTH]};
     private final int[][] counts = {new int[1], new int[WIDTH], new int[WIDTH * WIDTH]};
 
-    /// By the node of level two, and made when needed: most maps are small.
+    /// Allocated on demand for each node of level two, because most maps are small.
     private final long[][] leaves = new long[WIDTH * WIDTH][];
 
     private final Source<T> source;
 
-    /// Gives the entries that are in the tree.
+    /// Provides the entries of the tree.
     ///
     /// @param <T> the entries
     @FunctionalInterface
     interface Source<T> {
-        /// Calls back for each whose place has an order from `from` on and before `to`.
+        /// Visits the entries whose position is in `[from, to)`.
         void within(long from, long to, Consumer<T> each);
     }
 
@@ -73,7 +72,7 @@ final class DigestTree<T extends DigestTree.Item> {
         this.source = source;
     }
 
-    /// Where a place stands in the order of the leaves: a number of [#ORDER_BITS] bits.
+    /// The position of a key hash in leaf order, in [#ORDER_BITS] bits.
     static long order(long place) {
         long leaf = place & ((1 << LEAF_BITS) - 1);
         return (leaf << FINER_BITS) | ((place >>> LEAF_BITS) & ((1 << FINER_BITS) - 1));
@@ -103,7 +102,6 @@ final class DigestTree<T extends DigestTree.Item> {
         leaves[parent][index(place, LEAVES) % WIDTH] += hash;
     }
 
-    /// One number for all.
     long root() {
         return sums[0][0];
     }
@@ -146,7 +144,7 @@ final class DigestTree<T extends DigestTree.Item> {
         source.within((long) node.index() << bits, (node.index() + 1L) << bits, each);
     }
 
-    /// The entries whose key has this hash: one, but for collisions.
+    /// The entries with this key hash; more than one only after a collision.
     List<T> at(long place) {
         var found = new ArrayList<T>(1);
         source.within(

@@ -6,30 +6,29 @@ import tocsin.replica.MapSchema;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 
-/// What is known of a key, as bytes: on disk, on the wire, and for digests.
+/// A record of a map, as it is encoded on disk, on the network and for digests.
 ///
 /// @param <K> the key
 /// @param <V> the value
 sealed interface Entry<K, V> {
-    /// The key.
     K key();
 
     /// A value that was written.
     record Written<K, V>(K key, Versioned<V> value) implements Entry<K, V> {}
 
-    /// The key was found to be deleted while this member was away; on disk only.
+    /// A key that was deleted while this member was away. Written only to the local disk.
     ///
-    /// @param upTo what was written later stands
+    /// @param upTo later writes are not affected
     record Dropped<K, V>(K key, long upTo) implements Entry<K, V> {}
 
     static <K, V> byte[] encode(MapSchema<K, V> schema, K key, Versioned<V> entry) {
-        var draft = new Draft<>(schema);
-        draft.begin(key);
-        draft.finish(entry);
-        return draft.bytes();
+        var encoder = new EntryEncoder<>(schema);
+        encoder.begin(key);
+        encoder.finish(entry);
+        return encoder.bytes();
     }
 
-    /// The hash of an encoded entry's key, which stands behind the version and its own length.
+    /// The hash of an encoded entry's key, which follows the version and its length.
     static long place(byte[] bytes) {
         int length = 0;
         int at = 1;
@@ -46,9 +45,9 @@ sealed interface Entry<K, V> {
         return new FieldWriter(1).block(schema.keys().encode(key)).fixed(upTo).bytes();
     }
 
-    /// Reads an entry back.
+    /// Decodes an entry.
     ///
-    /// @throws IllegalArgumentException when the bytes are none of this schema
+    /// @throws IllegalArgumentException if the bytes do not fit the schema
     static <K, V> Entry<K, V> decode(MapSchema<K, V> schema, byte[] bytes) {
         var reader = new FieldReader(bytes, 1);
         K key = schema.keys().decode(reader.block());

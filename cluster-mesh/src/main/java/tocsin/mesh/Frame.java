@@ -6,20 +6,19 @@ import tocsin.replica.FieldWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What members say to each other about one map.
+/// A replication message about one map.
 sealed interface Frame {
-    /// Larger ones are refused unread.
+    /// Larger frames are rejected without decoding.
     int LARGEST = 32 << 20;
 
-    /// The map.
     String map();
 
     /// Entries that changed, to be acknowledged by `number` once they are on disk.
     record Delta(String map, long number, List<byte[]> entries) implements Frame {}
 
-    /// A delta is safe.
+    /// Acknowledges that a delta is durable.
     ///
-    /// @param whole whether every entry could be read
+    /// @param whole whether every entry could be decoded
     record Ack(String map, long number, boolean whole) implements Frame {}
 
     /// Acknowledges a delta of a contended map. Sent only to peers with [Mesh#CONFLICT_REPLIES].
@@ -32,13 +31,13 @@ sealed interface Frame {
         }
     }
 
-    /// The sum of a map's digest, entries that ended by `horizon` left out.
+    /// The root of a map's digest, without the entries that have expired at `horizon`.
     ///
-    /// @param horizon in minutes since 1970
-    /// @param count of the entries
+    /// @param horizon in epoch minutes
+    /// @param count the number of entries
     /// @param wallMillis the sender's wall clock
-    /// @param answer whether this answers another's root, and so needs none itself
-    /// @param authority whether what the sender lacks was deleted
+    /// @param answer whether this is a reply, which needs no reply itself
+    /// @param authority whether entries that the sender lacks were deleted
     record Root(
             String map,
             long horizon,
@@ -49,27 +48,26 @@ sealed interface Frame {
             boolean authority)
             implements Frame {}
 
-    /// The sums of the children of some nodes, after those of the nodes differed.
+    /// The child sums of nodes that differed.
     record Nodes(String map, long horizon, List<Sums> nodes) implements Frame {}
 
     /// A node and the sums of its children.
     record Sums(DigestTree.Node node, long[] children) {}
 
-    /// The hashes of the entries below some nodes, after their sums differed.
+    /// The entry hashes below nodes that differed.
     ///
-    /// @param answer whether this answers another's items
-    /// @param authority whether what the sender lacks was deleted
+    /// @param answer whether this is a reply
+    /// @param authority whether entries that the sender lacks were deleted
     record Items(
             String map, long horizon, boolean answer, boolean authority, List<Listing> listings)
             implements Frame {}
 
-    /// A node and the entries below it: the hashes of their keys, and of all of each.
+    /// A node with the key hash and the full hash of each entry below it.
     record Listing(DigestTree.Node node, long[] places, long[] hashes) {}
 
     /// Asks for entries by the hashes of their keys.
     record Want(String map, long[] places) implements Frame {}
 
-    /// The bytes of a frame.
     static byte[] encode(Frame frame) {
         return switch (frame) {
             case Delta(var map, var number, var entries) -> {
@@ -139,9 +137,9 @@ sealed interface Frame {
         return out;
     }
 
-    /// Reads a frame.
+    /// Decodes a frame.
     ///
-    /// @throws IllegalArgumentException when it is none
+    /// @throws IllegalArgumentException if it is malformed
     static Frame decode(byte[] bytes) {
         var in = new FieldReader(bytes, 7);
         String map = in.text();
@@ -162,7 +160,9 @@ sealed interface Frame {
                     case 5 -> new Items(map, in.signed(), in.flag(), in.flag(), listings(in));
                     case 6 -> new Want(map, fixed(in, in.count(Long.BYTES)));
                     case 7 -> new ConflictReply(new Ack(map, in.number(), in.flag()), entries(in));
-                    default -> throw new IllegalArgumentException("no such frame: " + in.version());
+                    default ->
+                            throw new IllegalArgumentException(
+                                    "unknown frame type: " + in.version());
                 };
         in.end();
         return frame;

@@ -4,13 +4,13 @@ import tocsin.replica.Stamp;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A hybrid logical clock: never goes back, stays near wall time, and is above everything seen.
-/// Shared by all maps of a member; thread-safe.
+/// A hybrid logical clock: monotonic, close to wall time and above every timestamp observed. All
+/// maps of a member share it. Thread-safe.
 ///
-/// Stamps of a clock that runs far ahead are not followed, else one member's bad clock would drag
-/// all; they are counted instead.
+/// Timestamps far in the future are counted but not followed, so that one bad clock does not
+/// spread.
 ///
-/// Kulkarni et al.: *Logical Physical Clocks and Consistent Snapshots* (2014).
+/// See Kulkarni et al., *Logical Physical Clocks and Consistent Snapshots* (2014).
 final class HybridClock {
     static final long FAR_AHEAD_MILLIS = 5_000;
 
@@ -21,14 +21,14 @@ final class HybridClock {
         this.member = member;
     }
 
-    /// A stamp above all that was seen, and above `over`.
+    /// Returns a timestamp above all observed ones and above `over`.
     Stamp next(long wallMillis, long over) {
         long wall = Stamp.of(wallMillis, 0, member).hlc();
         long next = last.updateAndGet(before -> Math.max(before + 1, wall));
         return new Stamp(Math.max(next, over + 1), member);
     }
 
-    /// Takes note of a stamp. Whether it was near enough to be followed.
+    /// Observes a timestamp, and returns whether it was close enough to follow.
     boolean observe(Stamp stamp, long wallMillis) {
         if (stamp.millis() > wallMillis + FAR_AHEAD_MILLIS) {
             return false;

@@ -2,13 +2,13 @@ package tocsin.mesh;
 
 import java.util.List;
 
-/// Membership and messages: the port that Atomix implements, and the simulation. Messages may be
-/// lost, doubled and reordered; whole or not at all.
+/// Membership and messaging, implemented over Atomix and by the simulation. Messages may be lost,
+/// duplicated or reordered, but not truncated.
 public interface Links {
     /// This member's name, the same after a restart.
     String self();
 
-    /// The members thought alive, this one left out. Any thread.
+    /// The live members other than this one. Thread-safe.
     List<Peer> peers();
 
     /// Whether this member and the named peer both support an optional protocol feature. False
@@ -23,18 +23,18 @@ public interface Links {
         return peers().stream().allMatch(peer -> supports(peer.name(), capability));
     }
 
-    /// How many other members this one was told of when it began. A name that stands for several
-    /// addresses, as that of a headless Service, stands for as many members.
+    /// The number of configured peers. A name with several addresses, such as a headless Service,
+    /// counts once for each.
     default int named() {
         return 0;
     }
 
-    /// How many members are missed: gone without a farewell, and not back.
+    /// The number of members that disappeared without leaving and have not returned.
     default int failed() {
         return 0;
     }
 
-    /// How unwell this member thinks it is: 0 when it hears all others in time.
+    /// The local health score: 0 while all responses arrive in time.
     default int unwell() {
         return 0;
     }
@@ -44,33 +44,32 @@ public interface Links {
         return 0;
     }
 
-    /// How often this member was suspected, or taken for dead, and said that it lives.
+    /// How often this member refuted a suspicion or a report of its death.
     default long denials() {
         return 0;
     }
 
-    /// Adds someone to be told, on any thread, when `peers` changes.
+    /// Adds a listener that is called, on any thread, when `peers` changes.
     void watch(Runnable listener);
 
-    /// What was sent to a member was not answered, though it is alive: the next frame takes another
-    /// connection.
+    /// Replaces the connection to a live member that does not respond.
     default void renew(String to) {}
 
-    /// Sends a frame, if that is possible.
+    /// Sends a frame on a best-effort basis.
     void send(String to, byte[] frame);
 
-    /// Sets who takes frames, on any thread.
+    /// Sets the receiver of frames, which is called on any thread.
     void receive(Receiver receiver);
 
     /// Another member.
     ///
-    /// @param address as `host:port`, for people
+    /// @param address `host:port`, for display
     record Peer(String name, String address) {}
 
-    /// Takes frames.
+    /// Receives frames.
     @FunctionalInterface
     interface Receiver {
-        /// A frame came in.
+        /// Handles a frame.
         void received(String from, byte[] frame);
     }
 }

@@ -4,7 +4,7 @@ import tocsin.durable.RecordLog;
 
 import java.io.IOException;
 
-/// Where maps keep their entries: one log for each.
+/// Opens one log for each replicated map.
 @FunctionalInterface
 public interface LogStores {
     /// Opens the log of a map.
@@ -12,8 +12,8 @@ public interface LogStores {
     /// @throws IOException when it cannot be read or written
     RecordLog open(String map) throws IOException;
 
-    /// When this member last ran, in milliseconds since 1970, as far as that is known otherwise
-    /// than by what its logs hold.
+    /// When this member last ran, in epoch milliseconds, from a source other than its logs; 0 if
+    /// unknown.
     default long lastAlive() {
         return 0;
     }

@@ -23,38 +23,37 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 
-/// One member's copy of a map. Confined to the loop of the map's owner.
+/// One member's copy of a map. Confined to the map's loop.
 ///
-/// A write is merged, logged, and told to live peers, which acknowledge it once it is on their
-/// disk. Beside that, members compare digests: at once when they meet, and every few seconds.
+/// A write is merged, logged and sent to live peers, which acknowledge it once it is on their disk.
+/// Members also compare digests when they meet, and every few seconds.
 final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(MapReplica.class);
 
-    /// Bytes of an entry that a peer may send: every log takes it, with room to spare.
+    /// The size limit for a peer's entry, well below that of the log.
     private static final int LARGEST_ENTRY = 8 << 20;
 
-    /// How long peers are asked for a map that they may not know before a start goes on without.
+    /// How long start-up waits for a map that peers may not have.
     private static final Duration ASKED_FOR = Duration.ofSeconds(2);
 
     private final MapSchema<K, V> schema;
     private final EventLoop loop;
     private final Shared with;
     private final MeshMetrics metrics;
-    private final Shelf<K, V> shelf;
-    private final Feeds<K> feeds;
-    private final Comparison<K, V> comparison;
+    private final ReplicaStore<K, V> store;
+    private final PeerDeltaQueues<K> queues;
+    private final AntiEntropy<K, V> antiEntropy;
     private final ArrayDeque<Confirmation> waiting = new ArrayDeque<>();
     private boolean pumping;
     private boolean closed;
     private final long openedNanos;
-    private final Heartbeat heart;
+    private final Heartbeat pauseDetector;
     private boolean informed = true;
 
     /// What the maps of a member share.
     ///
-    /// @param lastAlive when this member last ran, in milliseconds since 1970; 0 when it is not
-    ///   known
-    /// @param informed called when a map has heard all peers out
+    /// @param lastAlive when this member last ran, in epoch milliseconds; 0 if unknown
+    /// @param informed called when a map has received the state of all peers
     record Shared(
             Links links,
             HybridClock clock,
@@ -68,12 +67,12 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         this.schema = schema;
         this.loop = loop;
         this.openedNanos = loop.monotonicNanos();
-        this.heart = new Heartbeat(loop);
+        this.pauseDetector = new Heartbeat(loop);
         this.with = with;
         this.metrics = with.metrics();
-        this.shelf = new Shelf<>(schema, loop, log, with);
-        this.feeds = new Feeds<>(schema, loop, with);
-        this.comparison = new Comparison<>(shelf, loop, new Speaker());
+        this.store = new ReplicaStore<>(schema, loop, log, with);
+        this.queues = new PeerDeltaQueues<>(schema, loop, with);
+        this.antiEntropy = new AntiEntropy<>(store, loop, new Speaker());
     }
 
     void open() {
@@ -96,22 +95,22 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
     @Override
     public Optional<Versioned<V>> versioned(K key) {
-        return Optional.ofNullable(shelf.get(key));
+        return Optional.ofNullable(store.get(key));
     }
 
     @Override
     public void forEach(BiConsumer<K, V> each) {
-        shelf.forEach(each);
+        store.forEach(each);
     }
 
     @Override
     public int size() {
-        return shelf.size();
+        return store.size();
     }
 
     @Override
     public void watch(Watcher<K, V> watcher) {
-        shelf.watch(watcher);
+        store.watch(watcher);
     }
 
     @Override
@@ -127,7 +126,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(new WriteResult.Failed(refusal.get()));
         }
-        shelf.write(key, value);
+        store.write(key, value);
         Confirmation first = replicate(List.of(key));
         if (!schema.isContended()) {
             return first.result();
@@ -139,7 +138,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     }
 
     private Optional<String> refusal() {
-        return schema.isRefusedWithoutDisk() ? shelf.trouble() : Optional.empty();
+        return schema.isRefusedWithoutDisk() ? store.trouble() : Optional.empty();
     }
 
     @Override
@@ -158,14 +157,14 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
                 refused = trouble;
                 return;
             }
-            shelf.write(key, value);
+            store.write(key, value);
             keys.add(key);
         }
 
         @Override
         public CompletionStage<Void> done() {
             if (refused.isPresent()) {
-                feeds.tell(keys, confirmation());
+                queues.enqueue(keys, confirmation());
                 pumpSoon();
                 return CompletableFuture.failedFuture(new NotDurableException(refused.get()));
             }
@@ -183,22 +182,22 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
     private Confirmation replicate(List<K> keys) {
         Confirmation confirmation = confirmation();
-        feeds.tell(keys, confirmation);
+        queues.enqueue(keys, confirmation);
         waiting.add(confirmation);
-        shelf.whenSafe(
+        store.whenDurable(
                 failure -> failure.ifPresentOrElse(confirmation::failed, confirmation::durable));
         pumpSoon();
         return confirmation;
     }
 
-    /// At the end of the turn, so that what is written together travels together.
+    /// Sends at the end of the turn, to batch its writes.
     private void pumpSoon() {
-        if (!pumping && !feeds.isEmpty()) {
+        if (!pumping && !queues.isEmpty()) {
             pumping = true;
             try {
                 loop.execute(this::pumpAll);
             } catch (RejectedExecutionException e) {
-                // The loop is full: the next tick sends what waits.
+                // The loop is full; the next tick sends the queue.
                 pumping = false;
             }
         }
@@ -207,11 +206,10 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private void pumpAll() {
         pumping = false;
         if (!closed) {
-            feeds.pumpAll(shelf::encoded);
+            queues.pumpAll(store::encoded);
         }
     }
 
-    /// Takes a frame from a peer.
     void received(String from, Frame frame) {
         if (closed) {
             return;
@@ -219,34 +217,34 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         switch (frame) {
             case Frame.Delta delta -> receive(from, delta);
             case Frame.Ack ack -> {
-                feeds.acknowledged(from, ack, false);
-                feeds.pump(from, shelf::encoded);
+                queues.acknowledged(from, ack, false);
+                queues.pump(from, store::encoded);
             }
             case Frame.ConflictReply reply -> {
                 merge(from, reply.winners(), new ArrayList<>());
-                feeds.acknowledged(from, reply.ack(), true);
-                feeds.pump(from, shelf::encoded);
+                queues.acknowledged(from, reply.ack(), true);
+                queues.pump(from, store::encoded);
             }
             case Frame.Root root -> {
                 long ahead = root.wallMillis() - loop.now().toEpochMilli();
                 with.skews().observe(from, ahead);
-                if (comparison.received(from, root)) {
+                if (antiEntropy.received(from, root)) {
                     metrics.repairs.labelValues(schema.name()).inc();
                 }
                 isInformed();
             }
-            case Frame.Nodes nodes -> comparison.received(from, nodes);
-            case Frame.Items items -> comparison.received(from, items);
-            case Frame.Want want -> comparison.received(from, want);
+            case Frame.Nodes nodes -> antiEntropy.received(from, nodes);
+            case Frame.Items items -> antiEntropy.received(from, items);
+            case Frame.Want want -> antiEntropy.received(from, want);
         }
     }
 
     private void receive(String from, Frame.Delta delta) {
         metrics.received.labelValues(schema.name()).inc(delta.entries().size());
-        long before = shelf.changes();
+        long before = store.changes();
         var conflicts = new ArrayList<K>();
         boolean readable = merge(from, delta.entries(), conflicts);
-        feeds.heardFrom(from, shelf.changes() != before);
+        queues.heardFrom(from, store.changes() != before);
         acknowledge(from, delta.number(), readable, conflicts);
         pumpSoon();
     }
@@ -258,7 +256,8 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         for (byte[] bytes : entries) {
             try {
                 if (bytes.length > LARGEST_ENTRY) {
-                    throw new IllegalArgumentException("an entry of " + bytes.length + " bytes");
+                    throw new IllegalArgumentException(
+                            "oversized entry of " + bytes.length + " bytes");
                 }
                 whole &= take(Entry.decode(schema, bytes), conflicts);
             } catch (IllegalArgumentException e) {
@@ -269,16 +268,15 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         return whole;
     }
 
-    /// Also what was known already must be on this disk before the peer counts on it. A disk that
-    /// refuses, or does not answer, keeps the peer from counting on this member, and not from
-    /// telling it more.
+    /// Even known entries must be durable here before they are acknowledged. If the disk fails or
+    /// stalls, a negative acknowledgement lets the peer continue sending.
     private void acknowledge(String peer, long number, boolean readable, List<K> conflicts) {
-        EventLoop.Timer patience =
+        EventLoop.Timer timeout =
                 loop.after(
                         with.timing().confirmWithin(),
                         () -> acknowledged(peer, number, false, conflicts));
-        shelf.whenSafe(failure -> {
-            patience.cancel();
+        store.whenDurable(failure -> {
+            timeout.cancel();
             acknowledged(peer, number, readable && failure.isEmpty(), conflicts);
         });
     }
@@ -291,7 +289,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
                             ? new Frame.ConflictReply(
                                     ack,
                                     conflicts.stream()
-                                            .map(shelf::encoded)
+                                            .map(store::encoded)
                                             .filter(entry -> entry.length > 0)
                                             .toList())
                             : ack;
@@ -299,13 +297,13 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         }
     }
 
-    private void refused(String from, @Nullable String why) {
+    private void refused(String from, @Nullable String reason) {
         metrics.refused.labelValues("entry").inc();
         LOG.atWarn()
                 .addKeyValue("map", schema.name())
                 .addKeyValue("peer", from)
-                .addKeyValue("err", String.valueOf(why))
-                .log("A peer sent an entry that cannot be read");
+                .addKeyValue("err", String.valueOf(reason))
+                .log("Malformed entry from a peer");
     }
 
     private boolean take(Entry<K, V> entry, List<K> conflicts) {
@@ -315,44 +313,43 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
                 if (!with.clock().observe(value.stamp(), wall)) {
                     metrics.skewed.labelValues(schema.name()).inc();
                 }
-                if (shelf.merge(key, value)) {
-                    feeds.passOn(key, value.stamp().member());
+                if (store.merge(key, value)) {
+                    queues.passOn(key, value.stamp().member());
                 } else if (schema.isContended()) {
                     conflicts.add(key);
                 }
                 yield true;
             }
             case Entry.Dropped<K, V> _ -> {
-                refused("a peer", "what is dropped concerns one disk only");
+                refused("a peer", "drop records are not replicated");
                 yield false;
             }
         };
     }
 
-    /// Takes the live view anew.
     void peersChanged() {
         if (!closed) {
-            feeds.peersChanged().forEach(comparison::begin);
+            queues.peersChanged().forEach(antiEntropy::begin);
             isInformed();
         }
     }
 
-    /// Whether this copy was once seen equal to those of its peers, or need not be.
+    /// Whether this copy has been seen equal to its peers', or is optional and has timed out.
     boolean isInStep() {
-        return feeds.areInStep()
+        return queues.areInStep()
                 || (!schema.isAwaited()
                         && loop.monotonicNanos() - openedNanos > ASKED_FOR.toNanos());
     }
 
-    /// Whether all live peers hold what was written here.
+    /// Whether all live peers have acknowledged the local writes.
     boolean isHeard() {
-        return feeds.areHeard();
+        return queues.areHeard();
     }
 
-    /// Whether what the peers held when they came into sight is here, or was waited for in vain.
+    /// Whether the initial state of all peers has arrived or timed out.
     boolean isInformed() {
         boolean before = informed;
-        informed = !schema.isAwaited() || (!heart.isMissed() && feeds.areHeardOut());
+        informed = !schema.isAwaited() || (!pauseDetector.isMissed() && queues.areStatesReceived());
         if (informed && !before) {
             with.informed().run();
         }
@@ -363,22 +360,22 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         if (closed) {
             return;
         }
-        // First, so that whatever goes wrong below does not end the ticks.
+        // Schedule first, so that an exception does not stop the ticks.
         loop.after(with.timing().tick(), this::tick);
-        if (heart.isMissed()) {
-            feeds.metAnew().forEach(comparison::begin);
+        if (pauseDetector.isMissed()) {
+            queues.resyncAll().forEach(antiEntropy::begin);
         }
-        heart.beat();
+        pauseDetector.beat();
         isInformed();
-        shelf.tick();
+        store.tick();
         giveUp(loop.monotonicNanos());
-        metrics.lag.labelValues(schema.name()).set(feeds.lagSeconds());
-        feeds.sendAgain();
-        feeds.pumpAll(shelf::encoded);
-        feeds.dueForComparison().forEach(comparison::begin);
+        metrics.lag.labelValues(schema.name()).set(queues.lagSeconds());
+        queues.sendAgain();
+        queues.pumpAll(store::encoded);
+        queues.dueForComparison().forEach(antiEntropy::begin);
     }
 
-    /// Answers writes that no peer confirmed in time.
+    /// Completes the writes that no peer confirmed in time.
     private void giveUp(long now) {
         while (!waiting.isEmpty()) {
             Confirmation oldest = waiting.element();
@@ -391,23 +388,21 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         }
     }
 
-    /// The shelf, for those who look on from the same loop.
-    Shelf<K, V> shelf() {
-        return shelf;
+    ReplicaStore<K, V> store() {
+        return store;
     }
 
-    /// The map as the outside sees it.
     MeshView.MapView view() {
-        long root = shelf.digestAt(shelf.horizon()).root();
+        long root = store.digestAt(store.horizon()).root();
         return new MeshView.MapView(
                 schema.name(),
-                shelf.size(),
+                store.size(),
                 "%016x".formatted(root),
-                shelf.trouble().orElse(""),
-                feeds.view());
+                store.trouble().orElse(""),
+                queues.view());
     }
 
-    private final class Speaker implements Comparison.Told<K> {
+    private final class Speaker implements AntiEntropy.Replica<K> {
         @Override
         public String map() {
             return schema.name();
@@ -419,14 +414,14 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         }
 
         @Override
-        public @Nullable Feed<K> feed(String peer) {
-            return feeds.of(peer);
+        public @Nullable PeerDeltaQueue<K> queue(String peer) {
+            return queues.of(peer);
         }
 
         @Override
-        public void tell(String peer, List<K> keys) {
-            feeds.repair(peer, keys);
-            feeds.pump(peer, shelf::encoded);
+        public void enqueue(String peer, List<K> keys) {
+            queues.repair(peer, keys);
+            queues.pump(peer, store::encoded);
         }
     }
 }

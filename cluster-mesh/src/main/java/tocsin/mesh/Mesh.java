@@ -24,8 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 
-/// The maps of a member and the links they share. Thread-safe; each map belongs to the loop that
-/// opened it.
+/// The replicated maps of a member. Thread-safe; each map belongs to the loop that opened it.
 public final class Mesh implements Replication, AutoCloseable {
     /// The capability to announce on the links: acknowledgements of a contended map carry the
     /// entries that won against the write.
@@ -112,7 +111,7 @@ public final class Mesh implements Replication, AutoCloseable {
             LOG.atWarn()
                     .addKeyValue("peer", from)
                     .addKeyValue("err", e.getMessage())
-                    .log("A peer sent what is no frame");
+                    .log("Malformed message from a peer");
         }
     }
 
@@ -122,10 +121,9 @@ public final class Mesh implements Replication, AutoCloseable {
         }
     }
 
-    /// Whether the maps of a loop hold what each peer held when it came into sight. Not so for some
-    /// milliseconds after members met, for which one should not act on what one map says and
-    /// another may take back; a peer that does not come to the end of it is waited for five
-    /// seconds. Asked on that loop.
+    /// Whether a loop's maps have the state that each peer joined with. Until then, for at most
+    /// five seconds, one map may contradict another, so callers should not act on them. Call it on
+    /// that loop.
     public boolean isInformed(EventLoop owner) {
         for (MapReplica<?, ?> replica : replicas.values()) {
             if (replica.loop().equals(owner) && !replica.isInformed()) {
@@ -135,26 +133,25 @@ public final class Mesh implements Replication, AutoCloseable {
         return true;
     }
 
-    /// Adds someone to be told, on a map's loop, when `isInformed` has become true.
+    /// Adds a listener that is called, on a map's loop, when `isInformed` becomes true.
     public void whenInformed(Runnable listener) {
         waiting.add(listener);
     }
 
-    /// Whether all live peers, and not only one, hold what was written to the maps of a loop. Asked
-    /// on that loop.
+    /// Whether all live peers have acknowledged the writes to a loop's maps. Call it on that loop.
     public boolean isHeard(EventLoop owner) {
         return replicas.values().stream()
                 .filter(replica -> replica.loop().equals(owner))
                 .allMatch(MapReplica::isHeard);
     }
 
-    /// Whether all maps were seen equal to those of each live peer. May be asked on any thread but
-    /// a map's loop.
+    /// Whether all maps have been seen in sync with each live peer. Must not be called on a map's
+    /// loop.
     public boolean isInStep() {
         return inStep().join();
     }
 
-    /// Whether all maps were seen equal to those of each live peer, once their loops have said so.
+    /// The asynchronous form of [#isInStep].
     public CompletableFuture<Boolean> inStep() {
         CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
         for (MapReplica<?, ?> replica : replicas.values()) {
@@ -166,24 +163,24 @@ public final class Mesh implements Replication, AutoCloseable {
         return all;
     }
 
-    /// What a map holds, as ordered bytes, for comparison between members; on the map's loop.
+    /// The sorted, encoded entries of a map, for comparing members. Call it on the map's loop.
     public List<String> content(String map) {
         MapReplica<?, ?> replica = replicas.get(map);
         var content = new ArrayList<String>();
         if (replica != null) {
-            replica.shelf().snapshot().forEach(bytes -> content.add(Arrays.toString(bytes)));
+            replica.store().snapshot().forEach(bytes -> content.add(Arrays.toString(bytes)));
         }
         content.sort(Comparator.naturalOrder());
         return content;
     }
 
-    /// The digest of what a map holds, for comparison between members; on the map's loop.
+    /// The digest of a map, for comparing members. Call it on the map's loop.
     public String digest(String map) {
         MapReplica<?, ?> replica = replicas.get(map);
         return replica == null ? "" : replica.view().digest();
     }
 
-    /// The mesh as it is now. May be asked on any thread but a map's loop.
+    /// Returns the current state. Must not be called on a map's loop.
     public MeshView view() {
         List<MeshView.MapView> maps =
                 replicas.values().stream()
@@ -203,7 +200,7 @@ public final class Mesh implements Replication, AutoCloseable {
         return new MeshView(links.self(), members, maps);
     }
 
-    /// Stops answering; logs and links are closed by those who opened them.
+    /// Stops replication. The caller closes the logs and links.
     @Override
     public void close() {
         replicas.values().forEach(replica -> on(replica, replica::close));

@@ -4,7 +4,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/// What the mesh counts, by map.
+/// The metrics of map replication.
 final class MeshMetrics {
     private static final String MAP = "map";
 
@@ -26,21 +26,45 @@ final class MeshMetrics {
     MeshMetrics(PrometheusRegistry registry) {
         this.registry = registry;
         sent = counter("entries_sent", "Entries sent to peers.", MAP);
-        received = counter("entries_received", "Entries peers sent.", MAP);
-        repeated = counter("deltas_repeated", "Deltas not acknowledged.", MAP);
-        unconfirmed = counter("writes_unconfirmed", "Writes answered before a peer had them.", MAP);
-        refused = counter("refused", "Frames and entries that could not be taken.", "reason");
+        received = counter("entries_received", "Entries received from peers.", MAP);
+        repeated =
+                counter(
+                        "deltas_repeated",
+                        "Deltas sent again because they were not acknowledged.",
+                        MAP);
+        unconfirmed =
+                counter(
+                        "writes_unconfirmed",
+                        "Writes completed without a peer's acknowledgement.",
+                        MAP);
+        refused = counter("refused", "Frames and entries rejected.", "reason");
         repairs = counter("repairs", "Comparisons with a peer that found a difference.", MAP);
-        skewed = counter("stamps_ahead", "Entries stamped by a clock far ahead of this.", MAP);
-        dropped = counter("queued_dropped", "Changes not sent as too many waited.", MAP);
+        skewed =
+                counter(
+                        "stamps_ahead",
+                        "Entries with a timestamp far ahead of this member's clock.",
+                        MAP);
+        dropped =
+                counter(
+                        "queued_dropped",
+                        "Changes dropped from a full peer queue; anti-entropy repairs them.",
+                        MAP);
         entries = gauge("entries", "Entries of a replicated map.", MAP);
-        unlogged = gauge("entries_unlogged", "Entries that the disk has refused.", MAP);
+        unlogged =
+                gauge(
+                        "entries_unlogged",
+                        "Entries that are only in memory because writing them failed.",
+                        MAP);
         lag =
                 gauge(
                         "replication_lag_seconds",
-                        "For how long the peer that is furthest behind has not acknowledged all.",
+                        "Age of the oldest change that a live peer has not acknowledged.",
                         MAP);
-        skew = gauge("clock_skew_seconds", "How far a peer's clock is ahead of this.", "peer");
+        skew =
+                gauge(
+                        "clock_skew_seconds",
+                        "How far a peer's clock is ahead of this member's.",
+                        "peer");
     }
 
     private Gauge gauge(String name, String help, String label) {

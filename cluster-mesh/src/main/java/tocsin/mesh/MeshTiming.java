@@ -4,12 +4,12 @@ import tocsin.cluster.ClusterTiming;
 
 import java.time.Duration;
 
-/// The beats of replication.
+/// The timing of map replication.
 ///
-/// @param tick between looks at what is unacknowledged
-/// @param compareEvery how many ticks lie between comparisons with a peer that was in step
-/// @param repeatAfter how long an acknowledgement may take
-/// @param confirmWithin how long a write waits for a peer before it is answered all the same
+/// @param tick the interval of periodic work
+/// @param compareEvery the ticks between digest comparisons with a peer that is in sync
+/// @param repeatAfter the delay before an unacknowledged delta is retried
+/// @param confirmWithin how long a write waits for a peer
 public record MeshTiming(
         Duration tick, int compareEvery, Duration repeatAfter, Duration confirmWithin) {
 

@@ -3,11 +3,11 @@ package tocsin.mesh;
 import java.time.Duration;
 import java.util.List;
 
-/// The mesh as one member sees it.
+/// The cluster as one member sees it.
 ///
 /// @param self this member's name
-/// @param members the others that live
-/// @param maps what is shared
+/// @param members its live peers
+/// @param maps the replicated maps
 public record MeshView(String self, List<Member> members, List<MapView> maps) {
     /// Copies the lists.
     public MeshView {
@@ -20,10 +20,10 @@ public record MeshView(String self, List<Member> members, List<MapView> maps) {
     /// @param skew how far its wall clock is ahead of ours
     public record Member(String name, String address, Duration skew) {}
 
-    /// A map.
+    /// The state of a map.
     ///
-    /// @param digest of all that is not over, in hexadecimal; equal on members that hold the same
-    /// @param trouble why its writes are not durable at present; empty when they are
+    /// @param digest a hexadecimal hash of its unexpired entries
+    /// @param trouble the current disk error, or the empty string
     public record MapView(
             String name, int entries, String digest, String trouble, List<Peer> peers) {
         /// Copies the peers.
@@ -32,10 +32,10 @@ public record MeshView(String self, List<Member> members, List<MapView> maps) {
         }
     }
 
-    /// How far a peer follows a map.
+    /// A peer's progress on a map.
     ///
-    /// @param lag for how long it has not acknowledged everything
-    /// @param waiting entries that it has not acknowledged
-    /// @param inStep whether it was seen to hold the same since it came
+    /// @param lag the age of its oldest unacknowledged change
+    /// @param waiting the number of unacknowledged entries
+    /// @param inStep whether it has been in sync since it joined
     public record Peer(String name, Duration lag, int waiting, boolean inStep) {}
 }

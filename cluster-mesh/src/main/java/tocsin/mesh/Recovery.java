@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Turns the records of a log into entries: read by one thread, decoded and hashed by others, and
-/// applied in the log's order by the one that reads. A small log needs no others.
+/// Decodes the records of a large log in parallel, and applies them in order on the reading thread.
 final class Recovery<K, V> implements Consumer<byte[]> {
     private static final int ALONE = 8_192;
     private static final int BATCH = 2_048;
@@ -22,18 +21,18 @@ final class Recovery<K, V> implements Consumer<byte[]> {
     private List<byte[]> batch = new ArrayList<>();
     private int records;
 
-    /// What a record is.
+    /// A decoded record.
     ///
     /// @param <K> the key
     /// @param <V> the value
     sealed interface Found<K, V> {
-        /// An entry, ready for the shelf.
-        record Written<K, V>(Held<K, V> held) implements Found<K, V> {}
+        /// An entry to store.
+        record Written<K, V>(StoredEntry<K, V> stored) implements Found<K, V> {}
 
-        /// What was written up to then is gone.
+        /// Removes a key's writes up to a time.
         record Dropped<K, V>(K key, long upTo) implements Found<K, V> {}
 
-        /// It cannot be read.
+        /// A record that cannot be decoded.
         record Broken<K, V>(IllegalArgumentException error) implements Found<K, V> {}
     }
 
@@ -68,7 +67,7 @@ final class Recovery<K, V> implements Consumer<byte[]> {
             return switch (Entry.<K, V>decode(schema, bytes)) {
                 case Entry.Written<K, V>(K key, Versioned<V> value) ->
                         new Found.Written<>(
-                                new Held<>(key, value, Entry.place(bytes), Hash.of(bytes)));
+                                new StoredEntry<>(key, value, Entry.place(bytes), Hash.of(bytes)));
                 case Entry.Dropped<K, V>(K key, long upTo) -> new Found.Dropped<>(key, upTo);
             };
         } catch (IllegalArgumentException e) {
@@ -76,7 +75,7 @@ final class Recovery<K, V> implements Consumer<byte[]> {
         }
     }
 
-    /// Applies what is still under way.
+    /// Applies the remaining records.
     void finish() {
         sendAhead();
         while (!ahead.isEmpty()) {

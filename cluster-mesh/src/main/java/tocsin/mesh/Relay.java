@@ -4,14 +4,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Who passes a change on to whom. In a small mesh its writer tells everybody. In a large one the
-/// members, in order of their names and beginning with the writer, form a tree: each tells four,
-/// and a change reaches a thousand in five steps. Where views differ somebody may be left out, and
-/// the next comparison tells him.
+/// Decides which peers a change is sent to. In a small cluster the writer sends it to all. In a
+/// large one, the sorted members form a tree with the writer as root and a fan-out of four.
+/// Anti-entropy reaches members that differing views leave out.
 ///
-/// @param members all that live, in order, this one included
+/// @param members all live members, sorted
 record Relay(String self, List<String> members) {
-    /// Up to so many peers the writer tells all.
+    /// The number of peers up to which no tree is used.
     static final int SMALL = 16;
 
     private static final int FAN_OUT = 4;
@@ -24,7 +23,7 @@ record Relay(String self, List<String> members) {
         return members.size() <= SMALL + 1;
     }
 
-    /// Whom this member tells of a change that `writer` made.
+    /// The peers to which this member sends a change of `writer`.
     List<String> next(String writer) {
         if (isSmall()) {
             return writer.equals(self)

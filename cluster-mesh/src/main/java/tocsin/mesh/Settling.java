@@ -2,22 +2,21 @@ package tocsin.mesh;
 
 import java.time.Duration;
 
-/// When a member that starts knows enough to tell.
+/// Decides when a starting member has enough state to send notifications.
 ///
-/// To hold what all peers in sight hold is not enough: of three members, two that were killed and
-/// start at once meet each other first, agree on what both had missed, and would tell again what
-/// the third has told meanwhile, for the alerts of the third may come in before its notification
-/// log does. So those that were named and are not in sight yet are given a while.
+/// Being in sync with the live peers is not enough. Two members that restart together can agree
+/// with each other before they meet the third, and repeat its notifications. So configured peers
+/// that are not yet live get some time.
 ///
-/// @param missingAfter how long members that are not in sight are waited for
-/// @param limit the longest wait of all
+/// @param missingAfter how long to wait for such peers
+/// @param limit the overall timeout
 public record Settling(Duration missingAfter, Duration limit) {
     /// Whether the wait is over.
     ///
-    /// @param passed since this member joined
-    /// @param named how many other members it was told of
-    /// @param inSight how many of them, or others, it sees
-    /// @param inStep whether it was seen to hold what each of those holds
+    /// @param passed the time since this member joined
+    /// @param named the number of configured peers
+    /// @param inSight the number of live peers
+    /// @param inStep whether this member is in sync with all of them
     public boolean isOver(Duration passed, int named, int inSight, boolean inStep) {
         if (passed.compareTo(limit) >= 0) {
             return true;

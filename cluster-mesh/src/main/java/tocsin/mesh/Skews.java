@@ -5,9 +5,8 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// How far the wall clocks of peers are ahead of this member's. A message only ever makes the
-/// other's clock look slow, by its time on the way, so that the largest of the last readings is the
-/// best. Thread-safe, as every map's loop reports.
+/// Estimates how far each peer's clock is ahead. Network delay only lowers a reading, so the
+/// maximum of the recent ones is used. Thread-safe.
 final class Skews {
     private static final int READINGS = 16;
 
@@ -18,7 +17,7 @@ final class Skews {
         this.metrics = metrics;
     }
 
-    /// Takes a reading: a peer's clock less ours, when a message came.
+    /// Records the peer's time minus the local time when a message arrived.
     void observe(String peer, long millis) {
         long[] now =
                 readings.merge(

@@ -1,5 +1,5 @@
-/// State that members share: replicated maps, kept equal by acknowledged deltas and by comparison
-/// of digests, over links that may lose, delay and reorder.
+/// Replicated maps, kept in sync by acknowledged deltas and anti-entropy over links that may lose,
+/// delay and reorder messages.
 @NullMarked
 package tocsin.mesh;
 

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-/// Numbers by numbers: a value is the minute that ends it, 0 for never.
+/// Uses integer keys. Each value is its expiry minute, or 0 for never.
 final class ContentsTest {
     private static final Codec<Integer> NUMBERS =
             new Codec<>() {
@@ -57,12 +57,12 @@ final class ContentsTest {
                 }
             };
 
-    private final Draft<Integer, Integer> draft = new Draft<>(SCHEMA);
-    private final Map<Integer, Held<Integer, Integer>> expected = new HashMap<>();
+    private final EntryEncoder<Integer, Integer> encoder = new EntryEncoder<>(SCHEMA);
+    private final Map<Integer, StoredEntry<Integer, Integer>> expected = new HashMap<>();
     private long horizon;
 
     @Test
-    void holdsWhatAMapWouldHoldWhateverIsAddedReplacedAndRemoved() {
+    void behavesLikeAMapUnderRandomChanges() {
         for (int seed = 0; seed < 30; seed++) {
             var random = new Random(seed);
             expected.clear();
@@ -80,49 +80,48 @@ final class ContentsTest {
 
     private void change(
             Contents<Integer, Integer> contents, int key, Random random, int addsOfTen) {
-        long place = draft.begin(key);
-        Held<Integer, Integer> before = contents.get(place, key);
+        long place = encoder.begin(key);
+        StoredEntry<Integer, Integer> before = contents.get(place, key);
         assertThat(before).isSameAs(expected.get(key));
         if (random.nextInt(200) == 0) {
             horizon = random.nextInt(20);
             contents.digestAt(horizon);
         } else if (random.nextInt(10) < addsOfTen) {
             var entry = new Versioned<>(random.nextInt(20), new Stamp(random.nextLong(), "m"));
-            var held = new Held<>(key, entry, place, draft.finish(entry));
+            var stored = new StoredEntry<>(key, entry, place, encoder.finish(entry));
             if (before == null) {
-                contents.add(held);
+                contents.add(stored);
             } else {
-                contents.replace(before, held);
+                contents.replace(before, stored);
             }
-            expected.put(key, held);
+            expected.put(key, stored);
         } else if (before != null) {
             contents.remove(before);
             expected.remove(key);
         }
     }
 
-    /// The digest is that of contents that never held anything else, and finds each entry below its
-    /// node.
+    /// The digest must equal that of a fresh copy, and list each entry below its node.
     private void check(Contents<Integer, Integer> contents) {
-        Set<Held<Integer, Integer>> over = new HashSet<>();
-        Set<Held<Integer, Integer>> counted = new HashSet<>();
+        Set<StoredEntry<Integer, Integer>> over = new HashSet<>();
+        Set<StoredEntry<Integer, Integer>> counted = new HashSet<>();
         expected.values()
-                .forEach(held -> {
-                    boolean isOver = held.value() != 0 && held.value() <= horizon;
-                    (isOver ? over : counted).add(held);
+                .forEach(stored -> {
+                    boolean isOver = stored.value() != 0 && stored.value() <= horizon;
+                    (isOver ? over : counted).add(stored);
                 });
         assertThat(new HashSet<>(contents.over(horizon))).isEqualTo(over);
-        DigestTree<Held<Integer, Integer>> digest = contents.digestAt(horizon);
-        assertThat(digest.root()).isEqualTo(counted.stream().mapToLong(Held::hash).sum());
+        DigestTree<StoredEntry<Integer, Integer>> digest = contents.digestAt(horizon);
+        assertThat(digest.root()).isEqualTo(counted.stream().mapToLong(StoredEntry::hash).sum());
         assertThat(digest.count()).isEqualTo(counted.size());
         for (int level = 0; level <= DigestTree.LEAVES; level++) {
-            List<Held<Integer, Integer>> found = new ArrayList<>();
+            List<StoredEntry<Integer, Integer>> found = new ArrayList<>();
             for (int index = 0; index < 1 << (6 * level); index++) {
                 digest.forEach(new DigestTree.Node(level, index), found::add);
             }
             assertThat(found).hasSize(counted.size());
             assertThat(new HashSet<>(found)).isEqualTo(counted);
         }
-        counted.forEach(held -> assertThat(digest.at(held.place())).containsExactly(held));
+        counted.forEach(stored -> assertThat(digest.at(stored.place())).containsExactly(stored));
     }
 }

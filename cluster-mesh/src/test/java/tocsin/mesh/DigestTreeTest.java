@@ -14,12 +14,12 @@ import java.util.Set;
 final class DigestTreeTest {
     private record Thing(long place, long hash) implements DigestTree.Item {}
 
-    private final Random chance = new Random(11);
+    private final Random random = new Random(11);
     private final List<Thing> things = new ArrayList<>();
 
     DigestTreeTest() {
         for (int i = 0; i < 5_000; i++) {
-            things.add(new Thing(chance.nextLong(), chance.nextLong()));
+            things.add(new Thing(random.nextLong(), random.nextLong()));
         }
     }
 
@@ -38,7 +38,7 @@ final class DigestTreeTest {
     @Test
     void equalContentsHaveEqualSumsWhateverTheOrder() {
         DigestTree<Thing> one = tree(things);
-        Collections.shuffle(things, chance);
+        Collections.shuffle(things, random);
         DigestTree<Thing> other = tree(things);
         assertThat(other.root()).isEqualTo(one.root());
         assertThat(other.children(DigestTree.Node.ROOT))
@@ -46,9 +46,9 @@ final class DigestTreeTest {
     }
 
     @Test
-    void whatIsTakenOutLeavesNoTrace() {
+    void removingAllEntriesZeroesTheSums() {
         DigestTree<Thing> tree = tree(things);
-        Collections.shuffle(things, chance);
+        Collections.shuffle(things, random);
         things.forEach(tree::remove);
         assertThat(tree.root()).isZero();
         assertThat(tree.count()).isZero();

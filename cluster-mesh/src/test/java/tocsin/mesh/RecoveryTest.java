@@ -53,7 +53,7 @@ final class RecoveryTest {
             };
 
     @Test
-    void aLongLogIsAppliedInItsOrderThoughOthersDecodeIt() {
+    void parallelDecodingKeepsTheOrder() {
         var applied = new ArrayList<String>();
         var recovery = new Recovery<>(SCHEMA, found -> applied.add(word(found)));
         List<String> expected = new ArrayList<>();
@@ -76,8 +76,8 @@ final class RecoveryTest {
 
     private static String word(Recovery.Found<String, String> found) {
         return switch (found) {
-            case Recovery.Found.Written<String, String>(Held<String, String> held) ->
-                    held.key() + " " + held.entry().value();
+            case Recovery.Found.Written<String, String>(StoredEntry<String, String> stored) ->
+                    stored.key() + " " + stored.entry().value();
             case Recovery.Found.Dropped<String, String>(String key, long _) -> "dropped " + key;
             case Recovery.Found.Broken<String, String> _ -> "broken";
         };

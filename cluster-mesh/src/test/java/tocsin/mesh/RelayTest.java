@@ -19,7 +19,7 @@ final class RelayTest {
     }
 
     @Test
-    void inASmallMeshTheWriterTellsAllAndNobodyPassesOn() {
+    void aSmallClusterNeedsNoRelaying() {
         List<String> members = names(Relay.SMALL + 1);
         String writer = members.get(3);
         assertThat(new Relay(writer, members).next(writer))
@@ -29,7 +29,7 @@ final class RelayTest {
     }
 
     @Test
-    void inALargeOneEachIsToldExactlyOnceAndInFewSteps() {
+    void aLargeClusterReachesEachMemberOnceInFewHops() {
         for (int count : new int[] {18, 100, 1_000}) {
             List<String> members = names(count);
             for (String writer : List.of(members.getFirst(), members.get(7), members.getLast())) {

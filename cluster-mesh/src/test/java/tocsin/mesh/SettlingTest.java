@@ -17,20 +17,20 @@ final class SettlingTest {
     }
 
     @Test
-    void aMemberThatIsGoneHoldsNobodyUpForLong() {
+    void aMissingMemberDelaysStartUpOnlyBriefly() {
         assertThat(isOver(4_999, 2, 1, true)).isFalse();
         assertThat(isOver(5_000, 2, 1, true)).isTrue();
         assertThat(isOver(5_000, 2, 0, false)).isTrue();
     }
 
     @Test
-    void moreThanWereNamedMayBeThere() {
+    void morePeersThanConfiguredMayBeLive() {
         assertThat(isOver(100, 1, 4, true)).isTrue();
         assertThat(isOver(100, 1, 4, false)).isFalse();
     }
 
     @Test
-    void whoCannotBeReconciledIsWaitedForUntilTheLimit() {
+    void aPeerThatNeverSyncsIsAwaitedUntilTheTimeout() {
         assertThat(isOver(59_999, 2, 2, false)).isFalse();
         assertThat(isOver(60_000, 2, 2, false)).isTrue();
         assertThat(isOver(0, 2, 0, false)).isFalse();

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Links over Atomix. Frames go over kept TCP connections; members are found and lost by SWIM.
+/// Implements [Links] over Atomix, with persistent TCP connections and SWIM membership.
 public final class AtomixLinks implements Links, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AtomixLinks.class);
     private static final String SUBJECT = "tocsin";
@@ -39,8 +39,8 @@ public final class AtomixLinks implements Links, AutoCloseable {
     private final Seeds seeds;
     private final WireMessaging wire;
     private final MemberId self;
-    private final Whereabouts whereabouts;
-    private final InSight inSight = new InSight(this::alive);
+    private final FormerAddresses formerAddresses;
+    private final LivePeers inSight = new LivePeers(this::alive);
 
     private volatile Receiver receiver = (from, frame) -> {};
 
@@ -55,14 +55,13 @@ public final class AtomixLinks implements Links, AutoCloseable {
         this.membership = membership;
         this.seeds = seeds;
         this.self = MemberId.from(settings.name());
-        this.whereabouts = new Whereabouts(settings.lastAddress());
+        this.formerAddresses = new FormerAddresses(settings.lastAddress());
     }
 
-    /// Joins. Peers are found in the background.
+    /// Joins the cluster. Peers are discovered in the background.
     ///
-    /// @throws MeshException when this member cannot listen
-    ///
-    /// @param refusals is told a word for everything from outside that is refused
+    /// @param refusals called with the reason for each rejected connection or message
+    /// @throws MeshException if this member cannot listen
     public static AtomixLinks join(Consumer<String> refusals, AtomixSettings settings)
             throws MeshException, InterruptedException {
         return join(refusals, settings, Set.of());
@@ -110,7 +109,7 @@ public final class AtomixLinks implements Links, AutoCloseable {
                         settings.trust(),
                         settings.connectTimeout()),
                 self,
-                new Mailroom(refusals),
+                new MessageDispatcher(refusals),
                 capabilities);
     }
 
@@ -137,7 +136,7 @@ public final class AtomixLinks implements Links, AutoCloseable {
                         Function.identity(),
                         (from, frame) -> receiver.received(from.id(), frame),
                         Runnable::run);
-        inSight.watch(() -> whereabouts.seen(addresses()));
+        inSight.watch(() -> formerAddresses.seen(addresses()));
         cluster.getMembershipService().addListener(_ -> inSight.look());
         inSight.look();
     }
@@ -159,7 +158,7 @@ public final class AtomixLinks implements Links, AutoCloseable {
     public int named() {
         Set<String> expected = addresses();
         expected.addAll(membership.missing());
-        return seeds.named(address -> whereabouts.isLeft(address, expected));
+        return seeds.named(address -> formerAddresses.isLeft(address, expected));
     }
 
     @Override
@@ -221,13 +220,13 @@ public final class AtomixLinks implements Links, AutoCloseable {
         this.receiver = newReceiver;
     }
 
-    /// Leaves; the others know at once.
+    /// Leaves the cluster, and informs the peers.
     @Override
     public void close() {
         try {
             cluster.stop().get(START_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("The mesh was not left in order", e);
+            LOG.warn("Leaving the cluster failed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

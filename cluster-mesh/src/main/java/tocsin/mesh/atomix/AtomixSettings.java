@@ -7,20 +7,19 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
-/// How a member joins.
+/// The settings for joining a cluster.
 ///
-/// @param name of this member, unique in the mesh
-/// @param label members of another are strangers
-/// @param listen where to listen; a port of 0 is not possible, as peers must know it
-/// @param advertise what others are told
-/// @param lastAddress what they were told in the last life of this member; may be empty
-/// @param seeds members to begin with, each `host:port`; names are looked up anew as long as nobody
-///   answers under them
-/// @param timing the beats of membership
-/// @param lookUpInterval between look-ups of the seeds' names
-/// @param resolveTimeout after which a name that cannot be looked up is complained of
-/// @param connectTimeout how long dialling a member may take
-/// @param trust how members know each other
+/// @param name this member's unique name
+/// @param label members with another label are rejected
+/// @param listen the listen address; the port must not be 0
+/// @param advertise the address that peers dial
+/// @param lastAddress the address advertised before the last restart; may be empty
+/// @param seeds the initial peers, as `host:port`
+/// @param timing the timing of membership
+/// @param lookUpInterval the interval between DNS lookups of the seeds
+/// @param resolveTimeout the time after which an unresolvable seed is logged
+/// @param connectTimeout the timeout for dialling a peer
+/// @param trust how peers are authenticated
 public record AtomixSettings(
         String name,
         String label,

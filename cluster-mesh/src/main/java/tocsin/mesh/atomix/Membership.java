@@ -38,7 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 
-/// Our own membership in the place of Atomix's.
+/// Adapts [Swim] to Atomix's membership interface.
 final class Membership
         extends AbstractListenerManager<GroupMembershipEvent, GroupMembershipEventListener>
         implements GroupMembershipProtocol, Network, Observer {
@@ -54,12 +54,12 @@ final class Membership
     private volatile Health.Reading health = Health.Reading.WELL;
     private volatile Map<MemberId, Member> members = Map.of();
 
-    // Of the loop.
+    // Confined to the loop.
     private @Nullable Swim swim;
 
-    /// A member that lives.
-    private static final class Living extends Member {
-        private Living(String name, Address address) {
+    /// A live member.
+    private static final class LiveMember extends Member {
+        private LiveMember(String name, Address address) {
             super(MemberId.from(name), address);
         }
 
@@ -77,10 +77,10 @@ final class Membership
     Membership(SwimTiming timing, WireMessaging wire) {
         this.timing = timing;
         this.wire = wire;
-        wire.mailroom().whenUnreachable(address -> on(swim -> swim.unreachable(address)));
+        wire.dispatcher().whenUnreachable(address -> on(swim -> swim.unreachable(address)));
     }
 
-    /// What is done with membership once it has begun.
+    /// A task that runs on the loop once membership has started.
     @FunctionalInterface
     private interface Task {
         void with(Swim swim);
@@ -97,7 +97,7 @@ final class Membership
                 }
             });
         } catch (RejectedExecutionException e) {
-            wire.mailroom().refused("loop");
+            wire.dispatcher().refused("loop");
         }
     }
 
@@ -138,7 +138,7 @@ final class Membership
         return addresses;
     }
 
-    /// Says farewell, and gives it the time to travel.
+    /// Announces the departure, and waits briefly for the message to be sent.
     @Override
     public CompletableFuture<Void> leave(Member self) {
         on(Swim::leave);
@@ -160,7 +160,7 @@ final class Membership
         return members.get(id);
     }
 
-    /// Where those were that are gone without a farewell, and not back.
+    /// The addresses of members that disappeared without leaving.
     List<String> missing() {
         return missing;
     }
@@ -179,11 +179,11 @@ final class Membership
         Map<MemberId, Member> now = new HashMap<>();
         for (Claim claim : begun.members()) {
             Member known = before.get(MemberId.from(claim.name()));
-            Address address = Mailroom.address(claim.address());
+            Address address = MessageDispatcher.address(claim.address());
             Member member =
                     known != null && known.address().equals(address)
                             ? known
-                            : new Living(claim.name(), address);
+                            : new LiveMember(claim.name(), address);
             now.put(member.id(), member);
         }
         members = Map.copyOf(now);
@@ -201,7 +201,7 @@ final class Membership
                 });
     }
 
-    /// Atomix takes members of one name for equal wherever they are.
+    /// Atomix compares members by name alone.
     private static boolean isThere(Member member, @Nullable Member other) {
         return other != null && other.address().equals(member.address());
     }
@@ -212,7 +212,7 @@ final class Membership
 
     @Override
     public void refused(String reason) {
-        wire.mailroom().refused(reason);
+        wire.dispatcher().refused(reason);
     }
 
     @Override
@@ -220,14 +220,14 @@ final class Membership
         LOG.atWarn()
                 .addKeyValue("address", address)
                 .log(
-                        "Another goes by this member's name. If this goes on, both live: was a"
-                                + " storage folder copied? Set --cluster.peer-name in one of them,"
-                                + " or delete the file member-name in its folder");
+                        "Another member has this member's name. If the data directory was"
+                                + " copied, set --cluster.peer-name on one of them or delete its"
+                                + " member-name file");
     }
 
     @Override
     public void send(String address, byte[] packet) {
-        wire.tell(address, WireUnicast.PREFIX + SUBJECT, packet);
+        wire.gossip(address, WireUnicast.PREFIX + SUBJECT, packet);
     }
 
     @Override
@@ -242,16 +242,15 @@ final class Membership
 
     @Override
     public GroupMembershipProtocolConfig config() {
-        return new OfItself(this);
+        return new ExistingInstance(this);
     }
 
-    /// Atomix makes a protocol anew from the configuration of the one it was given: this gives the
-    /// same again.
-    private static final class OfItself extends GroupMembershipProtocolConfig
+    /// Atomix recreates the protocol from its configuration, so this returns the existing instance.
+    private static final class ExistingInstance extends GroupMembershipProtocolConfig
             implements GroupMembershipProtocol.Type<GroupMembershipProtocolConfig> {
         private final Membership membership;
 
-        private OfItself(Membership membership) {
+        private ExistingInstance(Membership membership) {
             this.membership = membership;
         }
 

@@ -4,7 +4,7 @@ package tocsin.mesh.atomix;
 public final class MeshException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /// With what went wrong.
+    /// Creates an exception with a description and a cause.
     public MeshException(String message, Throwable cause) {
         super(message, cause);
     }

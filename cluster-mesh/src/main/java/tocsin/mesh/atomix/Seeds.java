@@ -31,16 +31,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/// The members to begin with, by name. Names are looked up every few seconds for the whole life of
-/// the member: a pod that comes back under another address is found again, and a name that stood
-/// for several addresses stands for all of them.
+/// Resolves the configured peers every few seconds, so that a pod with a new address is found
+/// again. A name stands for all its addresses.
 final class Seeds extends AbstractListenerManager<NodeDiscoveryEvent, NodeDiscoveryEventListener>
         implements NodeDiscoveryProvider {
     private static final Logger LOG = LoggerFactory.getLogger(Seeds.class);
 
     private final List<String> seeds;
     private final Duration between;
-    private final Duration patience;
+    private final Duration resolveTimeout;
     private final Set<String> complainedOf = ConcurrentHashMap.newKeySet();
     private final long begunNanos = System.nanoTime();
     private final ScheduledExecutorService timer =
@@ -50,11 +49,11 @@ final class Seeds extends AbstractListenerManager<NodeDiscoveryEvent, NodeDiscov
     private volatile Set<String> named = Set.of();
     private volatile @Nullable Future<?> lookUps;
 
-    /// Looks names up every so often, and says once of each that is not known after `patience`.
-    Seeds(List<String> seeds, Duration between, Duration patience) {
+    /// Resolves the seeds periodically, and logs each one that stays unresolvable.
+    Seeds(List<String> seeds, Duration between, Duration resolveTimeout) {
         this.seeds = seeds;
         this.between = between;
-        this.patience = patience;
+        this.resolveTimeout = resolveTimeout;
     }
 
     @Override
@@ -62,11 +61,10 @@ final class Seeds extends AbstractListenerManager<NodeDiscoveryEvent, NodeDiscov
         return Set.copyOf(nodes.values());
     }
 
-    /// For how many other members the seeds stood when they were last looked up. A name that is not
-    /// known stands for one; one with addresses of both kinds for as many as it has of IPv4, as
-    /// `localhost` is not two members.
+    /// The number of peers at the last lookup. An unresolvable name counts as one. A name with IPv4
+    /// and IPv6 addresses counts only the former, because `localhost` is one member.
     ///
-    /// @param isLeft whether nobody is at an address any more, whatever is said
+    /// @param isLeft tests whether an address is known to be vacated
     int named(Predicate<String> isLeft) {
         return (int) named.stream().filter(isLeft.negate()).count();
     }
@@ -128,7 +126,7 @@ final class Seeds extends AbstractListenerManager<NodeDiscoveryEvent, NodeDiscov
         });
     }
 
-    /// This member as it may be found among the seeds: it may be advertised by a name.
+    /// The addresses under which this member may appear among the seeds.
     private static Set<String> addresses(Address self) {
         var found = new HashMap<String, Node>();
         try {
@@ -139,7 +137,7 @@ final class Seeds extends AbstractListenerManager<NodeDiscoveryEvent, NodeDiscov
         return found.keySet();
     }
 
-    /// Adds all addresses of a seed to what was found, and gives those that stand for a member.
+    /// Adds a seed's addresses to `found`, and returns those that count as members.
     private static List<String> lookUp(String seed, Map<String, Node> found)
             throws UnknownHostException {
         int colon = seed.lastIndexOf(':');
@@ -161,25 +159,24 @@ final class Seeds extends AbstractListenerManager<NodeDiscoveryEvent, NodeDiscov
     }
 
     private void unknown(String seed) {
-        if (System.nanoTime() - begunNanos >= patience.toNanos() && complainedOf.add(seed)) {
+        if (System.nanoTime() - begunNanos >= resolveTimeout.toNanos() && complainedOf.add(seed)) {
             LOG.atWarn()
                     .addKeyValue("peer", seed)
-                    .log("A peer's name cannot be resolved; it goes on being looked up");
+                    .log("Resolving a peer's name failed; it will be retried");
         }
     }
 
     @Override
     public NodeDiscoveryConfig config() {
-        return new OfItself(this);
+        return new ExistingInstance(this);
     }
 
-    /// Atomix makes a provider anew from the configuration of the one it was given: this gives the
-    /// same again.
-    private static final class OfItself extends NodeDiscoveryConfig
+    /// Atomix recreates the provider from its configuration, so this returns the existing instance.
+    private static final class ExistingInstance extends NodeDiscoveryConfig
             implements NodeDiscoveryProvider.Type<NodeDiscoveryConfig> {
         private final Seeds seeds;
 
-        private OfItself(Seeds seeds) {
+        private ExistingInstance(Seeds seeds) {
             this.seeds = seeds;
         }
 

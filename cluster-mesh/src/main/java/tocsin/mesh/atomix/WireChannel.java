@@ -69,6 +69,6 @@ final class WireChannel implements PeerChannel {
 
     @Override
     public void serve(Function<byte[], CompletableFuture<byte[]>> handler) {
-        wire.mailroom().handle(subject, (_, content) -> handler.apply(content));
+        wire.dispatcher().handle(subject, (_, content) -> handler.apply(content));
     }
 }

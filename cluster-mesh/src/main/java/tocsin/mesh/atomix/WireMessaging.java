@@ -22,48 +22,51 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
-/// Atomix's messages over the wire: its own speaks TLS without asking who is there, and sends what
-/// finds the members over UDP in clear text.
+/// Carries Atomix's messages over Tocsin's transport. Atomix's own has no client authentication,
+/// and gossips over unencrypted UDP.
 @SuppressWarnings("try") // Atomix closes by stop()
 final class WireMessaging implements ManagedMessagingService {
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
 
     private final Wire.Settings settings;
     private final Address self;
-    private final Mailroom mailroom;
+    private final MessageDispatcher dispatcher;
     private final Set<String> capabilities;
     private volatile @Nullable Wire wire;
 
     WireMessaging(
-            Wire.Settings settings, Address self, Mailroom mailroom, Set<String> capabilities) {
+            Wire.Settings settings,
+            Address self,
+            MessageDispatcher dispatcher,
+            Set<String> capabilities) {
         this.capabilities = capabilities;
         this.settings = settings;
         this.self = self;
-        this.mailroom = mailroom;
+        this.dispatcher = dispatcher;
     }
 
-    Mailroom mailroom() {
-        return mailroom;
+    MessageDispatcher dispatcher() {
+        return dispatcher;
     }
 
     void send(Address to, Lane lane, String subject, byte[] content) {
         Wire open = wire;
         if (to.equals(self)) {
-            var _ = mailroom.received(text(self), subject, content);
+            var _ = dispatcher.received(text(self), subject, content);
         } else if (open != null) {
             open.send(text(to), lane, subject, content);
         }
     }
 
-    /// Sends what is said about members.
-    void tell(String to, String subject, byte[] content) {
+    /// Sends a membership packet.
+    void gossip(String to, String subject, byte[] content) {
         Wire open = wire;
         if (open != null) {
             open.send(to, Lane.MEMBERS, subject, content);
         }
     }
 
-    /// What goes there next by a lane takes a new stream.
+    /// Makes the next message on a lane use a new connection.
     void renew(String to, Lane lane) {
         Wire open = wire;
         if (open != null) {
@@ -146,7 +149,7 @@ final class WireMessaging implements ManagedMessagingService {
         Wire open = wire;
         CompletableFuture<byte[]> answer;
         if (to.equals(self)) {
-            answer = mailroom.received(text(self), subject, content);
+            answer = dispatcher.received(text(self), subject, content);
         } else if (open == null) {
             answer = CompletableFuture.failedFuture(new ConnectException("not started"));
         } else {
@@ -159,14 +162,14 @@ final class WireMessaging implements ManagedMessagingService {
                             if (failure == null) {
                                 handed.complete(content2);
                             } else {
-                                handed.completeExceptionally(inAtomixWords(failure));
+                                handed.completeExceptionally(toAtomixException(failure));
                             }
                         },
                         executor);
         return handed;
     }
 
-    private static Throwable inAtomixWords(Throwable failure) {
+    private static Throwable toAtomixException(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
@@ -179,7 +182,7 @@ final class WireMessaging implements ManagedMessagingService {
     @Override
     public void registerHandler(
             String subject, BiConsumer<Address, byte[]> handler, Executor executor) {
-        mailroom.handle(
+        dispatcher.handle(
                 subject,
                 (from, content) ->
                         CompletableFuture.supplyAsync(
@@ -193,7 +196,7 @@ final class WireMessaging implements ManagedMessagingService {
     @Override
     public void registerHandler(
             String subject, BiFunction<Address, byte[], byte[]> handler, Executor executor) {
-        mailroom.handle(
+        dispatcher.handle(
                 subject,
                 (from, content) ->
                         CompletableFuture.supplyAsync(
@@ -203,18 +206,18 @@ final class WireMessaging implements ManagedMessagingService {
     @Override
     public void registerHandler(
             String subject, BiFunction<Address, byte[], CompletableFuture<byte[]>> handler) {
-        mailroom.handle(subject, handler);
+        dispatcher.handle(subject, handler);
     }
 
     @Override
     public void unregisterHandler(String subject) {
-        mailroom.forget(subject);
+        dispatcher.forget(subject);
     }
 
     @Override
     public CompletableFuture<MessagingService> start() {
         try {
-            wire = Wire.open(settings, mailroom, capabilities);
+            wire = Wire.open(settings, dispatcher, capabilities);
             return CompletableFuture.completedFuture(this);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);

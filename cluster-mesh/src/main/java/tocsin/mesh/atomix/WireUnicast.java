@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
-/// Atomix's unreliable messages over the wire instead of UDP, which nothing would protect.
+/// Carries Atomix's unreliable messages over the encrypted transport instead of UDP.
 @SuppressWarnings("try") // Atomix closes by stop()
 final class WireUnicast implements ManagedUnicastService {
     static final String PREFIX = "unicast/";
@@ -29,12 +29,12 @@ final class WireUnicast implements ManagedUnicastService {
     @Override
     public void addListener(
             String subject, BiConsumer<Address, byte[]> listener, Executor executor) {
-        wire.mailroom().hear(subject, listener, executor);
+        wire.dispatcher().hear(subject, listener, executor);
     }
 
     @Override
     public void removeListener(String subject, BiConsumer<Address, byte[]> listener) {
-        wire.mailroom().forget(subject, listener);
+        wire.dispatcher().forget(subject, listener);
     }
 
     @Override

@@ -1,4 +1,4 @@
-/// Links by Atomix: SWIM membership and messages, over our own wire.
+/// Connects Atomix to Tocsin's membership and transport.
 @NullMarked
 package tocsin.mesh.atomix;
 

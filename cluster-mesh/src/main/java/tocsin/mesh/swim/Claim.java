@@ -5,30 +5,29 @@ import tocsin.replica.FieldWriter;
 
 import java.util.regex.Pattern;
 
-/// What somebody says about a member.
+/// A membership update about one member.
 ///
-/// @param address where it is dialled, as `host:port`
-/// @param incarnation raised by the member alone: to begin a new life, and to deny what is said of
-///   it
-/// @param by who accuses it, when it is suspected or dead; else empty
+/// @param address its `host:port`
+/// @param incarnation raised only by the member itself, at a restart or to refute a suspicion
+/// @param by the member that reports it as suspect or dead; otherwise empty
 public record Claim(String name, String address, long incarnation, Standing standing, String by) {
 
     private static final int LONGEST = 512;
     private static final Pattern ADDRESS = Pattern.compile("[^\\s/]+:[0-9]{1,5}");
 
-    /// Refuses what no member can be called.
+    /// Validates the fields.
     public Claim {
         if (name.isEmpty() || name.length() > LONGEST || address.length() > LONGEST) {
-            throw new IllegalArgumentException("no member has this name or address");
+            throw new IllegalArgumentException("invalid length of a member's name or address");
         }
         if (!ADDRESS.matcher(address).matches() || port(address) > 0xffff) {
-            throw new IllegalArgumentException("no address of a member, which is host:port");
+            throw new IllegalArgumentException("invalid member address, expected host:port");
         }
         if (by.length() > LONGEST) {
-            throw new IllegalArgumentException("no member has the accuser's name");
+            throw new IllegalArgumentException("the reporting member's name is too long");
         }
         if (incarnation < 0 || incarnation == Long.MAX_VALUE) {
-            throw new IllegalArgumentException("no incarnation: " + incarnation);
+            throw new IllegalArgumentException("invalid incarnation: " + incarnation);
         }
     }
 
@@ -36,18 +35,17 @@ public record Claim(String name, String address, long incarnation, Standing stan
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 
-    /// A member speaks of itself.
     static Claim alive(String name, String address, long incarnation) {
         return new Claim(name, address, incarnation, Standing.ALIVE, "");
     }
 
-    /// The same life, accused.
+    /// Returns an update with the same incarnation and another status.
     Claim accused(Standing accusedOf, String accuser) {
         return new Claim(name, address, incarnation, accusedOf, accuser);
     }
 
-    /// Whether this is newer than what is known: a later incarnation, or a graver word on the same.
-    /// A total order, so that all members come to hold the same whatever they hear first.
+    /// Whether this supersedes `known`: by a higher incarnation, or else by a later status. The
+    /// order is total, so members converge whatever they receive first.
     boolean beats(Claim known) {
         return incarnation != known.incarnation
                 ? incarnation > known.incarnation

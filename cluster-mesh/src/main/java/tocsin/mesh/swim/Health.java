@@ -1,10 +1,9 @@
 package tocsin.mesh.swim;
 
-/// How well this member itself is, after Lifeguard: who is late, or hears nothing even from those
-/// whom others can reach, distrusts itself first, asks less often and waits longer.
+/// Lifeguard's local health score. A member that runs late or misses responses probes less often,
+/// and waits longer before it suspects others.
 public final class Health {
-    /// The worst: a member that waits four times as long is slow enough to be fair, and still
-    /// notices the dead in seconds.
+    /// The maximum score. It quadruples timeouts, and still detects failures within seconds.
     static final int WORST = 3;
 
     private int score;
@@ -13,13 +12,13 @@ public final class Health {
 
     Health() {}
 
-    /// What others may know of it.
+    /// A snapshot of the local health.
     ///
-    /// @param score 0 when all is well, 3 at the worst
-    /// @param accusations how often this member suspected another first
-    /// @param denials how often it had to deny that it is dead
+    /// @param score from 0 (healthy) to 3
+    /// @param accusations how often this member was the first to suspect another
+    /// @param denials how often it refuted a suspicion
     public record Reading(int score, long accusations, long denials) {
-        /// All is well, and nothing happened.
+        /// The initial state.
         public static final Reading WELL = new Reading(0, 0, 0);
     }
 
@@ -31,8 +30,8 @@ public final class Health {
         accusations++;
     }
 
-    /// Somebody said that this member is suspect, dead or gone.
-    void denies(Standing said) {
+    /// Records that this member had to refute a status.
+    void refuted(Standing said) {
         if (said != Standing.LEFT) {
             denials++;
             worse(1);
@@ -47,7 +46,7 @@ public final class Health {
         score = Math.min(WORST, score + by);
     }
 
-    /// A span, stretched.
+    /// Scales a timeout by the score.
     long stretched(long nanos) {
         return nanos * (score + 1);
     }

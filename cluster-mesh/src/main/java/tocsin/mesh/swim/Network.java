@@ -1,14 +1,13 @@
 package tocsin.mesh.swim;
 
-/// How membership talks. Packets may be lost, doubled and reordered.
+/// The transport of membership. Packets may be lost, duplicated or reordered.
 public interface Network {
-    /// Sends a packet to whoever is at an address.
+    /// Sends a packet to an address.
     void send(String address, byte[] packet);
 
-    /// No answer came from there: what the connection still holds may be stuck, the next packet
-    /// shall go over a new one.
+    /// Replaces the connection to an address that does not respond.
     void renew(String address);
 
-    /// The member there is dead: all connections to it can go.
+    /// Closes all connections to a dead member.
     void hangUp(String address);
 }

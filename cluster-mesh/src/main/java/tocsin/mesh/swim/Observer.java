@@ -1,13 +1,13 @@
 package tocsin.mesh.swim;
 
-/// Is told what membership finds, on its loop.
+/// Receives membership events, on the membership loop.
 public interface Observer {
-    /// Who is a member, or its address, changed.
+    /// The set of members, or an address, changed.
     void changed();
 
     /// A packet was refused, or a limit reached.
     void refused(String reason);
 
-    /// Somebody else goes by this member's name.
+    /// Another member uses this member's name.
     void impostor(String address);
 }

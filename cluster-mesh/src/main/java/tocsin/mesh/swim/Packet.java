@@ -6,49 +6,48 @@ import tocsin.replica.FieldWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What members say to each other about members. Every packet begins with who speaks and ends with
-/// rumours.
+/// A membership packet.
 ///
-/// @param speaker about itself
-/// @param rumours about others, and about whom it is sent to
-record Packet(Claim speaker, Saying saying, List<Claim> rumours) {
-    /// A packet with more is refused.
-    static final int MOST_RUMOURS = 8_192;
+/// @param speaker the sender's own state
+/// @param rumours updates about other members, including the recipient
+record Packet(Claim speaker, Payload payload, List<Claim> rumours) {
+    /// A packet with more updates is rejected.
+    static final int MAX_UPDATES = 8_192;
 
-    /// Shortest claim in bytes.
+    /// The minimum encoded size of an update.
     private static final int SHORTEST = 5;
 
     Packet {
         rumours = List.copyOf(rumours);
     }
 
-    /// What is said.
-    sealed interface Saying {}
+    /// The payload of a packet.
+    sealed interface Payload {}
 
-    /// Are you there? Asked of one member by name, as another may have its address by now.
-    record Ping(long number, String target) implements Saying {}
+    /// A probe. It names its target, because another member may have taken over the address.
+    record Ping(long number, String target) implements Payload {}
 
-    /// Yes; also passed on for another.
-    record Ack(long number, String target) implements Saying {}
+    /// The response to a probe, possibly relayed.
+    record Ack(long number, String target) implements Payload {}
 
-    /// The member that you asked me to ask does not answer me; but I do answer you.
-    record Nack(long number, String target) implements Saying {}
+    /// The response to an indirect probe whose target did not respond.
+    record Nack(long number, String target) implements Payload {}
 
-    /// Ask another for me.
+    /// Requests an indirect probe.
     ///
-    /// @param patienceMillis after which a nack is due
-    record PingFor(long number, String target, String address, long patienceMillis)
-            implements Saying {}
+    /// @param timeoutMillis the time after which to send a nack
+    record PingFor(long number, String target, String address, long timeoutMillis)
+            implements Payload {}
 
-    /// All that the speaker knows stands in the rumours.
-    record Sync(boolean answerWanted) implements Saying {}
+    /// A full state exchange: the updates list all members.
+    record Sync(boolean answerWanted) implements Payload {}
 
-    /// Nothing but rumours.
-    record Gossip() implements Saying {}
+    /// Carries only updates.
+    record Gossip() implements Payload {}
 
     byte[] encode() {
         var out =
-                switch (saying) {
+                switch (payload) {
                     case Ping(var number, var target) -> start(1).number(number).text(target);
                     case Ack(var number, var target) -> start(2).number(number).text(target);
                     case Nack(var number, var target) -> start(3).number(number).text(target);
@@ -68,15 +67,15 @@ record Packet(Claim speaker, Saying saying, List<Claim> rumours) {
         return out;
     }
 
-    /// Reads a packet.
+    /// Decodes a packet.
     ///
-    /// @param latest incarnation that there can be: a denial needs a higher one, so who has the
-    ///   highest that a number can be would be accused for ever. Later ones are left out
-    /// @throws IllegalArgumentException when it is none
+    /// @param latest updates with a higher incarnation are ignored, because the maximum could never
+    ///   be refuted
+    /// @throws IllegalArgumentException if the packet is malformed
     static Packet decode(byte[] bytes, long latest) {
         var in = new FieldReader(bytes, 6);
         Claim speaker = Claim.read(in);
-        Saying saying =
+        Payload payload =
                 switch (in.version()) {
                     case 1 -> new Ping(in.number(), in.text());
                     case 2 -> new Ack(in.number(), in.text());
@@ -84,11 +83,13 @@ record Packet(Claim speaker, Saying saying, List<Claim> rumours) {
                     case 4 -> new PingFor(in.number(), in.text(), in.text(), in.number());
                     case 5 -> new Sync(in.flag());
                     case 6 -> new Gossip();
-                    default -> throw new IllegalArgumentException("no packet: " + in.version());
+                    default ->
+                            throw new IllegalArgumentException(
+                                    "unknown packet type: " + in.version());
                 };
         int count = in.count(SHORTEST);
-        if (count > MOST_RUMOURS) {
-            throw new IllegalArgumentException(count + " rumours in a packet");
+        if (count > MAX_UPDATES) {
+            throw new IllegalArgumentException(count + " updates exceed the limit of a packet");
         }
         var rumours = new ArrayList<Claim>(count);
         for (int i = 0; i < count; i++) {
@@ -99,8 +100,8 @@ record Packet(Claim speaker, Saying saying, List<Claim> rumours) {
         }
         in.end();
         if (speaker.incarnation() > latest) {
-            throw new IllegalArgumentException("an incarnation of a far future");
+            throw new IllegalArgumentException("the incarnation is too far in the future");
         }
-        return new Packet(speaker, saying, rumours);
+        return new Packet(speaker, payload, rumours);
     }
 }

@@ -4,32 +4,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// The questions under way: our own, and those that we ask for others. The target has half of the
-/// time for itself; then others ask it too, and answer for themselves when it does not.
+/// The outstanding probes, both direct and on behalf of others. After half of the timeout, other
+/// members are asked to probe indirectly.
 final class Probes {
     private static final int HELPERS = 3;
-    private static final int MOST_ERRANDS = 1_024;
+    private static final int MAX_INDIRECT_PROBES = 1_024;
 
-    private final Asking asking;
+    private final Prober prober;
     private final TreeMap<Long, Probe> own = new TreeMap<>();
-    private final TreeMap<Long, Errand> errands = new TreeMap<>();
+    private final TreeMap<Long, IndirectProbe> indirectProbes = new TreeMap<>();
     private long lastNumber;
 
-    /// What probes need of the member that asks.
-    interface Asking {
-        /// Sends to a member.
-        void say(String name, String address, Packet.Saying saying);
+    /// The operations of the prober that probes need.
+    interface Prober {
+        void sendPayload(String name, String address, Packet.Payload payload);
 
-        /// Some members that live, other than one.
-        List<Claim> helpers(int most, String otherThan);
+        /// Random live members other than the target.
+        List<Claim> helpers(int max, String otherThan);
 
         /// The target answered.
         void answered(String target);
 
-        /// It did not, and `silent` of those asked for help did not even answer for themselves.
+        /// The target did not respond, and `silent` helpers sent no nack either.
         void unanswered(String target, int silent);
 
-        /// What is under way on the connection to an address may be stuck.
+        /// Replaces a connection that may be stuck.
         void renew(String address);
     }
 
@@ -54,60 +53,64 @@ final class Probes {
             return nowNanos >= endNanos || (refused && helped && nacks >= helpers);
         }
 
-        /// With nobody to help there is nobody to tell whose fault it is.
+        /// Without helpers, the fault may equally be local.
         private int silent() {
             return helpers == 0 ? 1 : Math.max(0, helpers - nacks);
         }
     }
 
-    private record Errand(
+    private record IndirectProbe(
             Claim origin, long number, String target, String address, long endNanos) {}
 
-    Probes(Asking asking) {
-        this.asking = asking;
+    Probes(Prober prober) {
+        this.prober = prober;
     }
 
     boolean isUnderWay(String target) {
         return own.values().stream().anyMatch(probe -> probe.target.equals(target));
     }
 
-    /// Asks a member.
+    /// Starts a direct probe.
     void begin(Claim target, long nowNanos, long timeoutNanos) {
         own.put(++lastNumber, new Probe(target, nowNanos, timeoutNanos));
-        asking.say(target.name(), target.address(), new Packet.Ping(lastNumber, target.name()));
+        prober.sendPayload(
+                target.name(), target.address(), new Packet.Ping(lastNumber, target.name()));
     }
 
-    /// Asks a member for another.
-    void begin(Claim origin, Packet.PingFor errand, long nowNanos) {
-        if (errands.size() >= MOST_ERRANDS) {
+    /// Starts a probe on behalf of another member.
+    void begin(Claim origin, Packet.PingFor indirect, long nowNanos) {
+        if (indirectProbes.size() >= MAX_INDIRECT_PROBES) {
             return;
         }
-        long patience = Math.clamp(errand.patienceMillis(), 1, 60_000) * 1_000_000L;
-        errands.put(
+        long timeout = Math.clamp(indirect.timeoutMillis(), 1, 60_000) * 1_000_000L;
+        indirectProbes.put(
                 ++lastNumber,
-                new Errand(
+                new IndirectProbe(
                         origin,
-                        errand.number(),
-                        errand.target(),
-                        errand.address(),
-                        nowNanos + patience));
-        asking.say(errand.target(), errand.address(), new Packet.Ping(lastNumber, errand.target()));
+                        indirect.number(),
+                        indirect.target(),
+                        indirect.address(),
+                        nowNanos + timeout));
+        prober.sendPayload(
+                indirect.target(),
+                indirect.address(),
+                new Packet.Ping(lastNumber, indirect.target()));
     }
 
     void acknowledged(Packet.Ack ack) {
-        Errand errand = errands.remove(ack.number());
-        if (errand != null) {
-            reply(errand, new Packet.Ack(errand.number(), errand.target()));
+        IndirectProbe indirect = indirectProbes.remove(ack.number());
+        if (indirect != null) {
+            reply(indirect, new Packet.Ack(indirect.number(), indirect.target()));
         }
         Probe probe = own.get(ack.number());
         if (probe != null && probe.target.equals(ack.target())) {
             own.remove(ack.number());
-            asking.answered(probe.target);
+            prober.answered(probe.target);
         }
     }
 
-    private void reply(Errand errand, Packet.Saying saying) {
-        asking.say(errand.origin().name(), errand.origin().address(), saying);
+    private void reply(IndirectProbe indirect, Packet.Payload payload) {
+        prober.sendPayload(indirect.origin().name(), indirect.origin().address(), payload);
     }
 
     void refusedBy(Packet.Nack nack) {
@@ -117,7 +120,7 @@ final class Probes {
         }
     }
 
-    /// Nobody listens at an address.
+    /// Handles a refused connection.
     void unreachable(String address, long nowNanos) {
         own.forEach((number, probe) -> {
             if (probe.address.equals(address)) {
@@ -125,11 +128,11 @@ final class Probes {
                 help(number, probe, nowNanos);
             }
         });
-        for (long number : List.copyOf(errands.keySet())) {
-            Errand errand = errands.get(number);
-            if (errand != null && errand.address().equals(address)) {
-                errands.remove(number);
-                reply(errand, new Packet.Nack(errand.number(), errand.target()));
+        for (long number : List.copyOf(indirectProbes.keySet())) {
+            IndirectProbe indirect = indirectProbes.get(number);
+            if (indirect != null && indirect.address().equals(address)) {
+                indirectProbes.remove(number);
+                reply(indirect, new Packet.Nack(indirect.number(), indirect.target()));
             }
         }
     }
@@ -139,37 +142,38 @@ final class Probes {
             return;
         }
         probe.helped = true;
-        long patience = Math.max(1, (probe.endNanos - nowNanos) / 1_000_000 * 6 / 10);
-        List<Claim> helpers = asking.helpers(HELPERS, probe.target);
+        long timeout = Math.max(1, (probe.endNanos - nowNanos) / 1_000_000 * 6 / 10);
+        List<Claim> helpers = prober.helpers(HELPERS, probe.target);
         probe.helpers = helpers.size();
         for (Claim helper : helpers) {
-            asking.say(
+            prober.sendPayload(
                     helper.name(),
                     helper.address(),
-                    new Packet.PingFor(number, probe.target, probe.address, patience));
+                    new Packet.PingFor(number, probe.target, probe.address, timeout));
         }
     }
 
-    /// Sees what is due.
+    /// Handles expired timeouts.
     void look(long nowNanos) {
         var over = new ArrayList<Probe>();
         own.forEach((number, probe) -> {
             if (!probe.helped && nowNanos >= probe.halfNanos) {
                 help(number, probe, nowNanos);
-                asking.renew(probe.address);
-                asking.say(probe.target, probe.address, new Packet.Ping(number, probe.target));
+                prober.renew(probe.address);
+                prober.sendPayload(
+                        probe.target, probe.address, new Packet.Ping(number, probe.target));
             }
             if (probe.isOver(nowNanos)) {
                 over.add(probe);
             }
         });
         own.values().removeAll(over);
-        over.forEach(probe -> asking.unanswered(probe.target, probe.silent()));
-        for (long number : List.copyOf(errands.keySet())) {
-            Errand errand = errands.get(number);
-            if (errand != null && nowNanos >= errand.endNanos()) {
-                errands.remove(number);
-                reply(errand, new Packet.Nack(errand.number(), errand.target()));
+        over.forEach(probe -> prober.unanswered(probe.target, probe.silent()));
+        for (long number : List.copyOf(indirectProbes.keySet())) {
+            IndirectProbe indirect = indirectProbes.get(number);
+            if (indirect != null && nowNanos >= indirect.endNanos()) {
+                indirectProbes.remove(number);
+                reply(indirect, new Packet.Nack(indirect.number(), indirect.target()));
             }
         }
     }

@@ -10,67 +10,66 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// All others that were ever heard of and are not forgotten, by name, and whose turn it is.
+/// All known peers by name, and the order in which they are probed.
 final class Roster {
-    /// Who comes when so many are known is turned away.
+    /// Members beyond this number are rejected.
     static final int LIMIT = 8_192;
 
-    private final TreeMap<String, Acquaintance> others = new TreeMap<>();
+    private final TreeMap<String, MemberState> others = new TreeMap<>();
     private final List<String> round = new ArrayList<>();
-    private final Random chance;
+    private final Random random;
 
-    Roster(Random chance) {
-        this.chance = chance;
+    Roster(Random random) {
+        this.random = random;
     }
 
-    @Nullable Acquaintance of(String name) {
+    @Nullable MemberState of(String name) {
         return others.get(name);
     }
 
-    /// Whether there was room.
-    boolean add(Acquaintance met) {
+    /// Returns false at the limit.
+    boolean add(MemberState met) {
         if (others.size() >= LIMIT) {
             return false;
         }
         others.put(met.claim().name(), met);
-        // Somewhere in what is left of the round, so that a member is not always asked after the
-        // same other.
-        round.add(chance.nextInt(round.size() + 1), met.claim().name());
+        // A random position in the rest of the round avoids a fixed probe order.
+        round.add(random.nextInt(round.size() + 1), met.claim().name());
         return true;
     }
 
-    Collection<Acquaintance> all() {
+    Collection<MemberState> all() {
         return others.values();
     }
 
-    /// How many are members, this one included.
+    /// The number of live members, including this one.
     int members() {
-        return 1 + (int) others.values().stream().filter(Acquaintance::isMember).count();
+        return 1 + (int) others.values().stream().filter(MemberState::isMember).count();
     }
 
-    List<Claim> claims(Predicate<Acquaintance> which) {
-        return others.values().stream().filter(which).map(Acquaintance::claim).toList();
+    List<Claim> claims(Predicate<MemberState> which) {
+        return others.values().stream().filter(which).map(MemberState::claim).toList();
     }
 
-    /// Some of those, by chance.
-    List<Claim> some(int most, Predicate<Acquaintance> which) {
+    /// A random sample of the matching peers.
+    List<Claim> some(int max, Predicate<MemberState> which) {
         var found = new ArrayList<>(claims(which));
-        Collections.shuffle(found, chance);
-        return found.size() <= most ? found : found.subList(0, most);
+        Collections.shuffle(found, random);
+        return found.size() <= max ? found : found.subList(0, max);
     }
 
-    /// The next whose turn it is to be asked; each once in a round, in an order by chance.
-    List<Claim> turn(int most) {
+    /// The next peers to probe. Each is probed once in a shuffled round.
+    List<Claim> turn(int max) {
         var turn = new ArrayList<Claim>();
-        for (int looked = 0; looked <= others.size() && turn.size() < most; looked++) {
+        for (int looked = 0; looked <= others.size() && turn.size() < max; looked++) {
             if (round.isEmpty()) {
                 round.addAll(others.keySet());
-                Collections.shuffle(round, chance);
+                Collections.shuffle(round, random);
             }
             if (round.isEmpty()) {
                 return turn;
             }
-            Acquaintance next = others.get(round.removeLast());
+            MemberState next = others.get(round.removeLast());
             if (next != null && next.isMember() && !turn.contains(next.claim())) {
                 turn.add(next.claim());
             }
@@ -78,7 +77,7 @@ final class Roster {
         return turn;
     }
 
-    void forget(Predicate<Acquaintance> which) {
+    void forget(Predicate<MemberState> which) {
         others.values().removeIf(which);
     }
 }

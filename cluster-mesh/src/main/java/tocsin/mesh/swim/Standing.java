@@ -1,14 +1,14 @@
 package tocsin.mesh.swim;
 
-/// How a member stands. Of two claims about one life the later of these counts.
+/// The status of a member. Within one incarnation, a later constant supersedes an earlier one.
 public enum Standing {
-    /// It answers.
+    /// It responds.
     ALIVE(0),
-    /// Somebody had no answer; it is a member until that is settled.
+    /// A probe failed. It remains a member until the suspicion times out.
     SUSPECT(1),
-    /// It did not deny a suspicion in time.
+    /// It did not refute a suspicion in time.
     DEAD(2),
-    /// It said farewell.
+    /// It left the cluster.
     LEFT(3);
 
     private final int code;
@@ -17,22 +17,20 @@ public enum Standing {
         this.code = code;
     }
 
-    /// Its number on the wire.
     int code() {
         return code;
     }
 
-    /// By its number on the wire.
     static Standing of(long code) {
         for (Standing each : values()) {
             if (each.code == code) {
                 return each;
             }
         }
-        throw new IllegalArgumentException("no such standing: " + code);
+        throw new IllegalArgumentException("unknown member status: " + code);
     }
 
-    /// Whether it takes part.
+    /// Whether the member counts as live.
     public boolean isMember() {
         return this == ALIVE || this == SUSPECT;
     }

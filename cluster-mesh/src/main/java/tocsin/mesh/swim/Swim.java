@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/// Membership as one member sees it. Confined to its loop.
+/// The SWIM membership protocol of one member. Confined to its loop.
 ///
-/// It counts time as it lives it: what it slept through, stopped or starved of a processor, is no
-/// time in which others could have answered. Whoever is accused hears of it from each that speaks
-/// to it, and denies it by a new incarnation.
+/// Time during which this process was paused or starved does not count towards timeouts. A suspect
+/// is informed by every packet sent to it, and refutes with a higher incarnation.
 public final class Swim {
     private static final int PROBED_AT_ONCE = 3;
     private static final int GOSSIP_FAN_OUT = 3;
@@ -20,7 +19,7 @@ public final class Swim {
     private static final int RUMOURS_BESIDE = 8;
     private static final int RUMOURS_IN_GOSSIP = 64;
     private static final int EXPECTED_TO_AGREE = 3;
-    private static final Duration FAREWELLS_KEPT = Duration.ofMinutes(5);
+    private static final Duration LEFT_RETENTION = Duration.ofMinutes(5);
     private static final Duration FAR_FUTURE = Duration.ofDays(365);
     private static final Duration IMPOSTOR_EVERY = Duration.ofSeconds(10);
     private static final Duration GOSSIP_TO_THE_DEAD = Duration.ofSeconds(30);
@@ -30,10 +29,10 @@ public final class Swim {
     private final Network network;
     private final Observer observer;
     private final Roster roster;
-    private final Rumours rumours = new Rumours();
+    private final GossipQueue rumours = new GossipQueue();
     private final Health health = new Health();
     private final Probes probes = new Probes(new Asker());
-    private final Reach reach;
+    private final ReconnectSchedule reach;
     private Claim self;
     private boolean left;
     private long expectedNanos;
@@ -43,8 +42,8 @@ public final class Swim {
     private long syncAt;
     private long impostorAt = Long.MIN_VALUE / 2;
 
-    /// A member that knows nobody. Its incarnation begins with the wall clock, so that a new life
-    /// overrules what is said of the last.
+    /// Creates a member with no peers. Its incarnation starts at the wall time, so that it
+    /// supersedes updates about an earlier process.
     public Swim(
             String name,
             String address,
@@ -57,44 +56,44 @@ public final class Swim {
         this.network = network;
         this.observer = ears.observer();
         this.roster = new Roster(ears.chance());
-        this.reach = new Reach(timing.reconnectInterval(), loop.monotonicNanos());
+        this.reach = new ReconnectSchedule(timing.reconnectInterval(), loop.monotonicNanos());
         this.self = Claim.alive(name, address, Math.max(0, loop.now().toEpochMilli()));
     }
 
-    /// Who is told, and the chance by which members are chosen.
+    /// The observer, and the source of randomness for choosing peers.
     public record Ears(Observer observer, Random chance) {}
 
-    /// Begins.
+    /// Starts the protocol's timers.
     public void start() {
         expectedNanos = loop.monotonicNanos();
-        long now = lived();
+        long now = activeNanos();
         probeAt = now + timing.probeInterval().toNanos();
         gossipAt = now;
         syncAt = now + timing.syncInterval().toNanos();
         tick();
     }
 
-    /// Where members may be, as it is known now.
+    /// Updates the seed addresses.
     public void seeds(Set<String> addresses) {
-        reach.seeds(addresses, lived());
+        reach.seeds(addresses, activeNanos());
     }
 
-    /// The others that are members, in order of their names.
+    /// The live peers, sorted by name.
     public List<Claim> members() {
-        return roster.claims(Acquaintance::isMember);
+        return roster.claims(MemberState::isMember);
     }
 
-    /// The addresses of those that are dead and not forgotten.
+    /// The addresses of the dead members that are still remembered.
     public List<String> missing() {
         return roster.claims(it -> it.is(Standing.DEAD)).stream().map(Claim::address).toList();
     }
 
-    /// How well this member thinks it is, and whom it accused.
+    /// Returns the local health.
     public Health.Reading health() {
         return health.reading();
     }
 
-    /// Says farewell.
+    /// Announces that this member is leaving.
     public void leave() {
         if (!left) {
             self = self.accused(Standing.LEFT, self.name());
@@ -103,12 +102,12 @@ public final class Swim {
         }
     }
 
-    /// Nobody listens at an address.
+    /// Handles a refused connection.
     public void unreachable(String address) {
-        probes.unreachable(address, lived());
+        probes.unreachable(address, activeNanos());
     }
 
-    private long lived() {
+    private long activeNanos() {
         return loop.monotonicNanos() - sleptNanos;
     }
 
@@ -125,9 +124,9 @@ public final class Swim {
             }
         }
         try {
-            look(lived());
+            look(activeNanos());
         } finally {
-            // Whatever went wrong: without ticks nobody is missed any more.
+            // Reschedule even after an exception, or failure detection would stop.
             expectedNanos = loop.monotonicNanos() + tick;
             loop.after(timing.tick(), this::tick);
         }
@@ -147,23 +146,23 @@ public final class Swim {
 
     private void probe(Claim target) {
         if (!probes.isUnderWay(target.name())) {
-            probes.begin(target, lived(), health.stretched(timing.probeTimeout().toNanos()));
+            probes.begin(target, activeNanos(), health.stretched(timing.probeTimeout().toNanos()));
         }
     }
 
-    /// Who did not deny a suspicion in time is dead.
+    /// Declares suspects dead when their timeout expires.
     private void settleSuspicions(long now) {
         int members = roster.members();
-        List<Acquaintance> suspects =
+        List<MemberState> suspects =
                 roster.all().stream().filter(other -> other.is(Standing.SUSPECT)).toList();
         if (suspects.isEmpty()) {
             return;
         }
         int alive = roster.claims(other -> other.is(Standing.ALIVE)).size();
         int expected = Math.min(EXPECTED_TO_AGREE, alive);
-        for (Acquaintance suspect : suspects) {
-            long most = timing.suspicionNanos(members, suspect.agreeing(), expected);
-            if (suspect.ageNanos(now) >= most) {
+        for (MemberState suspect : suspects) {
+            long max = timing.suspicionNanos(members, suspect.agreeing(), expected);
+            if (suspect.ageNanos(now) >= max) {
                 Claim dead = suspect.claim().accused(Standing.DEAD, self.name());
                 take(suspect, dead);
                 announce(dead);
@@ -190,7 +189,7 @@ public final class Swim {
         List<Claim> chosen =
                 roster.some(GOSSIP_FAN_OUT, other -> other.hearsNews(now, GOSSIP_TO_THE_DEAD));
         for (Claim each : chosen) {
-            say(each, new Packet.Gossip(), RUMOURS_IN_GOSSIP);
+            sendPayload(each, new Packet.Gossip(), RUMOURS_IN_GOSSIP);
         }
     }
 
@@ -204,7 +203,7 @@ public final class Swim {
 
     private void reconnect(long now) {
         if (reach.isTimeForTheDead(now)) {
-            // Who said farewell may be back already, and know nobody to ask.
+            // A member that left may have restarted without any seeds.
             for (Claim gone : roster.some(GOSSIP_FAN_OUT, other -> !other.isMember())) {
                 network.renew(gone.address());
                 sync(gone);
@@ -217,30 +216,30 @@ public final class Swim {
     }
 
     private void forget(long now) {
-        roster.forget(other -> other.isOver(now, timing.missedFor(), FAREWELLS_KEPT));
+        roster.forget(other -> other.isOver(now, timing.missedFor(), LEFT_RETENTION));
     }
 
-    /// Says something to a member, with what it is accused of before all other rumours.
-    private void say(Claim to, Packet.Saying saying, int most) {
+    /// Sends a packet, with any suspicion of the recipient as its first update.
+    private void sendPayload(Claim to, Packet.Payload payload, int max) {
         var beside = new ArrayList<Claim>();
-        Acquaintance known = roster.of(to.name());
+        MemberState known = roster.of(to.name());
         if (known != null && !known.is(Standing.ALIVE)) {
             beside.add(known.claim());
         }
-        beside.addAll(rumours.next(most, roster.members()));
-        network.send(to.address(), new Packet(self, saying, beside).encode());
+        beside.addAll(rumours.next(max, roster.members()));
+        network.send(to.address(), new Packet(self, payload, beside).encode());
     }
 
-    /// Tells news at once to all, or in a large mesh to some, and to the rest as a rumour.
+    /// Sends an update immediately to all peers, or to some in a large cluster, and gossips it.
     private void announce(Claim news) {
         rumours.add(news);
         var packet = new Packet(self, new Packet.Gossip(), List.of(news)).encode();
-        for (Claim other : roster.some(TOLD_AT_ONCE, Acquaintance::isMember)) {
+        for (Claim other : roster.some(TOLD_AT_ONCE, MemberState::isMember)) {
             network.send(other.address(), packet);
         }
     }
 
-    /// Takes a packet.
+    /// Handles a packet.
     public void received(byte[] bytes) {
         if (left) {
             return;
@@ -255,22 +254,22 @@ public final class Swim {
     private void received(Packet packet) {
         Claim speaker = packet.speaker();
         learn(speaker);
-        Acquaintance known = roster.of(speaker.name());
+        MemberState known = roster.of(speaker.name());
         if (known == null) {
-            // Myself under another address, or there is no room.
+            // This member under another address, or the roster is full.
             return;
         }
-        known.heard(lived());
+        known.heard(activeNanos());
         packet.rumours().forEach(this::learn);
-        switch (packet.saying()) {
+        switch (packet.payload()) {
             case Packet.Ping(var number, var target) -> {
                 if (target.equals(self.name())) {
-                    say(speaker, new Packet.Ack(number, target), RUMOURS_BESIDE);
+                    sendPayload(speaker, new Packet.Ack(number, target), RUMOURS_BESIDE);
                 }
             }
             case Packet.Ack ack -> probes.acknowledged(ack);
             case Packet.Nack nack -> probes.refusedBy(nack);
-            case Packet.PingFor errand -> probes.begin(speaker, errand, lived());
+            case Packet.PingFor indirect -> probes.begin(speaker, indirect, activeNanos());
             case Packet.Sync(var answerWanted) -> {
                 if (answerWanted) {
                     network.send(speaker.address(), everything(false).encode());
@@ -282,11 +281,11 @@ public final class Swim {
 
     private void learn(Claim claim) {
         if (claim.name().equals(self.name())) {
-            deny(claim);
+            refute(claim);
             return;
         }
         rumours.heard(claim);
-        Acquaintance known = roster.of(claim.name());
+        MemberState known = roster.of(claim.name());
         if (known == null) {
             meet(claim);
         } else if (claim.standing() == Standing.SUSPECT
@@ -297,7 +296,7 @@ public final class Swim {
             }
         } else if (claim.beats(known.claim())) {
             long recently = health.stretched(timing.probeTimeout().toNanos());
-            boolean spoke = known.spokeWithin(recently, lived());
+            boolean spoke = known.spokeWithin(recently, activeNanos());
             if (claim.standing() == Standing.DEAD && spoke && known.isMember()) {
                 learn(claim.accused(Standing.SUSPECT, claim.by()));
             } else {
@@ -307,13 +306,12 @@ public final class Swim {
         }
     }
 
-    /// Meets a member. Of the dead whom one never knew one keeps nothing: else they would be handed
-    /// on for ever.
+    /// Adds a new member. Unknown dead members are ignored, or they would be gossiped for ever.
     private void meet(Claim claim) {
         if (!claim.standing().isMember()) {
             return;
         }
-        if (!roster.add(new Acquaintance(claim, lived()))) {
+        if (!roster.add(new MemberState(claim, activeNanos()))) {
             observer.refused("members");
             return;
         }
@@ -321,9 +319,9 @@ public final class Swim {
         observer.changed();
     }
 
-    private void take(Acquaintance known, Claim claim) {
+    private void take(MemberState known, Claim claim) {
         Claim before = known.claim();
-        known.take(claim, lived());
+        known.take(claim, activeNanos());
         boolean moved = !before.address().equals(claim.address());
         boolean gone = !claim.standing().isMember();
         if (moved || gone) {
@@ -337,15 +335,15 @@ public final class Swim {
         }
     }
 
-    /// Answers what is said of this member itself.
-    private void deny(Claim claim) {
+    /// Refutes an update about this member.
+    private void refute(Claim claim) {
         if (claim.incarnation() < self.incarnation() || claim.equals(self)) {
             return;
         }
         if (claim.standing() != Standing.ALIVE) {
-            health.denies(claim.standing());
+            health.refuted(claim.standing());
         } else if (!claim.address().equals(self.address())) {
-            long now = lived();
+            long now = activeNanos();
             if (now - impostorAt < IMPOSTOR_EVERY.toNanos()) {
                 return;
             }
@@ -356,16 +354,16 @@ public final class Swim {
         announce(self);
     }
 
-    private final class Asker implements Probes.Asking {
+    private final class Asker implements Probes.Prober {
         @Override
-        public void say(String name, String address, Packet.Saying saying) {
-            Swim.this.say(Claim.alive(name, address, 0), saying, RUMOURS_BESIDE);
+        public void sendPayload(String name, String address, Packet.Payload payload) {
+            Swim.this.sendPayload(Claim.alive(name, address, 0), payload, RUMOURS_BESIDE);
         }
 
         @Override
-        public List<Claim> helpers(int most, String otherThan) {
+        public List<Claim> helpers(int max, String otherThan) {
             return roster.some(
-                    most,
+                    max,
                     other -> other.is(Standing.ALIVE) && !other.claim().name().equals(otherThan));
         }
 
@@ -377,7 +375,7 @@ public final class Swim {
         @Override
         public void unanswered(String target, int silent) {
             health.worse(silent);
-            Acquaintance known = roster.of(target);
+            MemberState known = roster.of(target);
             if (known == null || !known.isMember()) {
                 return;
             }

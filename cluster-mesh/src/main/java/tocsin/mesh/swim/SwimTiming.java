@@ -2,15 +2,14 @@ package tocsin.mesh.swim;
 
 import java.time.Duration;
 
-/// The beats of membership.
+/// The timing of membership.
 ///
-/// @param probeInterval between rounds of questions
-/// @param probeTimeout until a question counts as unanswered; half of it is the target's own, in
-///   the other half others ask it too
-/// @param gossipInterval between rounds of rumours
-/// @param syncInterval between comparisons of all that is known with one member
-/// @param reconnectInterval between attempts to reach who is dead or was never met
-/// @param missedFor how long the dead are remembered
+/// @param probeInterval the interval between rounds of probes
+/// @param probeTimeout the timeout of a probe; indirect probes start after half of it
+/// @param gossipInterval the interval between rounds of gossip
+/// @param syncInterval the interval between full state exchanges with one member
+/// @param reconnectInterval the interval between attempts to reach dead members and seeds
+/// @param missedFor how long dead members are remembered
 public record SwimTiming(
         Duration probeInterval,
         Duration probeTimeout,
@@ -33,14 +32,14 @@ public record SwimTiming(
                 Duration.ofHours(6));
     }
 
-    /// Between looks at what is due.
+    /// The resolution of timers.
     Duration tick() {
         long finest = Math.min(probeTimeout.toMillis() / 8, gossipInterval.toMillis() / 2);
         return Duration.ofMillis(Math.clamp(finest, 5, 100));
     }
 
-    /// How long a suspicion may be denied: shortest when as many agree as could be expected, and
-    /// longest when nobody does. Grows with the logarithm of the members, as rumours take longer.
+    /// The suspicion timeout. It shrinks with each confirmation, and grows with the logarithm of
+    /// the cluster size.
     long suspicionNanos(int members, int agreeing, int expected) {
         double shortest =
                 SUSPICION_ROUNDS * probeInterval.toNanos() * Math.max(1, Math.log10(members));

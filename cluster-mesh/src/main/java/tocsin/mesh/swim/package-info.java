@@ -1,5 +1,4 @@
-/// Who is a member: SWIM with Lifeguard's corrections, as a state machine that knows neither
-/// threads nor sockets.
+/// Membership: SWIM with Lifeguard's extensions, as a state machine without threads or sockets.
 @NullMarked
 package tocsin.mesh.swim;
 

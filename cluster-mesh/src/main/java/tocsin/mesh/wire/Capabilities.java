@@ -44,7 +44,7 @@ final class Capabilities {
         byte[] names = String.join(",", new TreeSet<>(local)).getBytes(StandardCharsets.UTF_8);
         checkSize(names);
         this.local = Set.copyOf(local);
-        this.announcement = new Message.Letter(REQUEST_ID, SUBJECT, names);
+        this.announcement = new Message.Request(REQUEST_ID, SUBJECT, names);
     }
 
     Message announcement() {
@@ -53,7 +53,7 @@ final class Capabilities {
 
     /// Handles a message if it is part of the negotiation, and returns whether it was.
     boolean handle(String peer, Stream connection, Message message) {
-        if (message instanceof Message.Letter request && request.subject().equals(SUBJECT)) {
+        if (message instanceof Message.Request request && request.subject().equals(SUBJECT)) {
             checkSize(request.content());
             var shared = new HashSet<>(local);
             shared.retainAll(

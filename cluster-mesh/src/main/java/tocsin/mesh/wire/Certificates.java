@@ -28,24 +28,24 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/// TLS 1.3 by certificates. What they are made of is asked for at each connection; when it cannot
-/// be had, say because one file of two has been replaced, the last that could is used.
+/// TLS 1.3 with certificates, which are reloaded for each connection. If they are invalid, for
+/// example halfway through a rotation, the previous ones are used.
 public final class Certificates implements Trust {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
     static final String PROTOCOL = "TLSv1.3";
 
-    /// A certificate with such a URI speaks for the member that it names, and for no other.
+    /// A certificate with such a URI is valid only for the member that it names.
     private static final String MEMBER = "tocsin:member:";
 
     private final Source source;
     private final AtomicReference<@Nullable Contexts> last = new AtomicReference<>();
 
-    /// Gives the material as it is now.
+    /// Provides the current certificates.
     @FunctionalInterface
     public interface Source {
-        /// Reads it, or gives the same object again when nothing changed.
+        /// Reads the material; returns the same instance if it is unchanged.
         ///
-        /// @throws GeneralSecurityException when it cannot be read
+        /// @throws GeneralSecurityException if it cannot be read
         Material read() throws GeneralSecurityException;
     }
 
@@ -57,17 +57,17 @@ public final class Certificates implements Trust {
         }
     }
 
-    /// What TLS is made of.
+    /// The TLS configuration.
     ///
-    /// @param server shown to those who dial us
-    /// @param client shown to those whom we dial, if they ask
-    /// @param clientAuthorities who may have signed those who dial us; empty: Java's own list
-    /// @param serverAuthorities who may have signed those whom we dial; empty: Java's own list
-    /// @param asked what is asked of those who dial us
-    /// @param verified whether a certificate shown to us is verified
-    /// @param allowedNames when not empty, who dials must have one of these names (SAN)
-    /// @param serverName whom we expect instead of the host that we dial
-    /// @param insecureSkipVerify whether those whom we dial may be anybody
+    /// @param server the identity for incoming connections
+    /// @param client the identity for outgoing connections
+    /// @param clientAuthorities the CAs for clients; empty for the JDK's
+    /// @param serverAuthorities the CAs for servers; empty for the JDK's
+    /// @param asked whether a client certificate is requested or required
+    /// @param verified whether a client certificate is verified
+    /// @param allowedNames if not empty, a client needs one of these SANs
+    /// @param serverName the name to verify instead of the dialled host
+    /// @param insecureSkipVerify whether to skip verifying servers
     public record Material(
             Identity server,
             Optional<Identity> client,
@@ -81,9 +81,9 @@ public final class Certificates implements Trust {
 
     private record Contexts(Material material, SslContext client, SslContext server) {}
 
-    /// Trust by this material.
+    /// Loads the initial material.
     ///
-    /// @throws GeneralSecurityException when it cannot be used at all
+    /// @throws GeneralSecurityException if it is invalid
     public Certificates(Source source) throws GeneralSecurityException {
         this.source = source;
         last.set(build(source.read()));
@@ -98,7 +98,7 @@ public final class Certificates implements Trust {
             }
             Contexts made = build(now);
             last.set(made);
-            LOG.info("The mesh's certificates were read anew");
+            LOG.info("Cluster TLS certificates reloaded");
             return made;
         } catch (GeneralSecurityException e) {
             if (known == null) {
@@ -106,7 +106,8 @@ public final class Certificates implements Trust {
             }
             LOG.atWarn()
                     .addKeyValue("err", e.getMessage())
-                    .log("The mesh's certificates cannot be read; the former stay in use");
+                    .log(
+                            "Reloading the cluster TLS certificates failed; the previous ones stay in use");
             return known;
         }
     }
@@ -171,7 +172,7 @@ public final class Certificates implements Trust {
         }
     }
 
-    /// The names of the other side's certificate; none when it was asked for none, or showed none.
+    /// The SANs of the peer's certificate; empty if it sent none.
     private static Set<String> shown(SSLEngine connection) throws GeneralSecurityException {
         try {
             Certificate shown = connection.getSession().getPeerCertificates()[0];

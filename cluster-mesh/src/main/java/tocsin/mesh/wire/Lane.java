@@ -1,8 +1,9 @@
 package tocsin.mesh.wire;
 
-/// What a stream is for. What is said of members must not wait behind what is replicated.
+/// The purpose of a connection. Each has its own, so that membership never waits behind
+/// replication.
 public enum Lane {
-    /// Questions whether members are there, and rumours.
+    /// Probes and gossip.
     MEMBERS,
     /// Replicated maps.
     STATE,

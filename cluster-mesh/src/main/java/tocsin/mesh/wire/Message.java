@@ -4,38 +4,36 @@ import io.netty.buffer.ByteBuf;
 
 import java.nio.charset.StandardCharsets;
 
-/// What travels on a stream: first a greeting from each side, then messages.
+/// A transport message. Each side sends a greeting first.
 sealed interface Message {
-    /// Longer ones are refused before memory is taken.
+    /// Larger messages are rejected before allocation.
     int LARGEST = 33 << 20;
 
-    /// A greeting is the only thing a stranger can make us read.
+    /// The most that a peer can make this member read before it is admitted.
     int LARGEST_GREETING = 4 << 10;
 
     /// The protocol version. Released members reject any other, so extend the protocol through
     /// [Capabilities] instead of raising it.
     int VERSION = 1;
 
-    /// Who is there.
+    /// Identifies the sender.
     ///
-    /// @param address that others shall dial, as `host:port`
+    /// @param address its advertised `host:port`
     record Greeting(int version, String label, String name, String address) implements Message {}
 
-    /// Something for whoever listens to a subject; an answer is wanted when `id` is not zero.
-    record Letter(long id, String subject, byte[] content) implements Message {}
+    /// A message for the handler of a subject. It needs a response unless `id` is zero.
+    record Request(long id, String subject, byte[] content) implements Message {}
 
-    /// The answer to a letter.
-    ///
-    /// @param outcome what became of it
+    /// The response to a request.
     record Answer(long id, Outcome outcome, byte[] content) implements Message {}
 
-    /// What became of a letter.
+    /// The status of a response.
     enum Outcome {
-        /// It was taken, and the content is the answer.
+        /// The request succeeded.
         TAKEN(0),
-        /// Nobody listens to its subject.
+        /// The subject has no handler.
         NO_LISTENER(1),
-        /// Whoever listens failed.
+        /// The handler failed.
         FAILED(2);
 
         private final int code;
@@ -54,7 +52,7 @@ sealed interface Message {
                 text(name, out);
                 text(address, out);
             }
-            case Letter(var id, var subject, var content) -> {
+            case Request(var id, var subject, var content) -> {
                 out.writeByte(2).writeLong(id);
                 text(subject, out);
                 out.writeBytes(content);
@@ -69,9 +67,9 @@ sealed interface Message {
         out.writeShort(bytes.length).writeBytes(bytes);
     }
 
-    /// Reads a message that fills the buffer.
+    /// Decodes a message that fills the buffer.
     ///
-    /// @throws IllegalArgumentException when it is none
+    /// @throws IllegalArgumentException if it is malformed
     static Message read(ByteBuf in) {
         try {
             byte kind = in.readByte();
@@ -84,16 +82,16 @@ sealed interface Message {
                     }
                     var greeting = new Greeting(version, text(in), text(in), text(in));
                     if (in.isReadable()) {
-                        throw new IllegalArgumentException("a greeting with something behind it");
+                        throw new IllegalArgumentException("unexpected data after the greeting");
                     }
                     yield greeting;
                 }
-                case 2 -> new Letter(in.readLong(), text(in), rest(in));
+                case 2 -> new Request(in.readLong(), text(in), rest(in));
                 case 3 -> new Answer(in.readLong(), outcome(in.readByte()), rest(in));
-                default -> throw new IllegalArgumentException("no such message: " + kind);
+                default -> throw new IllegalArgumentException("unknown message type: " + kind);
             };
         } catch (IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("the message ends early", e);
+            throw new IllegalArgumentException("the message is truncated", e);
         }
     }
 
@@ -103,13 +101,13 @@ sealed interface Message {
                 return each;
             }
         }
-        throw new IllegalArgumentException("no such outcome: " + code);
+        throw new IllegalArgumentException("unknown response status: " + code);
     }
 
     private static String text(ByteBuf in) {
         int length = in.readUnsignedShort();
         if (length > in.readableBytes()) {
-            throw new IllegalArgumentException("a text of " + length + " bytes is not there");
+            throw new IllegalArgumentException("a string of " + length + " bytes is truncated");
         }
         return in.readCharSequence(length, StandardCharsets.UTF_8).toString();
     }

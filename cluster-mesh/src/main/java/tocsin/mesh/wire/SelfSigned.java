@@ -9,8 +9,8 @@ import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 
-/// A certificate that says nothing but its key: an Ed25519 key signs itself. Java makes none by any
-/// public means; it is a hundred bytes of DER.
+/// Creates a minimal self-signed Ed25519 certificate. The JDK has no public API for it, and it is
+/// about a hundred bytes of DER.
 final class SelfSigned {
     private static final int SEQUENCE = 0x30;
     private static final int SET = 0x31;
@@ -29,7 +29,7 @@ final class SelfSigned {
 
     private SelfSigned() {}
 
-    /// The certificate of a pair; it never ends.
+    /// Returns a certificate that never expires.
     static X509Certificate by(KeyPair pair) throws GeneralSecurityException {
         byte[] algorithm = of(SEQUENCE, ED25519);
         byte[] name =
@@ -63,7 +63,7 @@ final class SelfSigned {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /// A tag, a length and parts.
+    /// Encodes a DER value.
     private static byte[] of(int tag, byte[]... parts) {
         var content = new ByteArrayOutputStream();
         for (byte[] part : parts) {

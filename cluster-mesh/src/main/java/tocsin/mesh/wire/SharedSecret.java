@@ -26,11 +26,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// TLS 1.3 for those who share a secret and have no authority for certificates. The secret yields a
-/// key pair, the same on all members; each shows a certificate of it, and believes nobody who shows
-/// another. Who has the secret is a member under any name: it is not more than that.
+/// TLS 1.3 with a shared secret instead of a CA. All members derive the same key pair from it, and
+/// accept only that key. Any holder of the secret can join under any name.
 public final class SharedSecret implements Trust {
-    /// Shorter secrets could be tried out.
+    /// The minimum length, against guessing.
     public static final int SHORTEST = 16;
 
     private static final int ROUNDS = 210_000;
@@ -40,9 +39,9 @@ public final class SharedSecret implements Trust {
     private final SslContext client;
     private final SslContext server;
 
-    /// Trust by a secret.
+    /// Derives the key from a secret.
     ///
-    /// @throws GeneralSecurityException when it is too short
+    /// @throws GeneralSecurityException if it is too short
     public SharedSecret(String secret) throws GeneralSecurityException {
         if (secret.length() < SHORTEST) {
             throw new GeneralSecurityException(
@@ -72,7 +71,7 @@ public final class SharedSecret implements Trust {
         }
     }
 
-    /// An Ed25519 key is 32 bytes as they come, and its public half follows from them.
+    /// Any 32 bytes are an Ed25519 private key, from which the public key follows.
     private static KeyPair pair(String secret) throws GeneralSecurityException {
         var spec = new PBEKeySpec(secret.toCharArray(), SALT, ROUNDS, SEED_BYTES * 8);
         byte[] seed =
@@ -84,7 +83,7 @@ public final class SharedSecret implements Trust {
         return generator.generateKeyPair();
     }
 
-    /// Gives the seed where chance is asked for.
+    /// Supplies the seed in place of random bytes.
     private static final class Fixed extends SecureRandom {
         private static final long serialVersionUID = 1L;
 
@@ -103,7 +102,7 @@ public final class SharedSecret implements Trust {
         }
     }
 
-    /// Believes who proves to have one key.
+    /// Trusts only the holder of one key.
     private static final class OnlyThisKey extends X509ExtendedTrustManager {
         private final PublicKey key;
 

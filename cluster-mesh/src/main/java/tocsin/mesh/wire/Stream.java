@@ -17,14 +17,14 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
-/// One end of a connection. It greets, waits for a greeting of its label, and only then lets
-/// messages through. Until then nobody can make it read more than a few kilobytes.
+/// One end of a connection. It passes messages on only after a greeting with the same cluster
+/// label, and reads at most a few kilobytes before that.
 final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
     private static final Logger LOG = LoggerFactory.getLogger(Stream.class);
     private static final int LENGTH = 4;
     private static final String FRAMES = "frames";
 
-    /// Takes what comes in. On the connection's thread.
+    /// Receives events on the connection's thread.
     interface Reader {
         void read(Message.Greeting from, Message message, Stream stream);
 
@@ -33,13 +33,13 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
         /// The peer uses an unsupported protocol version.
         void incompatible(int version, Channel channel);
 
-        /// Something was refused.
+        /// A message was rejected.
         void refused(String reason);
 
-        /// Who is at the other end can be no member with this one, by how it is set up.
-        void estranged(String reason, Channel channel);
+        /// The peer's cluster label or TLS settings do not match.
+        void mismatched(String reason, Channel channel);
 
-        /// Whether who is at the other end may go by this name.
+        /// Whether the peer's certificate allows this name.
         boolean mayGoBy(String name, Channel channel);
     }
 
@@ -56,7 +56,6 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
         this.reader = reader;
     }
 
-    /// Puts this end at the end of a pipeline.
     void install(ChannelPipeline pipeline) {
         pipeline.addLast(FRAMES, frames(Message.LARGEST_GREETING)).addLast(this);
     }
@@ -76,7 +75,7 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
         send(ours);
     }
 
-    /// Bytes that wait to be sent.
+    /// Whether the send buffer is full.
     boolean isClogged() {
         Channel open = channel;
         return open != null && !open.isWritable();
@@ -112,7 +111,7 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
         switch (message) {
             case Message.Greeting greeting when known == null -> greeted(context, greeting);
             case Message.Greeting _ -> throw new IllegalArgumentException("a second greeting");
-            case Message.Letter _, Message.Answer _ -> {
+            case Message.Request _, Message.Answer _ -> {
                 if (known == null) {
                     throw new IllegalArgumentException("a message before the greeting");
                 }
@@ -125,7 +124,7 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
 
     private void greeted(ChannelHandlerContext context, Message.Greeting greeting) {
         if (!greeting.label().equals(ours.label())) {
-            reader.estranged("label", context.channel());
+            reader.mismatched("label", context.channel());
             var _ = context.close();
             return;
         }
@@ -133,7 +132,7 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
             LOG.atWarn()
                     .addKeyValue("peer", String.valueOf(context.channel().remoteAddress()))
                     .addKeyValue("name", greeting.name())
-                    .log("A member's certificate is for another name, or for none that is allowed");
+                    .log("Rejected a peer whose certificate does not allow its name");
             reader.refused("identity");
             var _ = context.close();
             return;
@@ -159,7 +158,7 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
             reader.refused("size");
         } else if (cause instanceof DecoderException
                 || cause instanceof javax.net.ssl.SSLException) {
-            reader.estranged("tls", context.channel());
+            reader.mismatched("tls", context.channel());
         } else if (cause instanceof IllegalArgumentException) {
             reader.refused("frame");
         }

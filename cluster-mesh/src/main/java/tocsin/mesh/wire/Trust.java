@@ -10,14 +10,13 @@ import java.util.concurrent.ForkJoinPool;
 
 import javax.net.ssl.SSLEngine;
 
-/// How members know each other. Asked anew for each connection, so that certificates that were
-/// replaced on disk are used without a restart.
+/// How members encrypt and authenticate connections. It is consulted for each connection, so
+/// certificates can be replaced without a restart.
 public interface Trust {
-    /// Does the sums of handshakes, so that what other members say does not wait behind them: in a
-    /// process that has just begun they take a good part of a second.
+    /// Runs handshakes off the network threads. In a new process they take most of a second.
     Executor HANDSHAKES = ForkJoinPool.commonPool();
 
-    /// Members take anyone's word, in clear text.
+    /// No encryption and no authentication.
     Trust CLEAR_TEXT =
             new Trust() {
                 @Override
@@ -42,8 +41,8 @@ public interface Trust {
     /// @throws GeneralSecurityException when the material cannot be used
     Optional<SslHandler> server(Channel channel) throws GeneralSecurityException;
 
-    /// Whether who is at the other end of a protected connection may come in, and go by a name.
-    /// Asked before anything that it says is taken.
+    /// Whether the peer of a TLS connection may join under this name. Checked before any of its
+    /// messages is handled.
     default boolean mayGoBy(String name, SSLEngine connection) {
         return true;
     }

@@ -17,9 +17,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import javax.net.ssl.SSLException;
 
-/// TLS 1.3 for members that were given nothing to know each other by. Who listens on the way reads
-/// nothing; but nobody proves who he is, so that anyone who reaches the port is let in, and could
-/// stand between two members. The key is made for the first connection and dies with the process.
+/// TLS 1.3 without authentication, with a key generated for each process. It prevents
+/// eavesdropping, but anyone who reaches the port can join or intercept.
 public final class Unproven implements Trust {
     private final AtomicReference<@Nullable Contexts> made = new AtomicReference<>();
 
@@ -31,7 +30,7 @@ public final class Unproven implements Trust {
             return before;
         }
         Contexts fresh = make();
-        made.set(fresh); // two at once make two, and either will do
+        made.set(fresh); // a race creates two keys, and either works
         return fresh;
     }
 

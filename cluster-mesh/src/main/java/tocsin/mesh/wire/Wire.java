@@ -31,14 +31,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Sends letters to members by address and hears theirs. One connection is kept to each address and
-/// dialled when there is something to say; nothing waits for a dial but what wants to go there. To
-/// a peer that does not read, letters are dropped, not queued: who sent them sends again.
+/// Sends and receives messages by address. Connections are opened on demand and kept. Messages to a
+/// peer that does not read are dropped, and their senders retry.
 public final class Wire {
     private static final Logger LOG = LoggerFactory.getLogger(Wire.class);
     private static final int CLOGGED_AT = 16 << 20;
     private static final int FLOWS_AT = 4 << 20;
-    private static final int MOST_STRANGERS = 100;
+    private static final int MAX_WARNED_HOSTS = 100;
     private static final Duration GREET_WITHIN = Duration.ofSeconds(5);
 
     private final Settings settings;
@@ -47,18 +46,18 @@ public final class Wire {
     private final WarningLimiter versionWarnings = new WarningLimiter();
     private final EventLoopGroup loops =
             new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
-    private final Lines lines = new Lines(this::dial);
+    private final ConnectionPool lines = new ConnectionPool(this::dial);
     private final Map<Long, CompletableFuture<byte[]>> awaited = new ConcurrentHashMap<>();
     private final AtomicLong lastId = new AtomicLong();
     private final Stream.Reader reader = new Incoming();
 
-    /// Of whom the log has heard.
-    private final Set<String> strangers = ConcurrentHashMap.newKeySet();
+    /// The hosts and reasons that were already logged.
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    /// How members talk.
+    /// The transport's settings.
     ///
-    /// @param advertise the address that others shall dial
-    /// @param connectTimeout how long dialling may take
+    /// @param advertise the address that peers dial
+    /// @param connectTimeout the timeout for dialling
     public record Settings(
             String name,
             String label,
@@ -67,26 +66,25 @@ public final class Wire {
             Trust trust,
             Duration connectTimeout) {}
 
-    /// Takes letters. On the thread of a connection: must not block.
+    /// Receives messages on a network thread, and must not block.
     public interface Listener {
-        /// A letter came from the member at an address; its answer, or a failed future. An answer
-        /// of null says that nobody listens to the subject.
+        /// Handles a message from the member at an address, and returns the response.
         CompletableFuture<byte[]> received(String from, String subject, byte[] content);
 
         /// Something a peer sent was refused.
         void refused(String reason);
 
-        /// Nobody listens at an address.
+        /// An address refused the connection.
         default void unreachable(String to) {}
     }
 
-    /// Nobody listens to a letter's subject.
+    /// The subject of a request has no handler.
     public static final class NoListenerException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        /// With the subject.
+        /// Creates an exception for a subject.
         public NoListenerException(String subject) {
-            super("nobody listens to " + subject);
+            super("no handler for " + subject);
         }
     }
 
@@ -96,9 +94,9 @@ public final class Wire {
         this.listener = listener;
     }
 
-    /// Listens.
+    /// Starts listening.
     ///
-    /// @throws IOException when the address is taken, or the trust's material cannot be used
+    /// @throws IOException if the address is in use or the TLS material is invalid
     public static Wire open(Settings settings, Listener listener)
             throws IOException, InterruptedException {
         return open(settings, listener, Set.of());
@@ -146,10 +144,10 @@ public final class Wire {
                                 settings.advertise()),
                         capabilities,
                         reader);
-        var impatience = new ReadTimeoutHandler(GREET_WITHIN.toSeconds(), TimeUnit.SECONDS);
-        channel.pipeline().addLast(impatience);
+        var greetingTimeout = new ReadTimeoutHandler(GREET_WITHIN.toSeconds(), TimeUnit.SECONDS);
+        channel.pipeline().addLast(greetingTimeout);
         stream.install(channel.pipeline());
-        var _ = stream.ready().thenRun(() -> channel.pipeline().remove(impatience));
+        var _ = stream.ready().thenRun(() -> channel.pipeline().remove(greetingTimeout));
         return stream;
     }
 
@@ -163,20 +161,20 @@ public final class Wire {
         return capabilities.isNegotiated(peer);
     }
 
-    /// Sends a letter that wants no answer; it may be lost.
+    /// Sends a message that needs no response and may be lost.
     public void send(String to, Lane lane, String subject, byte[] content) {
         var _ =
                 lines.to(to, lane)
                         .whenComplete((stream, failure) -> {
                             if (failure == null && !stream.isClogged()) {
-                                stream.send(new Message.Letter(0, subject, content));
+                                stream.send(new Message.Request(0, subject, content));
                             } else if (failure == null) {
                                 listener.refused("clogged");
                             }
                         });
     }
 
-    /// Sends a letter and waits for its answer.
+    /// Sends a request and returns its future response.
     public CompletableFuture<byte[]> ask(
             String to, String subject, byte[] content, Duration within) {
         return ask(to, Lane.STATE, subject, content, within);
@@ -194,7 +192,7 @@ public final class Wire {
                             if (failure != null) {
                                 answer.completeExceptionally(failure);
                             } else {
-                                stream.send(new Message.Letter(id, subject, content));
+                                stream.send(new Message.Request(id, subject, content));
                             }
                         });
         var timeout =
@@ -205,7 +203,7 @@ public final class Wire {
                                                 subject
                                                         + " to "
                                                         + to
-                                                        + " had no answer in "
+                                                        + " timed out after "
                                                         + within)),
                         within.toMillis(),
                         TimeUnit.MILLISECONDS);
@@ -216,13 +214,12 @@ public final class Wire {
         });
     }
 
-    /// What the lane to an address still holds may be stuck: the next letter goes over a new
-    /// stream.
+    /// Replaces a connection that may be stuck.
     public void renew(String to, Lane lane) {
         lines.renew(to, lane);
     }
 
-    /// Ends all streams to an address.
+    /// Closes all connections to an address.
     public void hangUp(String to) {
         lines.hangUp(to);
     }
@@ -235,7 +232,7 @@ public final class Wire {
                 new Bootstrap()
                         .group(loops)
                         .channel(NioSocketChannel.class)
-                        .resolver(Names.INSTANCE)
+                        .resolver(AsyncResolver.INSTANCE)
                         .option(ChannelOption.TCP_NODELAY, true)
                         .option(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
@@ -281,7 +278,7 @@ public final class Wire {
                     io.netty.channel.ChannelHandlerContext context, Throwable cause) {
                 LOG.atError()
                         .addKeyValue("err", cause.toString())
-                        .log("The mesh's certificates cannot be used");
+                        .log("The cluster TLS certificates are invalid");
                 listener.refused("tls");
                 dialled.completeExceptionally(cause);
                 var _ = context.close();
@@ -289,12 +286,11 @@ public final class Wire {
         };
     }
 
-    /// Whether a connection is protected.
     static boolean isProtected(Channel channel) {
         return channel.pipeline().get(SslHandler.class) != null;
     }
 
-    /// Hangs up.
+    /// Closes all connections and stops listening.
     public void close() {
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
     }
@@ -304,7 +300,7 @@ public final class Wire {
         public void read(Message.Greeting from, Message message, Stream stream) {
             switch (message) {
                 case Message.Greeting _ -> {}
-                case Message.Letter letter -> deliver(from.address(), letter, stream);
+                case Message.Request letter -> deliver(from.address(), letter, stream);
                 case Message.Answer(var id, var outcome, var content) -> {
                     CompletableFuture<byte[]> waiting = awaited.remove(id);
                     if (waiting != null) {
@@ -324,7 +320,7 @@ public final class Wire {
             }
         }
 
-        private void deliver(String from, Message.Letter letter, Stream stream) {
+        private void deliver(String from, Message.Request letter, Stream stream) {
             var _ =
                     listener.received(from, letter.subject(), letter.content())
                             .whenComplete((content, failure) -> {
@@ -387,16 +383,16 @@ public final class Wire {
         }
 
         @Override
-        public void estranged(String reason, Channel channel) {
+        public void mismatched(String reason, Channel channel) {
             listener.refused(reason);
             String host = host(channel);
-            if (strangers.size() < MOST_STRANGERS && strangers.add(host + " " + reason)) {
+            if (warned.size() < MAX_WARNED_HOSTS && warned.add(host + " " + reason)) {
                 LOG.atWarn()
                         .addKeyValue("peer", host)
                         .addKeyValue("reason", reason)
                         .log(
-                                "Who is there cannot be a member with this one: do both have the"
-                                        + " same --cluster.label, secret and certificates?");
+                                "Rejected a peer; check that both members have the same"
+                                        + " --cluster.label, secret and certificates");
             }
         }
     }

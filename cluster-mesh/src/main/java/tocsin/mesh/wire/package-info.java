@@ -1,5 +1,4 @@
-/// The wire between members: one authenticated and encrypted TCP stream for each direction of a
-/// pair, with messages whose length is checked before memory is taken.
+/// The transport between members: encrypted TCP connections that carry size-limited messages.
 @NullMarked
 package tocsin.mesh.wire;
 

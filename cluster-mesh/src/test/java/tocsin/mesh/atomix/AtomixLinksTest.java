@@ -32,7 +32,7 @@ final class AtomixLinksTest {
     }
 
     @Test
-    void threeMembersFindEachOtherTalkAndPart() throws Exception {
+    void threeMembersJoinExchangeMessagesAndLeave() throws Exception {
         List<Integer> ports = ports(3);
         AtomixLinks a = join("a", ports, 0);
         AtomixLinks b = join("b", ports, 1);

@@ -26,7 +26,7 @@ final class SeedsTest {
     }
 
     @Test
-    void norIsAMemberThatIsAdvertisedByAName() {
+    void aMemberAdvertisedByNameDoesNotCountItself() {
         Node named =
                 Node.builder().withId("self").withAddress(Address.from("localhost", 9_094)).build();
         var seeds = joined(named, "127.0.0.1:9094", "127.0.0.1:9095");
@@ -37,7 +37,7 @@ final class SeedsTest {
     }
 
     @Test
-    void aNameThatIsNotKnownStandsForOne() {
+    void anUnresolvableNameCountsAsOneMember() {
         var seeds = joined("nobody.invalid:9094", "127.0.0.1:9095");
         assertThat(seeds.named(_ -> false)).isEqualTo(2);
         assertThat(seeds.getNodes()).hasSize(1);
@@ -49,14 +49,14 @@ final class SeedsTest {
                 .isEqualTo(2);
     }
 
-    /// As the DNS of Kubernetes says for half a minute after a pod came back.
+    /// Kubernetes DNS returns old addresses for half a minute after a pod has moved.
     @Test
-    void whereSomebodyWasNobodyIsMissed() {
+    void aVacatedAddressIsNotAMissingMember() {
         var seeds = joined("127.0.0.1:9095", "127.0.0.1:9096", "127.0.0.1:9097", "127.0.0.1:9098");
-        var whereabouts = new Whereabouts("127.0.0.1:9098");
-        whereabouts.seen(List.of("127.0.0.1:9095", "127.0.0.1:9096"));
+        var formerAddresses = new FormerAddresses("127.0.0.1:9098");
+        formerAddresses.seen(List.of("127.0.0.1:9095", "127.0.0.1:9096"));
         Set<String> expected = Set.of("127.0.0.1:9096");
-        assertThat(seeds.named(address -> whereabouts.isLeft(address, expected))).isEqualTo(2);
+        assertThat(seeds.named(address -> formerAddresses.isLeft(address, expected))).isEqualTo(2);
     }
 
     private static Seeds joined(String... addresses) {
@@ -70,7 +70,7 @@ final class SeedsTest {
         return seeds;
     }
 
-    /// Seeds talk to nobody while they join.
+    /// Seed discovery sends no messages.
     private static final class NoBootstrap {
         private static BootstrapService service() {
             return (BootstrapService)

@@ -18,7 +18,7 @@ final class ClaimTest {
     }
 
     @Test
-    void ofOneLifeTheGraverWordCountsAndALaterLifeOverrulesAll() {
+    void incarnationTakesPrecedenceOverStatus() {
         assertThat(claim(1, Standing.SUSPECT).beats(claim(1, Standing.ALIVE))).isTrue();
         assertThat(claim(1, Standing.ALIVE).beats(claim(1, Standing.SUSPECT))).isFalse();
         assertThat(claim(1, Standing.LEFT).beats(claim(1, Standing.DEAD))).isTrue();
@@ -27,7 +27,7 @@ final class ClaimTest {
     }
 
     @Test
-    void whateverTheOrderOfHearingTheSameIsBelieved() {
+    void updatesConvergeInAnyOrder() {
         var chance = new Random(3);
         List<Claim> heard = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
@@ -61,13 +61,13 @@ final class ClaimTest {
                 "b c:9094",
                 "http://b:1"
             })
-    void noMemberIsWhereNobodyCanBeDialled(String address) {
+    void anInvalidAddressIsRejected(String address) {
         assertThatThrownBy(() -> Claim.alive("b", address, 1))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void noMemberIsCalledNothing() {
+    void anEmptyNameIsRejected() {
         assertThatThrownBy(() -> Claim.alive("", "b:1", 1))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Claim.alive("b", "b:1", Long.MAX_VALUE))

@@ -34,9 +34,9 @@ final class PacketFuzzTest {
         }
     }
 
-    /// It could never be denied.
+    /// It could never be refuted.
     @Test
-    void whatNobodyCanHaveLivedThroughIsRefused() {
+    void anIncarnationFarInTheFutureIsRejected() {
         Claim left = new Claim("beta", "beta:1", Long.MAX_VALUE - 1, Standing.LEFT, "beta");
         byte[] packet = new Packet(SELF, new Packet.Gossip(), List.of(left)).encode();
         assertThat(Packet.decode(packet, 1L << 50).rumours()).isEmpty();
@@ -46,7 +46,7 @@ final class PacketFuzzTest {
     }
 
     @Test
-    void whatIsNoPacketIsRefusedAndNothingElseHappens() {
+    void malformedPacketsAreRejected() {
         var chance = new SplittableRandom(1);
         List<byte[]> whole = PACKETS.stream().map(Packet::encode).toList();
         long read = 0;

@@ -15,12 +15,12 @@ final class MessageFuzzTest {
     private static final long INPUTS = Long.getLong("tocsin.fuzz", 200_000);
 
     @Test
-    void whatIsNoMessageIsRefusedAndNothingElseHappens() {
+    void malformedMessagesAreRejected() {
         var chance = new SplittableRandom(1);
         List<byte[]> whole =
                 List.of(
                         bytes(new Message.Greeting(1, "label", "name", "127.0.0.1:9094")),
-                        bytes(new Message.Letter(7, "subject", new byte[40])),
+                        bytes(new Message.Request(7, "subject", new byte[40])),
                         bytes(new Message.Answer(7, Message.Outcome.TAKEN, new byte[40])));
         long read = 0;
         for (long i = 0; i < INPUTS; i++) {

@@ -54,7 +54,7 @@ final class WireTest {
     }
 
     @Test
-    void aLetterIsAnsweredAndOneThatNobodyListensToIsNot() throws Exception {
+    void aRequestSucceedsOnlyIfItsSubjectHasAHandler() throws Exception {
         String b = member("b", "x", Trust.CLEAR_TEXT);
         Wire a = wire("a", "x", Trust.CLEAR_TEXT);
         assertThat(ask(a, b, "echo", "hello")).isEqualTo("b heard hello");
@@ -63,7 +63,7 @@ final class WireTest {
     }
 
     @Test
-    void membersOfAnotherLabelAreStrangers() throws Exception {
+    void anotherClusterLabelIsRejected() throws Exception {
         String b = member("b", "production", Trust.CLEAR_TEXT);
         Wire a = wire("a", "staging", Trust.CLEAR_TEXT);
         assertThat(failure(a, b, "echo")).isNotNull();
@@ -71,7 +71,7 @@ final class WireTest {
     }
 
     @Test
-    void whatAStrangerClaimsToSendIsRefusedBeforeItIsRead() throws Exception {
+    void anOversizedGreetingIsRejectedUnread() throws Exception {
         String b = member("b", "x", Trust.CLEAR_TEXT);
         int port = Integer.parseInt(b.substring(b.indexOf(':') + 1));
         assertThat(hungUpAfter(port, ByteBuffer.allocate(4).putInt(1 << 30).array())).isTrue();
@@ -83,7 +83,7 @@ final class WireTest {
     }
 
     @Test
-    void onlyWhoShowsACertificateOfOurAuthorityIsLetIn() throws Exception {
+    void onlyCertificatesOfTheConfiguredCaAreAccepted() throws Exception {
         Material ours = material("ours");
         String b = member("b", "x", new Certificates(() -> ours));
         Wire a = wire("a", "x", new Certificates(() -> ours));
@@ -110,7 +110,7 @@ final class WireTest {
     }
 
     @Test
-    void whoHasTheSharedSecretIsLetInAndNobodyElse() throws Exception {
+    void onlyTheSharedSecretIsAccepted() throws Exception {
         String b = member("b", "x", new SharedSecret("correct horse battery staple"));
         Wire a = wire("a", "x", new SharedSecret("correct horse battery staple"));
         assertThat(ask(a, b, "echo", "hello")).isEqualTo("b heard hello");
@@ -122,7 +122,7 @@ final class WireTest {
     }
 
     @Test
-    void whoWasGivenNothingToKnowMembersByStillTalksToNobodyInClearText() throws Exception {
+    void unauthenticatedConnectionsAreStillEncrypted() throws Exception {
         String b = member("b", "x", new Unproven());
         Wire a = wire("a", "x", new Unproven());
         assertThat(ask(a, b, "echo", "hello")).isEqualTo("b heard hello");
@@ -134,7 +134,7 @@ final class WireTest {
     }
 
     @Test
-    void aCertificateThatNamesAMemberSpeaksForNoOther() throws Exception {
+    void aMemberCertificateIsValidOnlyForItsName() throws Exception {
         Material ofAlice = material("alice", "san=dns:localhost,uri:tocsin:member:alice");
         Material trusting = trusting(ofAlice);
         String b = member("b", "x", new Certificates(() -> trusting(ofAlice)));
@@ -147,9 +147,9 @@ final class WireTest {
         assertThat(ask(other, alice, "echo", "1")).isEqualTo("alice heard 1");
     }
 
-    /// What it says in the same breath as the end of its handshake included.
+    /// Includes messages sent together with the end of the handshake.
     @Test
-    void whoseCertificateHasNoneOfTheNamesAllowedIsNotHeard() throws Exception {
+    void aCertificateWithoutAnAllowedSanIsRejected() throws Exception {
         Material printer = material("printer", "san=dns:printer.example");
         String b = member("b", "x", new Certificates(() -> trusting(printer)));
         assertThat(failure(wire("c", "x", new Certificates(() -> trusting(printer))), b, "echo"))

@@ -4,14 +4,13 @@ import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
 import tocsin.replica.Versioned;
 
-/// An entry that is being encoded, as [Entry] has it: the key first, for the hash of it says where
-/// the entry belongs and whether there is another. One after the other in the same memory, so
-/// confined to who made it.
+/// Encodes entries into a reused buffer, in the format of [Entry]. The key comes first, because its
+/// hash is needed to look up the previous entry. Not thread-safe.
 ///
 /// @param <K> the keys
 /// @param <V> the values
-final class Draft<K, V> {
-    /// What most of them take.
+final class EntryEncoder<K, V> {
+    /// The initial capacity, enough for most entries.
     private static final int EXPECTED = 640;
 
     private static final int VERSION = 0;
@@ -19,18 +18,18 @@ final class Draft<K, V> {
     private final MapSchema<K, V> schema;
     private final FieldWriter fields = new FieldWriter(VERSION, EXPECTED);
 
-    Draft(MapSchema<K, V> schema) {
+    EntryEncoder(MapSchema<K, V> schema) {
         this.schema = schema;
     }
 
-    /// Begins with a key; gives the hash of it.
+    /// Encodes a key and returns its hash.
     long begin(K key) {
         fields.restart(VERSION);
         schema.keys().write(key, fields);
         return Entry.place(fields.array());
     }
 
-    /// Goes on with what is known of the key; gives the hash of all.
+    /// Encodes the value and returns the hash of the whole entry.
     long finish(Versioned<V> entry) {
         fields.fixed(entry.stamp().hlc()).text(entry.stamp().member());
         schema.values().write(entry.value(), fields);

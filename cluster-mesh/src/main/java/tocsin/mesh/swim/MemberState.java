@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/// What is known of one other member.
-final class Acquaintance {
-    private static final int MOST_ACCUSERS = 16;
+/// The membership state of one peer.
+final class MemberState {
+    private static final int MAX_CONFIRMATIONS = 16;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final Set<String> accusers = new LinkedHashSet<>();
@@ -14,7 +14,7 @@ final class Acquaintance {
     private long sinceNanos;
     private long heardNanos = NEVER;
 
-    Acquaintance(Claim claim, long nowNanos) {
+    MemberState(Claim claim, long nowNanos) {
         this.claim = claim;
         take(claim, nowNanos);
     }
@@ -27,22 +27,22 @@ final class Acquaintance {
         return claim.standing().isMember();
     }
 
-    /// Whether it is told what is new: who is taken for dead, for a while.
+    /// Whether to gossip to it. A dead member is included for a while, so that it can refute.
     boolean hearsNews(long now, Duration afterDeath) {
         return isMember() || (is(Standing.DEAD) && ageNanos(now) < afterDeath.toNanos());
     }
 
-    /// Whether it was gone for so long that it is nobody's business any more.
-    boolean isOver(long now, Duration missedFor, Duration farewellsKept) {
+    /// Whether it has been gone for long enough to be forgotten.
+    boolean isOver(long now, Duration missedFor, Duration leftRetention) {
         return (is(Standing.DEAD) && ageNanos(now) > missedFor.toNanos())
-                || (is(Standing.LEFT) && ageNanos(now) > farewellsKept.toNanos());
+                || (is(Standing.LEFT) && ageNanos(now) > leftRetention.toNanos());
     }
 
     boolean is(Standing standing) {
         return claim.standing() == standing;
     }
 
-    /// Believes a claim.
+    /// Applies an update.
     void take(Claim newer, long nowNanos) {
         claim = newer;
         sinceNanos = nowNanos;
@@ -52,17 +52,17 @@ final class Acquaintance {
         }
     }
 
-    /// One more accuses it. Whether that is news.
+    /// Adds a member that suspects it, and returns whether that one is new.
     boolean accuse(String by) {
-        return accusers.size() < MOST_ACCUSERS && accusers.add(by);
+        return accusers.size() < MAX_CONFIRMATIONS && accusers.add(by);
     }
 
-    /// How many agree with the first accuser.
+    /// The number of confirmations of the suspicion.
     int agreeing() {
         return accusers.size() - 1;
     }
 
-    /// For how long it has stood so.
+    /// The time since its status last changed.
     long ageNanos(long nowNanos) {
         return nowNanos - sinceNanos;
     }
@@ -71,7 +71,7 @@ final class Acquaintance {
         heardNanos = nowNanos;
     }
 
-    /// Whether it spoke to us itself within a span.
+    /// Whether a packet came directly from it within this time.
     boolean spokeWithin(long nanos, long nowNanos) {
         return nowNanos - heardNanos < nanos;
     }

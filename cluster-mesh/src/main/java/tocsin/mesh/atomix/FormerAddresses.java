@@ -6,27 +6,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Addresses at which members were. Where names are cached, as by the DNS of Kubernetes, those of
-/// pods that left or moved are handed out for half a minute more, and would be taken for members
-/// that are missing.
-final class Whereabouts {
-    private static final int MOST = 1_000;
+/// Remembers members' former addresses. A DNS cache, as in Kubernetes, returns them for a while
+/// after a pod has moved, and they must not count as missing members.
+final class FormerAddresses {
+    private static final int MAX_ENTRIES = 1_000;
 
     private final ReentrantLock looking = new ReentrantLock();
     private final Map<String, Boolean> were =
             new LinkedHashMap<>() {
                 @Override
                 protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-                    return size() > MOST;
+                    return size() > MAX_ENTRIES;
                 }
             };
 
-    /// @param own where this member was in its last life; empty when that is not known
-    Whereabouts(String own) {
+    /// Starts with this member's address before its restart, which may be empty.
+    FormerAddresses(String own) {
         were.put(own, true);
     }
 
-    /// Somebody is there.
     void seen(Collection<String> addresses) {
         looking.lock();
         try {
@@ -36,9 +34,9 @@ final class Whereabouts {
         }
     }
 
-    /// Whether somebody was at an address, and nobody is to be expected there any more.
+    /// Whether an address was used and has been vacated.
     ///
-    /// @param expected where members are, or were when they were lost
+    /// @param expected the addresses of live and failed members
     boolean isLeft(String address, Set<String> expected) {
         looking.lock();
         try {

@@ -3,23 +3,21 @@ package tocsin.mesh;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The minute by whose end things are over and forgotten. It follows the wall clock, but not in
-/// leaps: a clock that jumps ahead must not make a member forget what lives. It goes on at its own
-/// pace then, and takes the wall clock for true only after an hour.
+/// The minute up to which entries have expired. It follows the wall clock, except for forward
+/// jumps, which must not expire live entries. It then advances on the monotonic clock, and trusts
+/// the wall clock again after an hour.
 ///
-/// A clock that jumps back is followed at once, as otherwise what is written under it would be over
-/// before it began.
-final class Horizon {
-    private static final long MOST_AT_ONCE = 5;
-    private static final Duration PATIENCE = Duration.ofHours(1);
+/// A backward jump is followed immediately, or new writes would expire on arrival.
+final class ExpiryWatermark {
+    private static final long MAX_STEP_MINUTES = 5;
+    private static final Duration TRUST_AFTER = Duration.ofHours(1);
 
     private long minute;
     private long sinceNanos;
     private long aheadSinceNanos;
     private boolean ahead;
 
-    /// A horizon at a minute since 1970, at a monotonic time.
-    Horizon(long minute, long nowNanos) {
+    ExpiryWatermark(long minute, long nowNanos) {
         this.minute = minute;
         this.sinceNanos = nowNanos;
     }
@@ -28,8 +26,8 @@ final class Horizon {
         return Math.floorDiv(wall.getEpochSecond(), 60L);
     }
 
-    /// The first minute by whose end something that ends then is over.
-    static long overBy(Instant end) {
+    /// Rounds an expiry time up to an epoch minute.
+    static long expiryMinute(Instant end) {
         if (end.equals(Instant.MAX)) {
             return Long.MAX_VALUE;
         }
@@ -41,23 +39,23 @@ final class Horizon {
         return minute;
     }
 
-    /// Whether the wall clock is far ahead, and not believed.
+    /// Whether the wall clock is far ahead and not yet trusted.
     boolean isHeldBack() {
         return ahead;
     }
 
-    /// Moves on. Whether the minute changed.
+    /// Advances the watermark, and returns whether it changed.
     boolean advance(Instant wall, long nowNanos) {
         long before = minute;
         long target = minuteOf(wall);
         long passed = Duration.ofNanos(nowNanos - sinceNanos).toMinutes();
-        if (target <= minute + MOST_AT_ONCE + passed) {
+        if (target <= minute + MAX_STEP_MINUTES + passed) {
             move(target, nowNanos);
             ahead = false;
         } else if (!ahead) {
             ahead = true;
             aheadSinceNanos = nowNanos;
-        } else if (nowNanos - aheadSinceNanos >= PATIENCE.toNanos()) {
+        } else if (nowNanos - aheadSinceNanos >= TRUST_AFTER.toNanos()) {
             move(target, nowNanos);
             ahead = false;
         } else if (passed > 0) {

@@ -15,17 +15,17 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/// Who in Atomix listens to which subject of the wire.
-final class Mailroom implements Wire.Listener {
+/// Dispatches incoming messages to handlers by subject.
+final class MessageDispatcher implements Wire.Listener {
     private final Map<String, BiFunction<Address, byte[], CompletableFuture<byte[]>>> handlers =
             new ConcurrentHashMap<>();
-    private final Map<String, List<Hearing>> hearings = new ConcurrentHashMap<>();
+    private final Map<String, List<Subscription>> subscriptions = new ConcurrentHashMap<>();
     private final Consumer<String> refusals;
     private volatile Consumer<String> unreachable = _ -> {};
 
-    private record Hearing(BiConsumer<Address, byte[]> listener, Executor executor) {}
+    private record Subscription(BiConsumer<Address, byte[]> listener, Executor executor) {}
 
-    Mailroom(Consumer<String> refusals) {
+    MessageDispatcher(Consumer<String> refusals) {
         this.refusals = refusals;
     }
 
@@ -38,13 +38,15 @@ final class Mailroom implements Wire.Listener {
     }
 
     void hear(String subject, BiConsumer<Address, byte[]> listener, Executor executor) {
-        hearings.computeIfAbsent(subject, _ -> new CopyOnWriteArrayList<>())
-                .add(new Hearing(listener, executor));
+        subscriptions
+                .computeIfAbsent(subject, _ -> new CopyOnWriteArrayList<>())
+                .add(new Subscription(listener, executor));
     }
 
     void forget(String subject, BiConsumer<Address, byte[]> listener) {
-        hearings.getOrDefault(subject, new CopyOnWriteArrayList<>())
-                .removeIf(hearing -> hearing.listener().equals(listener));
+        subscriptions
+                .getOrDefault(subject, new CopyOnWriteArrayList<>())
+                .removeIf(subscription -> subscription.listener().equals(listener));
     }
 
     @Override
@@ -52,8 +54,8 @@ final class Mailroom implements Wire.Listener {
         Address sender = address(from);
         if (subject.startsWith(WireUnicast.PREFIX)) {
             String heard = subject.substring(WireUnicast.PREFIX.length());
-            for (Hearing hearing : hearings.getOrDefault(heard, List.of())) {
-                run(hearing.executor(), () -> hearing.listener().accept(sender, content));
+            for (Subscription subscription : subscriptions.getOrDefault(heard, List.of())) {
+                run(subscription.executor(), () -> subscription.listener().accept(sender, content));
             }
             return CompletableFuture.completedFuture(new byte[0]);
         }
@@ -71,7 +73,7 @@ final class Mailroom implements Wire.Listener {
         }
     }
 
-    /// An address that a member gave as its own; one that is none is nobody's.
+    /// Parses a peer's advertised address. An invalid one maps to an unresolvable host.
     static Address address(String text) {
         int colon = text.lastIndexOf(':');
         try {
@@ -83,7 +85,7 @@ final class Mailroom implements Wire.Listener {
         }
     }
 
-    /// Sets who is told of addresses at which nobody listens.
+    /// Sets the listener for addresses that refuse connections.
     void whenUnreachable(Consumer<String> listener) {
         unreachable = listener;
     }

@@ -10,12 +10,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/// The peers in sight, as membership last said. Membership tells on a thread of its own that
-/// something changed, while the thread that joins looks for the first time: what was read earlier
-/// must never be kept over what was read later, for nothing may happen again that puts it right. A
-/// member that so thinks itself alone sends what others have sent.
-final class InSight {
-    private static final Logger LOG = LoggerFactory.getLogger(InSight.class);
+/// Caches the list of live peers. The joining thread and the membership thread refresh it
+/// concurrently. An older reading must never replace a newer one, or the member could consider
+/// itself alone and duplicate notifications.
+final class LivePeers {
+    private static final Logger LOG = LoggerFactory.getLogger(LivePeers.class);
 
     private final Supplier<List<Peer>> membership;
     private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
@@ -23,10 +22,10 @@ final class InSight {
 
     private volatile List<Peer> peers = List.of();
 
-    /// Nobody yet.
+    /// Starts with no peers.
     ///
-    /// @param membership says who is alive now, always in the same order; it must not wait
-    InSight(Supplier<List<Peer>> membership) {
+    /// @param membership returns the live peers in a stable order, without blocking
+    LivePeers(Supplier<List<Peer>> membership) {
         this.membership = membership;
     }
 
@@ -38,14 +37,14 @@ final class InSight {
         watchers.add(listener);
     }
 
-    /// Looks again. Any thread; watchers are told on this one.
+    /// Refreshes the list, and calls the listeners on this thread.
     void look() {
         if (changed()) {
             watchers.forEach(Runnable::run);
         }
     }
 
-    /// Reads and keeps in one step, so that looks are kept in the order of their reading.
+    /// Reads and stores under one lock.
     private boolean changed() {
         looking.lock();
         try {

@@ -20,10 +20,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// The entries of a map with their log and their digest: all that one member knows, and nothing of
-/// others. Confined to the loop of the map's owner.
-final class Shelf<K, V> {
-    private static final Logger LOG = LoggerFactory.getLogger(Shelf.class);
+/// The local entries, log and digest of a map. Confined to the map's loop.
+final class ReplicaStore<K, V> {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaStore.class);
 
     private final MapSchema<K, V> schema;
     private final EventLoop loop;
@@ -31,9 +30,9 @@ final class Shelf<K, V> {
     private final RecordLog log;
     private final MeshMetrics metrics;
     private final Contents<K, V> contents;
-    private final Draft<K, V> draft;
-    private final Horizon horizon;
-    private final Journal<K> journal;
+    private final EntryEncoder<K, V> encoder;
+    private final ExpiryWatermark horizon;
+    private final LogWriter<K> logWriter;
     private final List<Watcher<K, V>> watchers = new ArrayList<>();
 
     private long newest;
@@ -44,18 +43,18 @@ final class Shelf<K, V> {
 
     private long lastPlace;
 
-    /// Records in the log, those that others took the place of included.
+    /// The number of records in the log, including superseded ones.
     private long logged;
 
-    Shelf(MapSchema<K, V> schema, EventLoop loop, RecordLog log, MapReplica.Shared with) {
+    ReplicaStore(MapSchema<K, V> schema, EventLoop loop, RecordLog log, MapReplica.Shared with) {
         this.schema = schema;
         this.loop = loop;
         this.clock = with.clock();
         this.log = log;
         this.metrics = with.metrics();
         this.contents = new Contents<>(schema, Long.MIN_VALUE);
-        this.draft = new Draft<>(schema);
-        this.journal = new Journal<>(schema.name(), loop, log, metrics, this::encoded);
+        this.encoder = new EntryEncoder<>(schema);
+        this.logWriter = new LogWriter<>(schema.name(), loop, log, metrics, this::encoded);
         var recovery = new Recovery<>(schema, this::recover);
         log.recover(recovery);
         recovery.finish();
@@ -63,25 +62,25 @@ final class Shelf<K, V> {
             // In a quiet map the newest write may be days old though the member ran a minute ago.
             newest = Math.max(newest, Math.min(with.lastAlive(), loop.now().toEpochMilli()));
         }
-        this.horizon = new Horizon(firstHorizon(), loop.monotonicNanos());
+        this.horizon = new ExpiryWatermark(firstHorizon(), loop.monotonicNanos());
         contents.over(horizon.minute()).forEach(contents::remove);
         contents.digestAt(horizon.minute());
     }
 
-    /// A member that starts with a wrong clock must not forget everything: when the newest write is
-    /// very old, either may be, and forgetting begins there and waits.
+    /// If the newest write is very old, the clock may be wrong. Expiry then starts from that write,
+    /// so that not everything is lost.
     private long firstHorizon() {
-        long wall = Horizon.minuteOf(loop.now());
+        long wall = ExpiryWatermark.minuteOf(loop.now());
         return wasAway() ? newest / 60_000 : wall;
     }
 
-    /// When this member last ran, by the newest write found on disk or what else is known of it, in
-    /// milliseconds since 1970; 0 when nothing was found.
+    /// When this member last ran, in epoch milliseconds; 0 if the log is empty.
     long newest() {
         return newest;
     }
 
-    /// Whether that is so long ago that what the others forgot meanwhile may still be here.
+    /// Whether this member was away for so long that it may have entries whose deletion peers no
+    /// longer remember.
     boolean wasAway() {
         return newest > 0
                 && loop.now().toEpochMilli() - newest > Replication.LONGEST_ABSENCE.toMillis();
@@ -90,19 +89,19 @@ final class Shelf<K, V> {
     private void recover(Recovery.Found<K, V> found) {
         logged++;
         switch (found) {
-            case Recovery.Found.Written<K, V>(Held<K, V> held) -> {
-                Held<K, V> before = contents.get(held.place(), held.key());
-                Stamp stamp = held.entry().stamp();
+            case Recovery.Found.Written<K, V>(StoredEntry<K, V> stored) -> {
+                StoredEntry<K, V> before = contents.get(stored.place(), stored.key());
+                Stamp stamp = stored.entry().stamp();
                 clock.observe(stamp, loop.now().toEpochMilli());
                 newest = Math.max(newest, stamp.millis());
                 if (before == null) {
-                    contents.add(held);
+                    contents.add(stored);
                 } else {
-                    contents.replace(before, joined(before, held));
+                    contents.replace(before, joined(before, stored));
                 }
             }
             case Recovery.Found.Dropped<K, V>(K key, long upTo) -> {
-                Held<K, V> before = find(key);
+                StoredEntry<K, V> before = find(key);
                 if (before != null && before.hlc() <= upTo) {
                     contents.remove(before);
                 }
@@ -121,26 +120,26 @@ final class Shelf<K, V> {
         }
     }
 
-    private Held<K, V> joined(Held<K, V> before, Held<K, V> later) {
+    private StoredEntry<K, V> joined(StoredEntry<K, V> before, StoredEntry<K, V> later) {
         Versioned<V> after = schema.merge(before.entry(), later.entry());
-        long place = draft.begin(later.key());
-        return new Held<>(later.key(), after, place, draft.finish(after));
+        long place = encoder.begin(later.key());
+        return new StoredEntry<>(later.key(), after, place, encoder.finish(after));
     }
 
-    private @Nullable Held<K, V> find(K key) {
-        return contents.get(draft.begin(key), key);
+    private @Nullable StoredEntry<K, V> find(K key) {
+        return contents.get(encoder.begin(key), key);
     }
 
     @Nullable Versioned<V> get(K key) {
         if (!key.equals(lastRead)) {
-            lastPlace = draft.begin(key);
+            lastPlace = encoder.begin(key);
             lastRead = key;
         }
-        Held<K, V> held = contents.get(lastPlace, key);
-        return held == null ? null : held.entry();
+        StoredEntry<K, V> stored = contents.get(lastPlace, key);
+        return stored == null ? null : stored.entry();
     }
 
-    /// Counts what was merged and changed something.
+    /// The number of merges that changed an entry.
     long changes() {
         return changes;
     }
@@ -150,79 +149,82 @@ final class Shelf<K, V> {
     }
 
     void forEach(BiConsumer<K, V> each) {
-        contents.all().forEach(held -> each.accept(held.key(), held.value()));
+        contents.all().forEach(stored -> each.accept(stored.key(), stored.value()));
     }
 
     void watch(Watcher<K, V> watcher) {
         watchers.add(watcher);
     }
 
-    /// The minutes since 1970 by whose end entries are forgotten.
+    /// The epoch minute up to which entries have expired.
     long horizon() {
         return horizon.minute();
     }
 
-    /// The digest of what is not over by a horizon that is not before this member's.
-    DigestTree<Held<K, V>> digestAt(long at) {
+    /// The digest at a watermark, which must not be before the local one.
+    DigestTree<StoredEntry<K, V>> digestAt(long at) {
         return contents.digestAt(at);
     }
 
-    /// A write of this member, stamped above what is known of the key.
+    /// Applies a local write, with a timestamp above the key's current one.
     void write(K key, V value) {
-        long place = draft.begin(key);
-        Held<K, V> before = contents.get(place, key);
+        long place = encoder.begin(key);
+        StoredEntry<K, V> before = contents.get(place, key);
         long above = before == null ? 0 : before.hlc();
         Stamp stamp = clock.next(loop.now().toEpochMilli(), above);
         merge(before, place, key, new Versioned<>(value, stamp));
     }
 
-    /// Merges an entry and logs what came of it. Whether it changed anything.
+    /// Merges and logs an entry, and returns whether anything changed.
     boolean merge(K key, Versioned<V> incoming) {
-        long place = draft.begin(key);
+        long place = encoder.begin(key);
         return merge(contents.get(place, key), place, key, incoming);
     }
 
-    /// @param place the hash of the key, with which the draft has begun
-    private boolean merge(@Nullable Held<K, V> before, long place, K key, Versioned<V> incoming) {
+    /// Requires that the encoder has begun with this key, whose hash is `place`.
+    private boolean merge(
+            @Nullable StoredEntry<K, V> before, long place, K key, Versioned<V> incoming) {
         if (before == null && isOver(key, incoming.value())) {
             return false;
         }
         Versioned<V> after = before == null ? incoming : schema.merge(before.entry(), incoming);
-        long hash = draft.finish(after);
+        long hash = encoder.finish(after);
         if (before != null && before.hash() == hash) {
             return false;
         }
         K known = before == null ? key : before.key();
-        var held = new Held<>(known, after, place, hash);
+        var stored = new StoredEntry<>(known, after, place, hash);
         if (before == null) {
-            contents.add(held);
+            contents.add(stored);
         } else {
-            contents.replace(before, held);
+            contents.replace(before, stored);
         }
         changes++;
-        append(known, draft.bytes());
-        tell(known, Optional.ofNullable(before).map(Held::value), Optional.of(after.value()));
+        append(known, encoder.bytes());
+        tell(
+                known,
+                Optional.ofNullable(before).map(StoredEntry::value),
+                Optional.of(after.value()));
         return true;
     }
 
     private boolean isOver(K key, V value) {
-        return Horizon.overBy(schema.expiresAt(key, value)) <= horizon.minute();
+        return ExpiryWatermark.expiryMinute(schema.expiresAt(key, value)) <= horizon.minute();
     }
 
-    /// Drops an entry that the others deleted and forgot while this member was away.
-    void drop(Held<K, V> held, long upTo) {
-        if (removed(held)) {
-            append(held.key(), Entry.encodeDropped(schema, held.key(), upTo));
-            tell(held.key(), Optional.of(held.value()), Optional.empty());
+    /// Drops an entry that peers deleted while this member was away.
+    void drop(StoredEntry<K, V> stored, long upTo) {
+        if (removed(stored)) {
+            append(stored.key(), Entry.encodeDropped(schema, stored.key(), upTo));
+            tell(stored.key(), Optional.of(stored.value()), Optional.empty());
         }
     }
 
-    /// Removes an entry, unless another took its place: those who were told of one that went before
-    /// it may have written.
-    private boolean removed(Held<K, V> held) {
-        boolean known = contents.get(held.place(), held.key()) == held;
+    /// Removes an entry, unless a watcher has replaced it meanwhile.
+    private boolean removed(StoredEntry<K, V> stored) {
+        boolean known = contents.get(stored.place(), stored.key()) == stored;
         if (known) {
-            contents.remove(held);
+            contents.remove(stored);
         }
         return known;
     }
@@ -233,35 +235,35 @@ final class Shelf<K, V> {
 
     private void append(K key, byte[] bytes) {
         logged++;
-        journal.append(key, bytes);
+        logWriter.append(key, bytes);
     }
 
-    /// Why writes are not durable at present, if so.
+    /// The current disk error, if any.
     Optional<String> trouble() {
-        return journal.trouble();
+        return logWriter.trouble();
     }
 
-    /// Calls back on the loop once everything merged so far is on disk, or with why it is not.
-    void whenSafe(Consumer<Optional<Exception>> then) {
-        journal.whenSafe(then);
+    /// Calls back on the loop when everything merged so far is durable, or with the error.
+    void whenDurable(Consumer<Optional<Exception>> then) {
+        logWriter.whenDurable(then);
     }
 
-    /// The bytes of an entry; none when it was forgotten.
+    /// Encodes a key's entry; empty if it has expired.
     byte[] encoded(K key) {
-        Held<K, V> held = find(key);
-        if (held == null) {
+        StoredEntry<K, V> stored = find(key);
+        if (stored == null) {
             return new byte[0];
         }
-        draft.finish(held.entry());
-        return draft.bytes();
+        encoder.finish(stored.entry());
+        return encoder.bytes();
     }
 
-    /// Everything, as records that are made one by one, on any thread.
+    /// All entries, encoded lazily on any thread.
     Iterable<byte[]> snapshot() {
-        List<Held<K, V>> all = List.copyOf(contents.all());
+        List<StoredEntry<K, V>> all = List.copyOf(contents.all());
         return () -> {
-            Iterator<Held<K, V>> each = all.iterator();
-            var ours = new Draft<>(schema);
+            Iterator<StoredEntry<K, V>> each = all.iterator();
+            var ours = new EntryEncoder<>(schema);
             return new Iterator<>() {
                 @Override
                 public boolean hasNext() {
@@ -270,19 +272,19 @@ final class Shelf<K, V> {
 
                 @Override
                 public byte[] next() {
-                    Held<K, V> held = each.next();
-                    ours.begin(held.key());
-                    ours.finish(held.entry());
+                    StoredEntry<K, V> stored = each.next();
+                    ours.begin(stored.key());
+                    ours.finish(stored.entry());
                     return ours.bytes();
                 }
             };
         };
     }
 
-    /// What is to be done now and then.
+    /// Runs expiry, retries and compaction.
     void tick() {
         forget();
-        journal.tick();
+        logWriter.tick();
         if (isHalfOver() && log.isWorthCompacting()) {
             logged = contents.size();
             log.compact(snapshot());
@@ -290,20 +292,20 @@ final class Shelf<K, V> {
         metrics.entries.labelValues(schema.name()).set(contents.size());
     }
 
-    /// Whether at least half of the log is no longer needed. A storm of new alerts leaves nothing
-    /// to make smaller, and to write all of them again would cost as much as to take them in.
+    /// Whether half of the log is superseded. During a storm of new alerts, compaction would free
+    /// nothing.
     private boolean isHalfOver() {
         return logged >= 2L * contents.size();
     }
 
-    /// Forgets what is over; once a minute.
+    /// Removes expired entries, once a minute.
     private void forget() {
         if (!horizon.advance(loop.now(), loop.monotonicNanos())) {
             return;
         }
-        for (Held<K, V> held : contents.over(horizon.minute())) {
-            if (removed(held)) {
-                tell(held.key(), Optional.of(held.value()), Optional.empty());
+        for (StoredEntry<K, V> stored : contents.over(horizon.minute())) {
+            if (removed(stored)) {
+                tell(stored.key(), Optional.of(stored.value()), Optional.empty());
             }
         }
     }

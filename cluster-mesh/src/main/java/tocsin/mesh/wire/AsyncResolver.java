@@ -11,12 +11,12 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 
-/// Looks up the names of members beside the loops that they talk on. Netty does it on them, where a
-/// server of names that does not answer would keep members from hearing each other.
-final class Names extends AddressResolverGroup<InetSocketAddress> {
-    static final Names INSTANCE = new Names();
+/// Resolves host names off the network threads. Netty's default would block all connections while a
+/// DNS server is unresponsive.
+final class AsyncResolver extends AddressResolverGroup<InetSocketAddress> {
+    static final AsyncResolver INSTANCE = new AsyncResolver();
 
-    private Names() {}
+    private AsyncResolver() {}
 
     @Override
     protected AddressResolver<InetSocketAddress> newResolver(EventExecutor executor) {

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// When to try those that cannot be heard: the dead, and addresses at which no member is known.
-/// Often as long as nobody was met; seldom when others may have met them.
-final class Reach {
+/// Schedules reconnection attempts to dead members and unused seed addresses: frequently while this
+/// member is alone, and rarely afterwards.
+final class ReconnectSchedule {
     private static final Duration FIRST = Duration.ofMillis(100);
     private static final int RARER = 5;
 
@@ -16,13 +16,13 @@ final class Reach {
     private long deadAt;
     private long seedsAt;
 
-    Reach(Duration slowest, long nowNanos) {
+    ReconnectSchedule(Duration slowest, long nowNanos) {
         this.slowestNanos = slowest.toNanos();
         this.deadAt = nowNanos;
         this.seedsAt = nowNanos;
     }
 
-    /// Where members may be, as it is known now.
+    /// Updates the seed addresses.
     void seeds(Set<String> addresses, long nowNanos) {
         if (!seeds.equals(addresses)) {
             seeds = Set.copyOf(addresses);

@@ -8,30 +8,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/// The streams that were dialled, one to each address and lane.
-final class Lines {
-    /// Younger ones are not given up.
+/// The outgoing connections, one for each address and lane.
+final class ConnectionPool {
+    /// Younger connections are not replaced.
     private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /// Nor are those whose peer has answered, and is at the handshake: under load that takes
-    /// seconds, and to begin anew would only add to the load.
+    /// A handshake gets longer, because under load it takes seconds and restarting it adds load.
     private static final long GREETING_NANOS = TimeUnit.SECONDS.toNanos(8);
 
-    private final ConcurrentHashMap<Key, Line> lines = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Key, Connection> lines = new ConcurrentHashMap<>();
     private final Dialler dialler;
 
     private record Key(String address, Lane lane) {}
 
-    /// Dials.
+    /// Opens connections.
     interface Dialler {
-        /// Begins to dial, and completes the stream in the end, or fails it.
+        /// Starts to connect, and completes or fails `stream`.
         ///
-        /// @return the channel, which may be closed to give up
+        /// @return the channel, which can be closed to cancel
         Channel dial(String address, CompletableFuture<Stream> stream);
     }
 
-    /// A stream, or what is done to have one.
-    private static final class Line {
+    /// An established or pending connection.
+    private static final class Connection {
         private final CompletableFuture<Stream> stream = new CompletableFuture<>();
         private final long begunNanos = System.nanoTime();
         private volatile @Nullable Channel channel;
@@ -48,53 +47,53 @@ final class Lines {
         }
     }
 
-    Lines(Dialler dialler) {
+    ConnectionPool(Dialler dialler) {
         this.dialler = dialler;
     }
 
-    /// The stream to an address, dialled when there is none. Nothing waits for it here.
+    /// Returns the connection to an address, dialling if necessary. Does not block.
     CompletableFuture<Stream> to(String address, Lane lane) {
         var key = new Key(address, lane);
-        Line known = lines.get(key);
+        Connection known = lines.get(key);
         if (known != null && !known.isOver()) {
             return known.stream;
         }
-        var fresh = new Line();
-        Line kept = lines.compute(key, (_, now) -> now == null || now.isOver() ? fresh : now);
+        var fresh = new Connection();
+        Connection kept = lines.compute(key, (_, now) -> now == null || now.isOver() ? fresh : now);
         if (kept == fresh) {
             fresh.channel = dialler.dial(address, fresh.stream);
         }
         return kept.stream;
     }
 
-    /// Gives up the stream of a lane, unless it is young.
+    /// Closes the connection of a lane, unless it is new.
     void renew(String address, Lane lane) {
         var key = new Key(address, lane);
-        Line line = lines.get(key);
+        Connection line = lines.get(key);
         if (line != null && !line.isYoung() && lines.remove(key, line)) {
             close(line);
         }
     }
 
-    /// Gives up all streams to an address.
+    /// Closes all connections to an address.
     void hangUp(String address) {
         for (Lane lane : Lane.values()) {
-            Line line = lines.remove(new Key(address, lane));
+            Connection line = lines.remove(new Key(address, lane));
             if (line != null) {
                 close(line);
             }
         }
     }
 
-    private static void close(Line line) {
+    private static void close(Connection line) {
         Channel channel = line.channel;
         if (channel != null) {
             var _ = channel.close();
         }
     }
 
-    /// Forgets those that ended.
+    /// Removes closed connections.
     void sweep() {
-        lines.values().removeIf(Line::isOver);
+        lines.values().removeIf(Connection::isOver);
     }
 }

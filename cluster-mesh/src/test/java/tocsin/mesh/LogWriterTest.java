@@ -24,12 +24,12 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
-final class JournalTest {
+final class LogWriterTest {
     private final Disk disk = new Disk();
     private final Turns loop = new Turns();
     private final Map<String, String> known = new HashMap<>();
-    private final Journal<String> journal =
-            new Journal<>(
+    private final LogWriter<String> logWriter =
+            new LogWriter<>(
                     "things", loop, disk, new MeshMetrics(new PrometheusRegistry()), this::record);
 
     private byte[] record(String key) {
@@ -38,18 +38,18 @@ final class JournalTest {
 
     private void write(String key, String value) {
         known.put(key, value);
-        journal.append(key, record(key));
+        logWriter.append(key, record(key));
     }
 
-    /// Whether all is said to be safe, once the disk has answered.
+    /// Collects the durability results that arrive when the disk responds.
     private List<Boolean> asked() {
         var safe = new ArrayList<Boolean>();
-        journal.whenSafe(failure -> safe.add(failure.isEmpty()));
+        logWriter.whenDurable(failure -> safe.add(failure.isEmpty()));
         return safe;
     }
 
     @Test
-    void whatIsWrittenTogetherIsSafeTogether() {
+    void aBatchBecomesDurableTogether() {
         write("a", "1");
         write("b", "1");
         List<Boolean> safe = asked();
@@ -61,14 +61,14 @@ final class JournalTest {
     }
 
     @Test
-    void nothingIsSafeBeforeWhatWasRefusedIsThere() {
+    void nothingIsDurableUntilFailedWritesSucceed() {
         write("a", "1");
         List<Boolean> first = asked();
         disk.answer(false);
         loop.run();
         assertThat(first).containsExactly(false);
 
-        journal.tick();
+        logWriter.tick();
         write("b", "1");
         List<Boolean> second = asked();
         disk.answer(false); // the record of `a`, once more
@@ -76,7 +76,7 @@ final class JournalTest {
         loop.run();
         assertThat(second).containsExactly(false);
 
-        journal.tick();
+        logWriter.tick();
         List<Boolean> third = asked();
         disk.answer(true);
         disk.answer(true);
@@ -85,11 +85,10 @@ final class JournalTest {
         assertThat(disk.records).containsExactly("b=1", "a=1");
     }
 
-    /// The loop has no room for the answer, and yet must not believe that all is well.
     @Test
-    void aFullLoopForgetsNoRefusal() {
+    void aFullLoopMissesNoFailure() {
         write("a", "1");
-        journal.tick();
+        logWriter.tick();
         loop.isFull = true;
         disk.answer(false);
         loop.isFull = false;
@@ -98,20 +97,20 @@ final class JournalTest {
         disk.answer(true);
         loop.run();
         assertThat(safe).containsExactly(false);
-        journal.tick();
+        logWriter.tick();
         disk.answer(true);
         loop.run();
         assertThat(disk.records).containsExactly("a=1");
     }
 
-    /// The later write is refused at once, as too many wait; what goes on before it is the earlier.
+    /// The later write is rejected by the full queue while the earlier one is being retried.
     @Test
-    void anOlderRecordThatArrivesStandsForNoNewerOne() {
+    void aRetriedRecordDoesNotCoverANewerFailure() {
         write("a", "1");
-        journal.tick();
+        logWriter.tick();
         disk.answer(false);
         loop.run();
-        journal.tick();
+        logWriter.tick();
         write("a", "2");
         disk.isFull = true;
         List<Boolean> safe = asked();
@@ -120,13 +119,13 @@ final class JournalTest {
         loop.run();
         assertThat(safe).containsExactly(false);
 
-        journal.tick();
+        logWriter.tick();
         disk.answer(true);
         loop.run();
         assertThat(disk.records).containsExactly("a=1", "a=2");
     }
 
-    /// A disk that answers when it is told to.
+    /// A disk whose responses the test controls.
     private static final class Disk implements RecordLog {
         private final Deque<Consumer<@Nullable Exception>> waiting = new ArrayDeque<>();
         private final List<String> records = new ArrayList<>();

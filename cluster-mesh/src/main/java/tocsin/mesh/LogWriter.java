@@ -19,11 +19,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// What a map writes to its log, many records at once, and what the disk has not taken yet: that is
-/// written again at each tick, and until it is there nothing counts as safe. Confined to the loop
-/// of the map's owner.
-final class Journal<K> {
-    private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
+/// Writes a map's records to its log in batches. Failed writes are retried at each tick, and
+/// nothing counts as durable until they succeed. Confined to the map's loop.
+final class LogWriter<K> {
+    private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
 
     private static final int AGAIN_AT_ONCE = 4_096;
     private static final int LARGEST_BATCH = 4_096;
@@ -34,35 +33,35 @@ final class Journal<K> {
     private final MeshMetrics metrics;
     private final Function<K, byte[]> encoded;
 
-    /// What the log is to be handed next, and whose it is.
+    /// The next batch and its keys.
     private List<byte[]> batch = new ArrayList<>();
 
     private List<K> batchKeys = new ArrayList<>();
 
-    /// Whose newest record is not on disk, each with the number of its refusal.
+    /// Keys whose latest record is not on disk, with the serial number of the failure.
     private final Map<K, Long> refused = new LinkedHashMap<>();
 
     private long refusals;
 
-    /// What the disk said and the loop did not hear yet: a full loop cannot be told, and must not
-    /// take for safe what is not. Never longer than what the disk lets wait.
+    /// Results from the disk thread. A full loop rejects tasks, but must not miss a failure. The
+    /// disk's queue bounds the length.
     private final Queue<Answer<K>> answers = new ConcurrentLinkedQueue<>();
 
-    /// How many records are being written again.
-    private int underWay;
+    /// The number of retries in flight.
+    private int inFlight;
 
-    private boolean troubled;
+    private boolean failing;
 
     private sealed interface Answer<K> {}
 
     private record Refused<K>(List<K> keys, Exception failure) implements Answer<K> {}
 
-    /// A record was written again, as it was refused with a number.
+    /// The result of retrying a numbered failure.
     private record Again<K>(K key, long refusal, @Nullable Exception failure)
             implements Answer<K> {}
 
-    /// @param encoded the record that says what is known of a key now; empty for nothing
-    Journal(
+    /// Creates a writer; `encoded` returns a key's current record, or nothing if it has expired.
+    LogWriter(
             String map,
             EventLoop loop,
             RecordLog log,
@@ -75,7 +74,6 @@ final class Journal<K> {
         this.encoded = encoded;
     }
 
-    /// Hands a record to the log with the next batch.
     void append(K key, byte[] bytes) {
         batch.add(bytes);
         batchKeys.add(key);
@@ -84,9 +82,9 @@ final class Journal<K> {
         }
     }
 
-    /// Hands the log what is to be written, all at once.
+    /// Submits the batch.
     ///
-    /// @param then told on the loop what became of it
+    /// @param then called on the loop with the result
     private void send(Consumer<@Nullable Exception> then) {
         List<K> keys = batchKeys;
         List<byte[]> records = batch;
@@ -113,7 +111,7 @@ final class Journal<K> {
                     isTroubled(failure);
                 }
                 case Again<K>(K key, long refusal, var failure) -> {
-                    underWay--;
+                    inFlight--;
                     if (failure == null) {
                         refused.remove(key, refusal);
                     } else {
@@ -130,22 +128,22 @@ final class Journal<K> {
     }
 
     private void isTroubled(Exception failure) {
-        if (!troubled) {
-            troubled = true;
+        if (!failing) {
+            failing = true;
             LOG.atError()
                     .addKeyValue("map", map)
                     .addKeyValue("err", String.valueOf(failure.getMessage()))
-                    .log("The disk refuses writes: they stay in memory and are tried again");
+                    .log("Writing to disk failed; changes will stay in memory and be retried");
         }
     }
 
-    /// Why writes are not durable at present, if so.
+    /// The current disk error, if any.
     Optional<String> trouble() {
-        return troubled ? Optional.of(log.trouble().orElse("the disk refuses")) : Optional.empty();
+        return failing ? Optional.of(log.trouble().orElse("disk write failed")) : Optional.empty();
     }
 
-    /// Calls back on the loop once everything appended so far is on disk, or with why it is not.
-    void whenSafe(Consumer<Optional<Exception>> then) {
+    /// Calls back on the loop when everything appended so far is durable, or with the error.
+    void whenDurable(Consumer<Optional<Exception>> then) {
         send(failure -> {
             if (failure == null && refused.isEmpty()) {
                 then.accept(Optional.empty());
@@ -156,8 +154,7 @@ final class Journal<K> {
         });
     }
 
-    /// From another thread onto the loop. At its limit, or after its end, whoever waits for the
-    /// answer gives up or asks again.
+    /// If the loop is full or closed, the task is dropped and its waiter times out or retries.
     private void later(Runnable task) {
         try {
             loop.execute(task);
@@ -166,7 +163,7 @@ final class Journal<K> {
         }
     }
 
-    /// Writes what nobody waits for, and again what the disk refused.
+    /// Flushes the batch and retries failed writes.
     void tick() {
         hear();
         if (!batch.isEmpty()) {
@@ -174,31 +171,31 @@ final class Journal<K> {
         }
         if (!refused.isEmpty()) {
             writeAgain();
-        } else if (troubled && log.trouble().isEmpty()) {
-            troubled = false;
-            LOG.atInfo().addKeyValue("map", map).log("The disk takes writes again");
+        } else if (failing && log.trouble().isEmpty()) {
+            failing = false;
+            LOG.atInfo().addKeyValue("map", map).log("Writing to disk has recovered");
         }
         metrics.unlogged.labelValues(map).set(refused.size());
     }
 
-    /// Knocks with one record while the disk refuses, and lets the others follow when it takes it.
-    /// Each goes by itself, so that one that never fits holds up no other.
+    /// Probes with one record while the disk is failing. Records are retried separately, so an
+    /// oversized one blocks no others.
     private void writeAgain() {
-        if (underWay > 0) {
+        if (inFlight > 0) {
             return;
         }
-        int most = log.trouble().isPresent() ? 1 : AGAIN_AT_ONCE;
+        int max = log.trouble().isPresent() ? 1 : AGAIN_AT_ONCE;
         List<Map.Entry<K, Long>> first =
-                refused.entrySet().stream().limit(most).map(Map.Entry::copyOf).toList();
+                refused.entrySet().stream().limit(max).map(Map.Entry::copyOf).toList();
         for (Map.Entry<K, Long> each : first) {
             K key = each.getKey();
             long refusal = each.getValue();
-            // To the end of the line: the next knock is another's.
+            // Move it to the end, so that the next probe uses another record.
             refused.remove(key);
             byte[] bytes = encoded.apply(key);
             if (bytes.length > 0) {
                 refused.put(key, refusal);
-                underWay++;
+                inFlight++;
                 log.append(
                         bytes,
                         failure -> {

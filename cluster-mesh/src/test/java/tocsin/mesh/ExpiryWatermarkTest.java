@@ -7,14 +7,14 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.time.Instant;
 
-final class HorizonTest {
+final class ExpiryWatermarkTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-    private static final long MINUTE = Horizon.minuteOf(START);
+    private static final long MINUTE = ExpiryWatermark.minuteOf(START);
 
-    private final Horizon horizon = new Horizon(MINUTE, 0);
+    private final ExpiryWatermark horizon = new ExpiryWatermark(MINUTE, 0);
 
-    private boolean advance(Duration wall, Duration lived) {
-        return horizon.advance(START.plus(wall), lived.toNanos());
+    private boolean advance(Duration wall, Duration activeNanos) {
+        return horizon.advance(START.plus(wall), activeNanos.toNanos());
     }
 
     @Test
@@ -25,14 +25,14 @@ final class HorizonTest {
     }
 
     @Test
-    void aSmallJumpAheadIsBelieved() {
+    void aSmallForwardJumpIsFollowed() {
         assertThat(advance(Duration.ofMinutes(5), Duration.ofSeconds(1))).isTrue();
         assertThat(horizon.minute()).isEqualTo(MINUTE + 5);
         assertThat(horizon.isHeldBack()).isFalse();
     }
 
     @Test
-    void aLeapAheadIsNotAndTimeGoesOnAtItsOwnPace() {
+    void aLargeForwardJumpIsIgnored() {
         advance(Duration.ofHours(5), Duration.ofSeconds(1));
         assertThat(horizon.minute()).isEqualTo(MINUTE);
         assertThat(horizon.isHeldBack()).isTrue();
@@ -51,7 +51,7 @@ final class HorizonTest {
     }
 
     @Test
-    void aClockThatIsMendedAgainEndsTheWait() {
+    void correctingTheClockEndsTheWait() {
         advance(Duration.ofHours(5), Duration.ofSeconds(1));
         advance(Duration.ofMinutes(2), Duration.ofMinutes(2));
         assertThat(horizon.isHeldBack()).isFalse();
@@ -65,9 +65,9 @@ final class HorizonTest {
     }
 
     @Test
-    void whatEndsWithinAMinuteIsOverByItsEnd() {
-        assertThat(Horizon.overBy(START)).isEqualTo(MINUTE);
-        assertThat(Horizon.overBy(START.plusNanos(1))).isEqualTo(MINUTE + 1);
-        assertThat(Horizon.overBy(Instant.MAX)).isEqualTo(Long.MAX_VALUE);
+    void expiryIsRoundedUpToAMinute() {
+        assertThat(ExpiryWatermark.expiryMinute(START)).isEqualTo(MINUTE);
+        assertThat(ExpiryWatermark.expiryMinute(START.plusNanos(1))).isEqualTo(MINUTE + 1);
+        assertThat(ExpiryWatermark.expiryMinute(Instant.MAX)).isEqualTo(Long.MAX_VALUE);
     }
 }

@@ -3,12 +3,11 @@ package tocsin.mesh;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 
-/// An entry on the shelf. Its identity counts, not its content. There is one for each alert, so it
-/// is one object: the stamp is its own.
+/// A stored entry, compared by identity. There is one for each alert, so the timestamp is inlined.
 ///
 /// @param <K> the key
 /// @param <V> the value
-final class Held<K, V> implements DigestTree.Item {
+final class StoredEntry<K, V> implements DigestTree.Item {
     private final K key;
     private final V value;
     private final String member;
@@ -17,11 +16,7 @@ final class Held<K, V> implements DigestTree.Item {
     private final long hash;
     private int row;
 
-    /// An entry.
-    ///
-    /// @param place the hash of the key
-    /// @param hash the hash of the whole entry
-    Held(K key, Versioned<V> entry, long place, long hash) {
+    StoredEntry(K key, Versioned<V> entry, long place, long hash) {
         this.key = key;
         this.value = entry.value();
         this.member = entry.stamp().member();
@@ -38,7 +33,6 @@ final class Held<K, V> implements DigestTree.Item {
         return value;
     }
 
-    /// The stamp's clock.
     long hlc() {
         return hlc;
     }
@@ -57,7 +51,7 @@ final class Held<K, V> implements DigestTree.Item {
         return hash;
     }
 
-    /// Where it stands among the contents.
+    /// The entry's row in [Contents].
     int row() {
         return row;
     }

@@ -11,19 +11,18 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-class InSightTest {
+class LivePeersTest {
     private static final Peer B = new Peer("b", "127.0.0.1:1");
 
-    /// `jepsen --seed 100`: the look of the thread that joins was overtaken by that of membership,
-    /// and then kept: the member thought itself alone from then on, and told what others had told.
+    /// The membership thread overtakes the joining thread between its read and its write.
     @Test
-    void whatWasReadEarlierIsNotKeptOverWhatWasReadLater() throws InterruptedException {
+    void anOlderReadingDoesNotReplaceANewerOne() throws InterruptedException {
         var members = new AtomicReference<List<Peer>>(List.of());
         var read = new CountDownLatch(1);
         var goOn = new CountDownLatch(1);
         var looks = new AtomicInteger();
         var inSight =
-                new InSight(() -> {
+                new LivePeers(() -> {
                     List<Peer> now = members.get();
                     if (looks.getAndIncrement() == 0) {
                         read.countDown();
@@ -56,20 +55,20 @@ class InSightTest {
     }
 
     @Test
-    void watchersAreToldWhenSomebodyComesOrGoesAndNotOtherwise() {
+    void listenersAreCalledOnlyForChanges() {
         var members = new AtomicReference<List<Peer>>(List.of());
-        var told = new AtomicInteger();
-        var inSight = new InSight(members::get);
-        inSight.watch(told::incrementAndGet);
+        var calls = new AtomicInteger();
+        var inSight = new LivePeers(members::get);
+        inSight.watch(calls::incrementAndGet);
 
         inSight.look();
-        assertThat(told).hasValue(0);
+        assertThat(calls).hasValue(0);
         members.set(List.of(B));
         inSight.look();
         inSight.look();
-        assertThat(told).hasValue(1);
+        assertThat(calls).hasValue(1);
         members.set(List.of());
         inSight.look();
-        assertThat(told).hasValue(2);
+        assertThat(calls).hasValue(2);
     }
 }

@@ -14,50 +14,48 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Finds what two copies of a map differ in, and makes it good: roots first, then down the digest
-/// tree where sums differ, then the hashes of single entries, and at last the entries themselves,
-/// which travel as deltas do. What is sent grows with the difference, not with the map.
+/// Finds and repairs the differences between two copies of a map. It compares roots, descends the
+/// digest tree where sums differ, compares entry hashes, and sends the differing entries as deltas.
+/// Traffic grows with the difference, not with the map.
 ///
-/// A member that was away longer than deleted things are remembered, or that has nothing, knows
-/// less than the others: what it still holds from before and they do not was deleted, and is
-/// dropped. It gains authority by being in step with one that has it, or by having lived long.
-final class Comparison<K, V> {
-    private static final Logger LOG = LoggerFactory.getLogger(Comparison.class);
+/// A member that is empty, or was away for longer than deletions are remembered, is not
+/// authoritative: it drops its old entries that peers lack. It becomes authoritative by syncing
+/// with a member that is, or by running long enough.
+final class AntiEntropy<K, V> {
+    private static final Logger LOG = LoggerFactory.getLogger(AntiEntropy.class);
     private static final Duration AUTHORITY_AFTER = Duration.ofHours(1);
     private static final int LISTED_AT_ONCE = 32;
     private static final int MOST_NODES = 256;
     private static final int MOST_LISTINGS = 4_096;
 
-    private final Shelf<K, V> shelf;
+    private final ReplicaStore<K, V> store;
     private final EventLoop loop;
-    private final Told<K> told;
+    private final Replica<K> replica;
     private final long leftAt;
     private final long begunNanos;
     private final Set<String> authorities = new HashSet<>();
     private boolean authority;
 
-    /// The replica, as far as a comparison needs it.
-    interface Told<K> {
-        /// The map.
+    /// The operations of the replica that anti-entropy needs.
+    interface Replica<K> {
         String map();
 
-        /// Sends a frame.
         void send(String peer, Frame frame);
 
-        /// What a peer is still to be told; null when it is not a live one.
+        /// The queue of a live peer, otherwise null.
         @org.jspecify.annotations.Nullable
-        Feed<K> feed(String peer);
+        PeerDeltaQueue<K> queue(String peer);
 
-        /// A peer is to be told of these keys.
-        void tell(String peer, List<K> keys);
+        /// Queues keys for a peer.
+        void enqueue(String peer, List<K> keys);
     }
 
-    Comparison(Shelf<K, V> shelf, EventLoop loop, Told<K> told) {
-        this.shelf = shelf;
+    AntiEntropy(ReplicaStore<K, V> store, EventLoop loop, Replica<K> replica) {
+        this.store = store;
         this.loop = loop;
-        this.told = told;
-        this.leftAt = shelf.newest();
-        this.authority = leftAt > 0 && !shelf.wasAway();
+        this.replica = replica;
+        this.leftAt = store.newest();
+        this.authority = leftAt > 0 && !store.wasAway();
         this.begunNanos = loop.monotonicNanos();
     }
 
@@ -70,15 +68,15 @@ final class Comparison<K, V> {
 
     /// Begins a comparison with a peer.
     void begin(String peer) {
-        sendRoot(peer, shelf.horizon(), false);
+        sendRoot(peer, store.horizon(), false);
     }
 
     private void sendRoot(String peer, long horizon, boolean answer) {
-        DigestTree<Held<K, V>> digest = shelf.digestAt(horizon);
-        told.send(
+        DigestTree<StoredEntry<K, V>> digest = store.digestAt(horizon);
+        replica.send(
                 peer,
                 new Frame.Root(
-                        told.map(),
+                        replica.map(),
                         horizon,
                         digest.root(),
                         digest.count(),
@@ -87,18 +85,18 @@ final class Comparison<K, V> {
                         hasAuthority()));
     }
 
-    /// Takes a root. Whether it began a repair.
+    /// Handles a peer's root, and returns whether a repair started.
     boolean received(String from, Frame.Root theirs) {
-        Feed<K> feed = told.feed(from);
-        if (feed == null) {
+        PeerDeltaQueue<K> queue = replica.queue(from);
+        if (queue == null) {
             return false;
         }
         note(from, theirs.authority());
         if (theirs.count() == 0) {
-            feed.heardOut();
+            queue.stateReceived();
         }
-        long horizon = Math.max(theirs.horizon(), shelf.horizon());
-        DigestTree<Held<K, V>> digest = shelf.digestAt(horizon);
+        long horizon = Math.max(theirs.horizon(), store.horizon());
+        DigestTree<StoredEntry<K, V>> digest = store.digestAt(horizon);
         if (theirs.horizon() < horizon) {
             if (!theirs.answer()) {
                 sendRoot(from, horizon, false);
@@ -106,17 +104,17 @@ final class Comparison<K, V> {
             return false;
         }
         if (theirs.root() == digest.root() && theirs.count() == digest.count()) {
-            inStep(from, feed);
+            inStep(from, queue);
             if (!theirs.answer()) {
                 sendRoot(from, horizon, true);
             }
             return false;
         }
-        if (!feed.isIdle()) {
+        if (!queue.isIdle()) {
             return false;
         }
         if (theirs.count() == 0 && (hasAuthority() || !theirs.authority())) {
-            told.tell(from, keys(digest, DigestTree.Node.ROOT));
+            replica.enqueue(from, keys(digest, DigestTree.Node.ROOT));
         } else {
             expand(from, horizon, digest, List.of(DigestTree.Node.ROOT));
         }
@@ -131,24 +129,24 @@ final class Comparison<K, V> {
         }
     }
 
-    private void inStep(String peer, Feed<K> feed) {
-        feed.inStep();
+    private void inStep(String peer, PeerDeltaQueue<K> queue) {
+        queue.inStep();
         if (authorities.contains(peer)) {
             authority = true;
         }
     }
 
-    private static <K, V> List<K> keys(DigestTree<Held<K, V>> digest, DigestTree.Node node) {
+    private static <K, V> List<K> keys(DigestTree<StoredEntry<K, V>> digest, DigestTree.Node node) {
         var keys = new ArrayList<K>();
-        digest.forEach(node, held -> keys.add(held.key()));
+        digest.forEach(node, stored -> keys.add(stored.key()));
         return keys;
     }
 
-    /// Tells more of nodes that differ: the sums below them or, where little is, each entry.
+    /// Sends the child sums of differing nodes, or the entry hashes of small ones.
     private void expand(
             String peer,
             long horizon,
-            DigestTree<Held<K, V>> digest,
+            DigestTree<StoredEntry<K, V>> digest,
             List<DigestTree.Node> differing) {
         var nodes = new ArrayList<Frame.Sums>();
         var listings = new ArrayList<Frame.Listing>();
@@ -162,29 +160,29 @@ final class Comparison<K, V> {
             }
         }
         if (!nodes.isEmpty()) {
-            told.send(peer, new Frame.Nodes(told.map(), horizon, nodes));
+            replica.send(peer, new Frame.Nodes(replica.map(), horizon, nodes));
         }
         if (!listings.isEmpty()) {
-            told.send(peer, new Frame.Items(told.map(), horizon, false, hasAuthority(), listings));
+            replica.send(
+                    peer, new Frame.Items(replica.map(), horizon, false, hasAuthority(), listings));
         }
     }
 
-    private Frame.Listing listing(DigestTree<Held<K, V>> digest, DigestTree.Node node) {
+    private Frame.Listing listing(DigestTree<StoredEntry<K, V>> digest, DigestTree.Node node) {
         int count = digest.count(node);
-        var items = new ArrayList<Held<K, V>>(count);
+        var items = new ArrayList<StoredEntry<K, V>>(count);
         digest.forEach(node, items::add);
         return new Frame.Listing(
                 node,
-                items.stream().mapToLong(Held::place).toArray(),
-                items.stream().mapToLong(Held::hash).toArray());
+                items.stream().mapToLong(StoredEntry::place).toArray(),
+                items.stream().mapToLong(StoredEntry::hash).toArray());
     }
 
-    /// Takes the sums of a peer's nodes.
     void received(String from, Frame.Nodes theirs) {
-        if (told.feed(from) == null || theirs.horizon() < shelf.horizon()) {
+        if (replica.queue(from) == null || theirs.horizon() < store.horizon()) {
             return;
         }
-        DigestTree<Held<K, V>> digest = shelf.digestAt(theirs.horizon());
+        DigestTree<StoredEntry<K, V>> digest = store.digestAt(theirs.horizon());
         var differing = new ArrayList<DigestTree.Node>();
         for (Frame.Sums sums : theirs.nodes()) {
             long[] ours = digest.children(sums.node());
@@ -197,13 +195,12 @@ final class Comparison<K, V> {
         expand(from, theirs.horizon(), digest, differing);
     }
 
-    /// Takes the hashes of a peer's entries.
     void received(String from, Frame.Items theirs) {
-        if (told.feed(from) == null || theirs.horizon() < shelf.horizon()) {
+        if (replica.queue(from) == null || theirs.horizon() < store.horizon()) {
             return;
         }
         note(from, theirs.authority());
-        DigestTree<Held<K, V>> digest = shelf.digestAt(theirs.horizon());
+        DigestTree<StoredEntry<K, V>> digest = store.digestAt(theirs.horizon());
         var findings = new Findings<K, V>();
         for (Frame.Listing listing : theirs.listings()) {
             findings.compare(listing, digest);
@@ -218,70 +215,69 @@ final class Comparison<K, V> {
             wanted.addAll(findings.lackingHere);
         } else if (!theirs.answer() && !findings.lackingHere.isEmpty()) {
             var answers = theirs.listings().stream().map(each -> listing(digest, each.node()));
-            told.send(
+            replica.send(
                     from,
-                    new Frame.Items(told.map(), theirs.horizon(), true, true, answers.toList()));
+                    new Frame.Items(replica.map(), theirs.horizon(), true, true, answers.toList()));
         }
         if (!wanted.isEmpty()) {
             long[] places = wanted.stream().mapToLong(Long::longValue).sorted().toArray();
-            told.send(from, new Frame.Want(told.map(), places));
+            replica.send(from, new Frame.Want(replica.map(), places));
         }
-        told.tell(from, findings.toTell.stream().map(Held::key).toList());
+        replica.enqueue(from, findings.toSend.stream().map(StoredEntry::key).toList());
     }
 
     private void dropDeleted(String from, Findings<K, V> findings) {
         int dropped = 0;
-        for (Held<K, V> held : findings.lackingThere) {
-            if (held.entry().stamp().millis() <= leftAt) {
-                shelf.drop(held, held.hlc());
-                findings.toTell.remove(held);
+        for (StoredEntry<K, V> stored : findings.lackingThere) {
+            if (stored.entry().stamp().millis() <= leftAt) {
+                store.drop(stored, stored.hlc());
+                findings.toSend.remove(stored);
                 dropped++;
             }
         }
         if (dropped > 0) {
             LOG.atInfo()
-                    .addKeyValue("map", told.map())
+                    .addKeyValue("map", replica.map())
                     .addKeyValue("peer", from)
                     .addKeyValue("entries", dropped)
-                    .log("Dropped what was deleted while this member was away");
+                    .log("Dropped entries that were deleted while this member was away");
         }
     }
 
-    /// Takes what a peer asks for.
     void received(String from, Frame.Want want) {
-        if (told.feed(from) == null) {
+        if (replica.queue(from) == null) {
             return;
         }
-        DigestTree<Held<K, V>> digest = shelf.digestAt(shelf.horizon());
+        DigestTree<StoredEntry<K, V>> digest = store.digestAt(store.horizon());
         var keys = new ArrayList<K>();
         for (long place : want.places()) {
-            digest.at(place).forEach(held -> keys.add(held.key()));
+            digest.at(place).forEach(stored -> keys.add(stored.key()));
         }
-        told.tell(from, keys);
+        replica.enqueue(from, keys);
     }
 
-    /// What a listing shows.
+    /// The differences found in a peer's listing.
     private static final class Findings<K, V> {
-        private final Set<Held<K, V>> toTell = new HashSet<>();
-        private final Set<Held<K, V>> lackingThere = new HashSet<>();
+        private final Set<StoredEntry<K, V>> toSend = new HashSet<>();
+        private final Set<StoredEntry<K, V>> lackingThere = new HashSet<>();
         private final Set<Long> lackingHere = new HashSet<>();
         private final Set<Long> differing = new HashSet<>();
 
-        private void compare(Frame.Listing listing, DigestTree<Held<K, V>> digest) {
+        private void compare(Frame.Listing listing, DigestTree<StoredEntry<K, V>> digest) {
             Map<Long, Long> theirs = HashMap.newHashMap(listing.places().length);
             for (int i = 0; i < listing.places().length; i++) {
                 theirs.put(listing.places()[i], listing.hashes()[i]);
             }
-            Map<Long, Held<K, V>> ours = new TreeMap<>();
-            digest.forEach(listing.node(), held -> ours.put(held.place(), held));
-            ours.forEach((place, held) -> {
+            Map<Long, StoredEntry<K, V>> ours = new TreeMap<>();
+            digest.forEach(listing.node(), stored -> ours.put(stored.place(), stored));
+            ours.forEach((place, stored) -> {
                 Long hash = theirs.get(place);
                 if (hash == null) {
-                    lackingThere.add(held);
-                    toTell.add(held);
-                } else if (hash != held.hash()) {
+                    lackingThere.add(stored);
+                    toSend.add(stored);
+                } else if (hash != stored.hash()) {
                     differing.add(place);
-                    toTell.add(held);
+                    toSend.add(stored);
                 }
             });
             for (Long place : theirs.keySet()) {

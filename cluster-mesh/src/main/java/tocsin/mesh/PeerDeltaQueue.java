@@ -10,16 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// What one peer still has to be told of a map: keys, so that a key that changes often is sent
-/// once, as it is then. One delta is under way at a time; unacknowledged, it is sent again under
-/// its number, less and less often. At the limit of keys the oldest is dropped, which the next
-/// comparison of digests makes good.
-final class Feed<K> {
-    /// Keys that wait for a peer.
+/// The changes of a map that one peer has not acknowledged. It queues keys, so a frequently changed
+/// key is sent once. One delta is in flight at a time, and is retried with backoff. At the limit
+/// the oldest key is dropped, and anti-entropy repairs it.
+final class PeerDeltaQueue<K> {
+    /// The maximum number of queued keys.
     static final int LIMIT = 200_000;
 
-    /// What a peer knows is waited for at most so long.
-    static final Duration HEAR_OUT_WITHIN = ClusterTiming.DEFAULT.syncTimeout();
+    /// The longest wait for a peer's state.
+    static final Duration SYNC_TIMEOUT = ClusterTiming.DEFAULT.syncTimeout();
 
     private static final int LARGEST_DELTA = 512 << 10;
     private static final int MOST_ENTRIES = 2_000;
@@ -29,24 +28,24 @@ final class Feed<K> {
 
     private final Map<K, List<Confirmation.Asked>> dirty = new LinkedHashMap<>();
     private final ArrayDeque<K> repairs = new ArrayDeque<>();
-    private Map<K, List<Confirmation.Asked>> underWay = Map.of();
+    private Map<K, List<Confirmation.Asked>> inFlight = Map.of();
     private List<byte[]> delta = List.of();
     private long number;
     private long sentAtNanos;
     private long behindSinceNanos;
-    private int patience = 1;
+    private int backoff = 1;
     private boolean inStep;
     private long compareAtTick;
     private int comparePause = 1;
     private long metAtNanos;
-    private boolean heardOut;
+    private boolean stateReceived;
 
-    /// @param number of the last delta, above all of former lives of this member
-    Feed(long number) {
+    /// Numbers deltas from `number` on, which must exceed those of earlier processes.
+    PeerDeltaQueue(long number) {
         this.number = number;
     }
 
-    /// Adds a key. Whether another was dropped for it.
+    /// Queues a key, and returns whether another was dropped to make space.
     boolean add(K key, long nowNanos) {
         waitingFor(key, nowNanos);
         if (dirty.size() <= LIMIT) {
@@ -64,8 +63,7 @@ final class Feed<K> {
         return add(key, nowNanos);
     }
 
-    /// Adds what a comparison found the peer to lack. It gives way to what is written meanwhile,
-    /// and is as much as the map holds when the peer has nothing.
+    /// Queues keys that anti-entropy found missing. They have no limit, and yield to new writes.
     void repair(List<K> keys, long nowNanos) {
         if (isIdle()) {
             behindSinceNanos = nowNanos;
@@ -81,12 +79,12 @@ final class Feed<K> {
     }
 
     boolean isIdle() {
-        return dirty.isEmpty() && underWay.isEmpty() && repairs.isEmpty();
+        return dirty.isEmpty() && inFlight.isEmpty() && repairs.isEmpty();
     }
 
     /// Keys that the peer has not acknowledged.
     int waiting() {
-        return dirty.size() + underWay.size() + repairs.size();
+        return dirty.size() + inFlight.size() + repairs.size();
     }
 
     /// How long the peer has been behind; 0 when it is not.
@@ -94,42 +92,40 @@ final class Feed<K> {
         return isIdle() ? 0 : nowNanos - behindSinceNanos;
     }
 
-    /// Whether both were once seen to hold the same.
+    /// Whether the two copies have been seen to be equal.
     boolean isInStep() {
         return inStep;
     }
 
     void inStep() {
         inStep = true;
-        heardOut = true;
+        stateReceived = true;
         comparePause = 1;
     }
 
-    /// The peer has come into sight, and knows what this member may not know.
+    /// The peer has joined, and may have entries that this member lacks.
     void met(long nowNanos) {
         metAtNanos = nowNanos;
-        heardOut = false;
+        stateReceived = false;
     }
 
-    /// There is nothing that this member could learn from the peer.
-    void heardOut() {
-        heardOut = true;
+    /// This member has all entries of the peer.
+    void stateReceived() {
+        stateReceived = true;
     }
 
-    /// Whether what the peer held when it came into sight is here; after a while it counts as such,
-    /// for nobody may wait for ever.
-    boolean isHeardOut(long nowNanos) {
-        return heardOut || nowNanos - metAtNanos >= HEAR_OUT_WITHIN.toNanos();
+    /// Whether the state that the peer joined with has arrived, or the wait has timed out.
+    boolean isStateReceived(long nowNanos) {
+        return stateReceived || nowNanos - metAtNanos >= SYNC_TIMEOUT.toNanos();
     }
 
-    /// Something came from the peer that was not known: a difference grows smaller, and it is worth
-    /// while to look for the rest of it soon.
+    /// A new entry arrived, so the next comparison should follow soon.
     void learned() {
         comparePause = 1;
     }
 
-    /// Whether it is time to compare digests: every `every` ticks with a peer that was in step, and
-    /// at once, but less and less often, with one that was not.
+    /// Whether to compare digests now: every `every` ticks if the peer was in sync, otherwise
+    /// immediately and then with backoff.
     boolean isCompareDue(long tick, int every) {
         if (!isIdle() || tick < compareAtTick) {
             return false;
@@ -139,11 +135,11 @@ final class Feed<K> {
         return true;
     }
 
-    /// The next delta; empty when one is under way or there is nothing to tell.
+    /// Returns the next delta; empty if one is in flight or nothing is queued.
     ///
-    /// @param encode gives the entry of a key, or nothing when it was forgotten meanwhile
+    /// @param encode encodes a key's entry; empty if it has expired
     List<byte[]> next(long nowNanos, Function<K, byte[]> encode) {
-        if (!underWay.isEmpty() || isIdle()) {
+        if (!inFlight.isEmpty() || isIdle()) {
             return List.of();
         }
         Map<K, List<Confirmation.Asked>> taken = new LinkedHashMap<>();
@@ -162,7 +158,7 @@ final class Feed<K> {
                 }
             }
         }
-        underWay = taken;
+        inFlight = taken;
         delta = entries;
         number++;
         sentAtNanos = nowNanos;
@@ -176,46 +172,44 @@ final class Feed<K> {
         return number;
     }
 
-    /// The peer has a delta; not `whole` when it could not read all of it, and then nobody may
-    /// count on it.
+    /// Handles an acknowledgement. Unless it is `whole`, the writes do not count as replicated.
     void acknowledged(long acknowledged, boolean whole, boolean reportsConflicts, long nowNanos) {
         if (acknowledged == number) {
-            underWay.values()
+            inFlight.values()
                     .forEach(all ->
                             all.forEach(asked -> asked.acknowledged(whole, reportsConflicts)));
-            underWay = Map.of();
+            inFlight = Map.of();
             delta = List.of();
-            patience = 1;
+            backoff = 1;
             behindSinceNanos = nowNanos;
         }
     }
 
-    /// The delta once more when it was not acknowledged for too long; else nothing. What changed
-    /// since then waits for the next.
+    /// Returns the delta in flight if its retry is due. Later changes wait for the next delta.
     List<byte[]> again(long nowNanos, long afterNanos) {
-        if (underWay.isEmpty() || nowNanos - sentAtNanos < patience * afterNanos) {
+        if (inFlight.isEmpty() || nowNanos - sentAtNanos < backoff * afterNanos) {
             return List.of();
         }
-        patience = Math.min(2 * patience, LONGEST_PATIENCE);
+        backoff = Math.min(2 * backoff, LONGEST_PATIENCE);
         sentAtNanos = nowNanos;
         return delta;
     }
 
-    /// Whether a delta was sent so often in vain that the way to the peer may be at fault.
+    /// Whether so many retries have failed that the connection may be broken.
     boolean isStuck() {
-        return patience >= STUCK_AT;
+        return backoff >= STUCK_AT;
     }
 
-    /// The peer is gone: nobody waits for it any more. What it was not told is kept.
+    /// Stops writers from waiting for a lost peer, and keeps its queue.
     void pause() {
-        underWay.values().forEach(all -> all.forEach(Confirmation.Asked::lost));
+        inFlight.values().forEach(all -> all.forEach(Confirmation.Asked::lost));
         dirty.values().forEach(all -> all.forEach(Confirmation.Asked::lost));
-        underWay.keySet().forEach(key -> dirty.put(key, new ArrayList<>(1)));
+        inFlight.keySet().forEach(key -> dirty.put(key, new ArrayList<>(1)));
         dirty.replaceAll((_, _) -> new ArrayList<>(1));
         repairs.clear();
-        underWay = Map.of();
+        inFlight = Map.of();
         delta = List.of();
-        patience = 1;
+        backoff = 1;
         inStep = false;
         comparePause = 1;
         compareAtTick = 0;

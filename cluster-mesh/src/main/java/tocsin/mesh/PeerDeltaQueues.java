@@ -1,0 +1,297 @@
+package tocsin.mesh;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.loop.EventLoop;
+import tocsin.replica.MapSchema;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/// The delta queues of a map, one for each live peer. Those of lost peers are kept for a while, so
+/// a peer that returns soon gets exactly what it missed.
+final class PeerDeltaQueues<K> {
+    private static final int KEPT = 16;
+    private static final int MAX_RETAINED_KEYS = 10_000;
+    private static final int IN_STEP_IN_LARGE = 3;
+    private static final int NUMBERS_A_MILLISECOND = 1_000;
+    private static final int RARER = 4;
+
+    private final String map;
+
+    /// Whether a missing acknowledgement is a fault. Older members may not have this map.
+    private final boolean known;
+
+    private final boolean contended;
+
+    private final EventLoop loop;
+    private final Links links;
+    private final MeshTiming timing;
+    private final MeshMetrics metrics;
+    private final Map<String, PeerDeltaQueue<K>> live = new TreeMap<>();
+    private final Map<String, PeerDeltaQueue<K>> gone = new LinkedHashMap<>();
+
+    /// The peers with queued changes, which are few in a large cluster.
+    private final Set<String> busy = new TreeSet<>();
+
+    /// Members that sent data before membership reported them, and when they first did.
+    private final Map<String, Long> unannounced = new LinkedHashMap<>();
+
+    private Relay relay;
+    private long ticks;
+
+    PeerDeltaQueues(MapSchema<K, ?> schema, EventLoop loop, MapReplica.Shared with) {
+        this.map = schema.name();
+        this.known = schema.isAwaited();
+        this.contended = schema.isContended();
+        this.loop = loop;
+        this.links = with.links();
+        this.timing = with.timing();
+        this.metrics = with.metrics();
+        this.relay = new Relay(links.self(), List.of(links.self()));
+    }
+
+    @Nullable PeerDeltaQueue<K> of(String peer) {
+        return live.get(peer);
+    }
+
+    boolean isEmpty() {
+        return live.isEmpty();
+    }
+
+    /// Queues local writes.
+    void enqueue(List<K> keys, Confirmation confirmation) {
+        for (String peer : contended ? relay.members() : relay.next(links.self())) {
+            PeerDeltaQueue<K> queue = live.get(peer);
+            if (queue != null) {
+                busy.add(peer);
+                Confirmation.Asked asked = confirmation.asked(keys.size());
+                for (K key : keys) {
+                    if (queue.add(key, asked, loop.monotonicNanos())) {
+                        metrics.dropped.labelValues(map).inc();
+                    }
+                }
+            }
+        }
+        keys.forEach(this::enqueueForLostPeers);
+    }
+
+    /// Relays a peer's change.
+    void passOn(K key, String writer) {
+        relay.next(writer).forEach(peer -> enqueue(peer, key));
+        enqueueForLostPeers(key);
+    }
+
+    private void enqueueForLostPeers(K key) {
+        if (gone.isEmpty()) {
+            return;
+        }
+        gone.values().removeIf(queue -> queue.waiting() >= MAX_RETAINED_KEYS);
+        gone.values().forEach(queue -> queue.add(key, loop.monotonicNanos()));
+    }
+
+    private void enqueue(String peer, K key) {
+        PeerDeltaQueue<K> queue = live.get(peer);
+        if (queue != null) {
+            busy.add(peer);
+            if (queue.add(key, loop.monotonicNanos())) {
+                metrics.dropped.labelValues(map).inc();
+            }
+        }
+    }
+
+    /// Queues keys that anti-entropy found missing.
+    void repair(String peer, List<K> keys) {
+        PeerDeltaQueue<K> queue = live.get(peer);
+        if (queue != null) {
+            busy.add(peer);
+            queue.repair(keys, loop.monotonicNanos());
+        }
+    }
+
+    void pumpAll(Function<K, byte[]> encode) {
+        List.copyOf(busy).forEach(peer -> pump(peer, encode));
+    }
+
+    void pump(String peer, Function<K, byte[]> encode) {
+        PeerDeltaQueue<K> queue = live.get(peer);
+        if (queue != null) {
+            send(peer, queue, queue.next(loop.monotonicNanos(), encode));
+        }
+        if (queue == null || queue.isIdle()) {
+            busy.remove(peer);
+        }
+    }
+
+    private void send(String peer, PeerDeltaQueue<K> queue, List<byte[]> delta) {
+        if (!delta.isEmpty()) {
+            metrics.sent.labelValues(map).inc(delta.size());
+            links.send(peer, Frame.encode(new Frame.Delta(map, queue.number(), delta)));
+        }
+    }
+
+    void acknowledged(String peer, Frame.Ack ack, boolean reportsConflicts) {
+        PeerDeltaQueue<K> queue = live.get(peer);
+        if (queue != null) {
+            queue.acknowledged(ack.number(), ack.whole(), reportsConflicts, loop.monotonicNanos());
+        }
+    }
+
+    /// Retries unacknowledged deltas.
+    void sendAgain() {
+        for (String peer : busy) {
+            PeerDeltaQueue<K> queue = live.get(peer);
+            List<byte[]> delta =
+                    queue == null
+                            ? List.of()
+                            : queue.again(loop.monotonicNanos(), timing.repeatAfter().toNanos());
+            if (queue != null && !delta.isEmpty()) {
+                metrics.repeated.labelValues(map).inc();
+                if (known && queue.isStuck()) {
+                    links.renew(peer);
+                }
+                send(peer, queue, delta);
+            }
+        }
+    }
+
+    /// The peers to compare digests with in this tick. In each pair, the member with the lower name
+    /// usually starts. In a large cluster, a member takes one peer at a time.
+    List<String> dueForComparison() {
+        ticks++;
+        if (!relay.isSmall()) {
+            return live.isEmpty() || (ticks % timing.compareEvery() != 0 && areInStep())
+                    ? List.of()
+                    : List.of(rotating());
+        }
+        var due = new ArrayList<String>();
+        live.forEach((peer, queue) -> {
+            int rarely = links.self().compareTo(peer) < 0 ? 1 : RARER;
+            if (queue.isCompareDue(ticks, rarely * timing.compareEvery())) {
+                due.add(peer);
+            }
+        });
+        return due;
+    }
+
+    private String rotating() {
+        List<String> members = relay.members();
+        int self = members.indexOf(links.self());
+        int step = 1 + (int) (((ticks * 0x9E3779B97F4A7C15L) >>> 33) % (members.size() - 1));
+        return members.get((self + step) % members.size());
+    }
+
+    /// Updates the live peers, and returns the new ones to compare with.
+    List<String> peersChanged() {
+        Set<String> now = new HashSet<>();
+        links.peers().forEach(peer -> now.add(peer.name()));
+        for (String peer : List.copyOf(live.keySet())) {
+            PeerDeltaQueue<K> queue = now.contains(peer) ? null : live.remove(peer);
+            if (queue != null) {
+                queue.pause();
+                keep(peer, queue);
+            }
+        }
+        var members = new TreeSet<>(now);
+        members.add(links.self());
+        relay = new Relay(links.self(), List.copyOf(members));
+        var met = new ArrayList<String>();
+        for (String peer : new TreeSet<>(now)) {
+            if (!live.containsKey(peer)) {
+                PeerDeltaQueue<K> before = gone.remove(peer);
+                long number = loop.now().toEpochMilli() * NUMBERS_A_MILLISECOND;
+                PeerDeltaQueue<K> queue = before == null ? new PeerDeltaQueue<>(number) : before;
+                queue.met(loop.monotonicNanos());
+                live.put(peer, queue);
+                busy.add(peer);
+                unannounced.remove(peer);
+                met.add(peer);
+            }
+        }
+        return relay.isSmall() ? met : List.of();
+    }
+
+    /// After a process pause, any peer may have newer state. Returns the peers to compare with.
+    List<String> resyncAll() {
+        live.values().forEach(queue -> queue.met(loop.monotonicNanos()));
+        return relay.isSmall() ? List.copyOf(live.keySet()) : List.of();
+    }
+
+    private void keep(String peer, PeerDeltaQueue<K> queue) {
+        gone.put(peer, queue);
+        if (gone.size() > KEPT) {
+            gone.remove(gone.keySet().iterator().next());
+        }
+    }
+
+    /// Whether all peers were seen in sync; in a large cluster, several of them.
+    boolean areInStep() {
+        if (live.size() != links.peers().size()) {
+            return false;
+        }
+        long inStep = live.values().stream().filter(PeerDeltaQueue::isInStep).count();
+        return relay.isSmall() ? inStep == live.size() : inStep >= IN_STEP_IN_LARGE;
+    }
+
+    /// Notes a message from a peer. One that is not yet reported as live may have more state.
+    void heardFrom(String peer, boolean news) {
+        PeerDeltaQueue<K> queue = live.get(peer);
+        if (queue != null && news) {
+            queue.learned();
+        } else if (queue == null && unannounced.size() < KEPT) {
+            unannounced.putIfAbsent(peer, loop.monotonicNanos());
+        }
+    }
+
+    /// Whether the initial state of all peers has arrived or timed out; in a large cluster, that of
+    /// several.
+    boolean areStatesReceived() {
+        long now = loop.monotonicNanos();
+        long timeout = PeerDeltaQueue.SYNC_TIMEOUT.toNanos();
+        if (!unannounced.isEmpty()) {
+            unannounced.values().removeIf(since -> now - since >= timeout);
+        }
+        boolean synced = true;
+        for (PeerDeltaQueue<K> queue : live.values()) {
+            synced &= queue.isStateReceived(now);
+        }
+        return unannounced.isEmpty() && (synced || (!relay.isSmall() && areInStep()));
+    }
+
+    /// Whether all live peers have acknowledged all that was written.
+    boolean areHeard() {
+        return !known || busy.isEmpty();
+    }
+
+    /// The age of the oldest change that a live peer has not acknowledged.
+    double lagSeconds() {
+        long max = 0;
+        for (String peer : busy) {
+            PeerDeltaQueue<K> queue = live.get(peer);
+            if (known && queue != null) {
+                max = Math.max(max, queue.behindNanos(loop.monotonicNanos()));
+            }
+        }
+        return max / 1e9;
+    }
+
+    List<MeshView.Peer> view() {
+        var peers = new ArrayList<MeshView.Peer>();
+        live.forEach((peer, queue) ->
+                peers.add(
+                        new MeshView.Peer(
+                                peer,
+                                Duration.ofNanos(queue.behindNanos(loop.monotonicNanos())),
+                                queue.waiting(),
+                                queue.isInStep())));
+        return peers;
+    }
+}
