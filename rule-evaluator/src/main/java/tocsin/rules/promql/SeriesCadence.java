@@ -16,6 +16,9 @@ final class SeriesCadence {
 
     private static final long ESTIMATE_LIFETIME_MILLIS = Duration.ofMinutes(10).toMillis();
 
+    /// How much longer an estimate lasts while the series is on time.
+    private static final long PUNCTUAL_EXTENSION_MILLIS = Duration.ofMinutes(50).toMillis();
+
     /// A series counts as streaming once this many evaluations have found a new sample. Nothing
     /// waits for series that were imported once.
     private static final int STREAMING_AFTER = 3;
@@ -90,7 +93,9 @@ final class SeriesCadence {
     void update(Series series, long at, long tolerance, long grace, SampleBuffer buffer)
             throws SourceException {
         // The common case needs only the series' time range, and decodes no sample.
-        if (isStreaming() && at < estimateAfter && series.mayHold(at - interval, Long.MAX_VALUE)) {
+        if (isStreaming()
+                && at < estimateAfter + PUNCTUAL_EXTENSION_MILLIS
+                && series.mayHold(at - interval, Long.MAX_VALUE)) {
             state = State.ON_TIME;
             lastOnTime = at;
             return;
