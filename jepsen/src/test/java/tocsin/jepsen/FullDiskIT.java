@@ -80,7 +80,7 @@ final class FullDiskIT {
                 member.daemon()
                         .output()
                         .lines()
-                        .filter(line -> line.contains("The disk refuses writes"))
+                        .filter(line -> line.contains("Writing to disk failed"))
                         .map(line -> line.replaceAll(".*map=(\\S+).*", "$1"))
                         .toList();
         assertThat(said).isNotEmpty().doesNotHaveDuplicates();
