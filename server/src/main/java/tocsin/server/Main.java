@@ -24,7 +24,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 
-/// The program.
+/// The entry point.
 public final class Main {
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);
 
@@ -99,7 +99,7 @@ public final class Main {
         return 0;
     }
 
-    /// Reloads when asked, and, with an interval, when files were written.
+    /// Reloads on SIGHUP and, if an interval is set, when files change.
     private static void untilStopped(Signals signals, Assembly assembly, Duration interval)
             throws InterruptedException {
 

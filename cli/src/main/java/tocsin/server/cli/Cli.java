@@ -124,7 +124,7 @@ public final class Cli {
         CommandLine line =
                 commandLine(program, globals, defaults, rest.isEmpty() ? "" : rest.getFirst());
         try (globals) {
-            var given = DefaultCommands.complete(helped(rest), line).toArray(String[]::new);
+            var given = DefaultCommands.complete(withHelpFlag(rest), line).toArray(String[]::new);
             if (given.length == 0) {
                 line.usage(streams.err());
                 return 1;
@@ -135,8 +135,8 @@ public final class Cli {
         }
     }
 
-    /// `help silence` is another way to say `silence --help`.
-    private static List<String> helped(List<String> words) {
+    /// Treats `help silence` as `silence --help`.
+    private static List<String> withHelpFlag(List<String> words) {
         if (words.isEmpty() || !words.getFirst().equals("help")) {
             return words;
         }

@@ -20,8 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Flags that stand in files, so that they need not be typed: amtool's, and Tocsin's own before
-/// them. The first file that has a flag decides; the command line stands above all.
+/// Default flag values from Tocsin's and amtool's configuration files. The first file that sets a
+/// flag wins, and the command line overrides all.
 final class ConfigDefaults implements IDefaultValueProvider {
     private final Map<String, String> flags;
 
@@ -29,9 +29,9 @@ final class ConfigDefaults implements IDefaultValueProvider {
         this.flags = Map.copyOf(flags);
     }
 
-    /// The files of this user and this machine.
+    /// Reads the user's and the system's files.
     static ConfigDefaults find() {
-        // Java's own `user.home` is that of the user, whatever the environment says.
+        // Java's `user.home` ignores $HOME.
         String home = System.getenv("HOME");
         Path own = Path.of(home == null ? System.getProperty("user.home", "") : home);
         return of(
@@ -44,7 +44,7 @@ final class ConfigDefaults implements IDefaultValueProvider {
                         Path.of("/etc/prometheus/amtool.yml")));
     }
 
-    /// These files, those that are there.
+    /// Reads those of the files that exist.
     static ConfigDefaults of(List<Path> files) {
         var flags = new HashMap<String, String>();
         for (Path file : files) {

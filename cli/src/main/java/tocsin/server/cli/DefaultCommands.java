@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Puts in the word that was left out: `alert foo` means `alert query foo`.
+/// Inserts the default subcommand: `alert foo` means `alert query foo`.
 final class DefaultCommands {
     private static final Map<String, String> DEFAULTS =
             Map.of(

@@ -8,7 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// What a verb did that ran in this process; without a file of defaults where none is given.
+/// The result of running a subcommand in this process, without the user's default flags.
 public record CliRun(int status, String out, String err) {
     public static CliRun of(String... arguments) {
         return of(ConfigDefaults.of(List.of()), "", arguments);

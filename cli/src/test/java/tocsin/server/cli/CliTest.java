@@ -57,7 +57,6 @@ class CliTest {
     private HttpServer server;
     private Path config;
 
-    /// What a verb left behind.
     @BeforeEach
     void start() throws Exception {
         var parser = new MatcherParser(MatcherParser.Mode.FALLBACK, "api");
@@ -123,7 +122,7 @@ class CliTest {
     }
 
     @Test
-    void aLabelThatIsNoEqualityIsRefused() {
+    void aLabelWithAnotherOperatorIsRejected() {
         assertThat(ask("alert", "add", "a=~b"))
                 .isEqualTo(
                         new CliRun(
@@ -147,7 +146,7 @@ class CliTest {
     }
 
     @Test
-    void whatASilenceLacksIsSaid() {
+    void missingSilenceFieldsAreReported() {
         assertThat(ask("silence", "add", "-c", "x").err()).contains("no matchers specified");
         assertThat(ask("silence", "add", "a=b").err()).contains("comment required by config");
         assertThat(ask("silence", "add", "a=b", "-c", "x", "-d", "0s").err())
@@ -158,7 +157,7 @@ class CliTest {
     }
 
     @Test
-    void whatWasPrintedAsJsonCanBeImported() {
+    void exportedSilencesCanBeImported() {
         ask("silence", "add", "a=b", "-c", "why", "-a", "ada");
         String json = ask("silence", "-o", "json").out();
         alerting.silences.clear();
@@ -201,7 +200,7 @@ class CliTest {
     }
 
     @Test
-    void theWayOfLabelsIsDrawnWithoutWhereItMightGoOn() {
+    void onlyMatchingRoutesAreDrawn() {
         String tree =
                 CliRun.of(
                                 "config",
@@ -264,7 +263,7 @@ class CliTest {
     }
 
     @Test
-    void flagsMayStandInAFileAndTheCommandLineIsAboveIt() throws Exception {
+    void theCommandLineOverridesTheDefaultsFile() throws Exception {
         Path file =
                 Files.writeString(
                         folder.resolve("cli.yml"),
@@ -313,16 +312,17 @@ class CliTest {
     }
 
     @Test
-    void everyVerbTellsOfItself() {
-        List<String> verbs =
+    void everySubcommandHasHelp() {
+        List<String> subcommands =
                 Cli.list().lines().map(line -> line.strip().split(" {2,}", 2)[0]).toList();
-        assertThat(verbs).contains("silence add", "check-config", "check rules", "outbox retry");
-        for (String verb : verbs) {
+        assertThat(subcommands)
+                .contains("silence add", "check-config", "check rules", "outbox retry");
+        for (String subcommand : subcommands) {
             for (String flag : List.of("--help", "-h")) {
-                CliRun ran = CliRun.of((verb + " " + flag).split(" "));
-                assertThat(ran.err()).as("complaints of %s %s", verb, flag).isEmpty();
-                assertThat(ran.out()).startsWith("Usage: tocsin " + verb + " ");
-                assertThat(ran.status()).as("status of %s %s", verb, flag).isZero();
+                CliRun ran = CliRun.of((subcommand + " " + flag).split(" "));
+                assertThat(ran.err()).as("complaints of %s %s", subcommand, flag).isEmpty();
+                assertThat(ran.out()).startsWith("Usage: tocsin " + subcommand + " ");
+                assertThat(ran.status()).as("status of %s %s", subcommand, flag).isZero();
             }
         }
         assertThat(CliRun.of("amtool", "silence", "add", "-h").out())

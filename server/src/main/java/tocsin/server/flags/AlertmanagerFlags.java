@@ -4,18 +4,18 @@ import picocli.CommandLine.Option;
 
 import tocsin.alertmanagers.Alertmanagers;
 
-/// Prometheus's flags about alerts of rules on their way to Alertmanagers elsewhere.
+/// Prometheus's flags for sending rule alerts to external Alertmanagers.
 final class AlertmanagerFlags {
     @Option(
             names = "--alertmanager.notification-queue-capacity",
             paramLabel = "N",
-            description = "Alerts of rules that may wait for each Alertmanager elsewhere.")
+            description = "Alerts that can be queued for each external Alertmanager.")
     int capacity = Alertmanagers.Limits.DEFAULT.queueCapacity();
 
     @Option(
             names = "--alertmanager.notification-batch-size",
             paramLabel = "N",
-            description = "Alerts in one request to an Alertmanager elsewhere.")
+            description = "Maximum alerts in one request to an external Alertmanager.")
     int batch = Alertmanagers.Limits.DEFAULT.batchSize();
 
     @Option(
@@ -23,7 +23,7 @@ final class AlertmanagerFlags {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "Send what waits for Alertmanagers elsewhere before the process ends.")
+            description = "Send queued alerts to external Alertmanagers before shutting down.")
     boolean drain = true;
 
     Alertmanagers.Limits limits() {

@@ -7,45 +7,56 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Flags of the mesh.
+/// Cluster flags.
 final class ClusterFlags {
     @Option(
             names = "--cluster.listen-address",
             paramLabel = "ADDRESS",
-            description = "Address of the mesh; empty to disable clustering.")
+            description = "Listen address for peers; empty to disable clustering.")
     String listen = "0.0.0.0:9094";
 
     @Option(
             names = "--cluster.advertise-address",
             paramLabel = "ADDRESS",
-            description = "Address that others shall use.")
+            description =
+                    "Address that peers connect to (default: the listen address, or a"
+                            + " private IP).")
     String advertise = "";
 
     @Option(
             names = "--cluster.peer",
             paramLabel = "ADDRESS",
-            description = "A member to begin with. May be repeated.")
+            description = "Initial peer, as host:port. May be repeated.")
     List<String> peers = new ArrayList<>();
 
-    @Option(names = "--cluster.peer-name", description = "This member's name.")
+    @Option(
+            names = "--cluster.peer-name",
+            description =
+                    "Name of this member (default: generated and kept in the data directory).")
     String name = "";
 
-    @Option(names = "--cluster.label", description = "Members of other labels are ignored.")
+    @Option(
+            names = "--cluster.label",
+            description = "Cluster label. Peers with a different label are rejected.")
     String label = "";
 
-    @Option(names = "--cluster.tls-config", paramLabel = "FILE", description = "TLS of the mesh.")
+    @Option(
+            names = "--cluster.tls-config",
+            paramLabel = "FILE",
+            description = "TLS configuration for connections between members.")
     String tlsConfig = "";
 
     @Option(
             names = "--cluster.secret-file",
             paramLabel = "FILE",
-            description = "A secret that members share instead of certificates.")
+            description =
+                    "File with a shared secret that authenticates members without certificates.")
     String secretFile = "";
 
     @Option(
             names = "--cluster.allow-clear-text",
             negatable = true,
-            description = "Members talk in clear text.")
+            description = "Do not encrypt connections between members.")
     boolean allowClearText;
 
     @Option(
@@ -54,34 +65,50 @@ final class ClusterFlags {
             description = "Advertise a public address when there is no private one.")
     boolean allowPublic;
 
-    @Option(names = "--cluster.peer-timeout", description = "Time given to the member ahead.")
+    @Option(
+            names = "--cluster.peer-timeout",
+            description = "Wait per preceding peer before sending a notification.")
     Duration peerTimeout = Duration.ofSeconds(15);
 
-    @Option(names = "--cluster.peers-resolve-timeout", description = "Time to resolve peers.")
+    @Option(
+            names = "--cluster.peers-resolve-timeout",
+            description = "Time after which an unresolvable peer name is logged.")
     Duration resolveTimeout = Duration.ofSeconds(15);
 
-    @Option(names = "--cluster.gossip-interval", description = "Interval between messages.")
+    @Option(
+            names = "--cluster.gossip-interval",
+            description = "Interval between membership gossip messages.")
     Duration gossipInterval = Duration.ofMillis(200);
 
-    @Option(names = "--cluster.pushpull-interval", description = "Interval of full comparison.")
+    @Option(
+            names = "--cluster.pushpull-interval",
+            description = "Interval between full membership exchanges.")
     Duration pushPullInterval = Duration.ofMinutes(1);
 
-    @Option(names = "--cluster.tcp-timeout", description = "Timeout of connections.")
+    @Option(names = "--cluster.tcp-timeout", description = "Timeout for connecting to a peer.")
     Duration tcpTimeout = Duration.ofSeconds(10);
 
-    @Option(names = "--cluster.probe-timeout", description = "Time to wait for a probe's answer.")
+    @Option(
+            names = "--cluster.probe-timeout",
+            description = "Timeout of a failure detection probe.")
     Duration probeTimeout = Duration.ofMillis(500);
 
     @Option(names = "--cluster.probe-interval", description = "Interval between probes.")
     Duration probeInterval = Duration.ofMillis(500);
 
-    @Option(names = "--cluster.settle-timeout", description = "Longest wait for the mesh.")
+    @Option(
+            names = "--cluster.settle-timeout",
+            description = "Maximum wait for peers' state at start-up.")
     Duration settleTimeout = Duration.ofMinutes(1);
 
-    @Option(names = "--cluster.reconnect-interval", description = "Interval of reconnecting.")
+    @Option(
+            names = "--cluster.reconnect-interval",
+            description = "Interval between attempts to reconnect to lost peers.")
     Duration reconnectInterval = Duration.ofSeconds(1);
 
-    @Option(names = "--cluster.reconnect-timeout", description = "When to give a member up.")
+    @Option(
+            names = "--cluster.reconnect-timeout",
+            description = "How long to keep trying to reconnect to a lost peer.")
     Duration reconnectTimeout = Duration.ofHours(6);
 
     Options.Cluster options() {

@@ -19,8 +19,7 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Reads the server's flags as kingpin does, error texts included: scripts that watch for them know
-/// those.
+/// Parses the server's flags with kingpin's syntax and error messages, which scripts may rely on.
 public final class CommandLineReader {
     private CommandLineReader() {}
 
@@ -29,13 +28,13 @@ public final class CommandLineReader {
         /// Start the server.
         record Serve(Options options) implements Request {}
 
-        /// Print how the server is used, and end with success.
+        /// Print the help and exit with status 0.
         record Help(String text) implements Request {}
 
-        /// Print this and end with success.
+        /// Print the text and exit with status 0.
         record Print(String text) implements Request {}
 
-        /// Say this on standard error and end with status 1.
+        /// Print the text to standard error and exit with status 1.
         record Refuse(String text) implements Request {}
     }
 
@@ -64,7 +63,7 @@ public final class CommandLineReader {
 
     private static final Pattern SIZE = Pattern.compile("(\\d{1,6})([KMGT])i?B");
 
-    /// As upstream's flags are negated, which have dots in their names.
+    /// Allows `--no-` before flag names that contain dots.
     private static final RegexTransformer NEGATION =
             new RegexTransformer.Builder()
                     .addPattern("^--no-(\\w[-.\\w]*)$", "--$1", "--[no-]$1")

@@ -5,8 +5,8 @@ import tocsin.labels.MatcherParser;
 import java.util.Arrays;
 import java.util.Set;
 
-/// The experimental features that upstream's flag names. Those that mean something else here, or
-/// nothing, are accepted all the same, so that a deployment's flags need no change.
+/// The values of `--enable-feature`. Upstream features without a meaning here are accepted too, so
+/// that existing command lines work.
 final class Features {
     private static final String CLASSIC = "classic-mode";
     private static final String STRICT = "utf8-strict-mode";
@@ -31,9 +31,9 @@ final class Features {
 
     private Features() {}
 
-    /// The names of a list.
+    /// Parses a comma-separated list.
     ///
-    /// @throws IllegalArgumentException in upstream's words when a name is not known
+    /// @throws IllegalArgumentException if a name is unknown
     static Set<String> read(String list) {
         if (list.isEmpty()) {
             return Set.of();
@@ -47,9 +47,9 @@ final class Features {
         return Set.copyOf(Arrays.asList(list.split(",", -1)));
     }
 
-    /// How matchers are read, and which names labels may have.
+    /// Returns the matcher syntax.
     ///
-    /// @throws IllegalArgumentException in upstream's words when both modes are named
+    /// @throws IllegalArgumentException if both modes are enabled
     static MatcherParser.Mode matchers(Set<String> names) {
         if (names.contains(CLASSIC)) {
             if (names.contains(STRICT)) {

@@ -3,9 +3,9 @@ package tocsin.server.flags;
 /// An address as flags have it: `127.0.0.1:9093`, `[::1]:9093`, `:9093` for every interface. Port 0
 /// lets the system choose.
 public record HostPort(String host, int port) {
-    /// Reads an address.
+    /// Parses an address.
     ///
-    /// @throws IllegalArgumentException when there is no port, or none that can be
+    /// @throws IllegalArgumentException if the port is missing or invalid
     public static HostPort parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 0) {
@@ -27,7 +27,7 @@ public record HostPort(String host, int port) {
                 return port;
             }
         } catch (NumberFormatException _) {
-            // told below, with the address
+            // reported below, with the address
         }
         throw new IllegalArgumentException("address " + address + ": invalid port: " + text);
     }

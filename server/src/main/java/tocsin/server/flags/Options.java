@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/// What the flags said, valid.
+/// The validated flags.
 ///
-/// @param configFile the routing configuration: `alertmanager.yml`
-/// @param tocsinConfig what is Tocsin's own, if a file was named
-/// @param reloadInterval how often to look whether those files were written; zero for never
-/// @param rules globs of rule files; those of the configuration files come on top
-/// @param alertmanagers how much may wait for Alertmanagers elsewhere
-/// @param matchers how matchers are read, and which names labels may have
-/// @param flags all of them by name without dashes, with their values as text
+/// @param configFile `alertmanager.yml`
+/// @param tocsinConfig `tocsin.yml`, if given
+/// @param reloadInterval how often to check the files for changes; zero for never
+/// @param rules rule file globs, in addition to those in `tocsin.yml`
+/// @param alertmanagers the queue limits for external Alertmanagers
+/// @param matchers the syntax of matchers and label names
+/// @param flags all values as text, by flag name without dashes
 public record Options(
         Path configFile,
         Optional<Path> tocsinConfig,
@@ -39,23 +39,23 @@ public record Options(
         MatcherParser.Mode matchers,
         SequencedMap<String, String> flags) {
 
-    /// What the flags say of alerting rules, before `tocsin.yml`.
+    /// Rule flags, which override `tocsin.yml`.
     public record Alerting(
             Optional<Duration> outageTolerance,
             Optional<Duration> gracePeriod,
             Optional<Duration> resendDelay) {}
 
-    /// What is kept, where and how long.
+    /// Storage settings.
     ///
-    /// @param retention of silences after their end and of the notification log
+    /// @param retention applies to expired silences and the notification log
     public record Storage(
             Path path, Duration retention, Duration maintenanceInterval, Samples samples) {}
 
-    /// The local store of samples.
+    /// Settings of the embedded store.
     ///
-    /// @param bytes of all blocks together; 0 for any number
-    /// @param lateWindow how far behind the newest sample of all one may come late
-    /// @param exemplars kept in memory
+    /// @param bytes the retention size; 0 for no limit
+    /// @param lateWindow the out-of-order window
+    /// @param exemplars the number kept in memory
     public record Samples(Duration retention, long bytes, Duration lateWindow, int exemplars) {}
 
     /// Sample replication and HA deduplication.
@@ -63,14 +63,14 @@ public record Options(
     /// @param catchUpRate in bytes per second; 0 for no limit
     public record Replication(boolean enabled, long catchUpRate, HaSettings pairs) {}
 
-    /// The HTTP server.
+    /// HTTP server settings.
     ///
-    /// @param routePrefix as written; without one, the path of `externalUrl`
-    /// @param getConcurrency the GET requests served at once; 0 for the number of processors, but
+    /// @param routePrefix defaults to the path of `externalUrl`
+    /// @param getConcurrency the limit on concurrent GET requests; 0 for the number of processors,
     ///   at least 8
-    /// @param timeout of a request; zero for none
-    /// @param adminApi whether samples may be deleted, and snapshots taken
-    /// @param otlpReceiver whether metrics of OpenTelemetry are taken
+    /// @param timeout the request timeout; zero for none
+    /// @param adminApi whether the TSDB admin API is enabled
+    /// @param otlpReceiver whether OTLP ingestion is enabled
     public record Web(
             List<HostPort> listen,
             Optional<String> externalUrl,
@@ -81,10 +81,10 @@ public record Options(
             boolean adminApi,
             boolean otlpReceiver) {}
 
-    /// The mesh.
+    /// Cluster settings.
     ///
-    /// @param listen empty when clustering is off
-    /// @param name empty for a name made at the first start and kept in the storage folder
+    /// @param listen empty if clustering is off
+    /// @param name empty for a generated name
     public record Cluster(
             Optional<HostPort> listen,
             Optional<HostPort> advertise,
@@ -94,17 +94,17 @@ public record Options(
             MeshSecurity security,
             Timing timing) {}
 
-    /// How members know each other, and where they may be found; at most one of the two files.
+    /// Cluster security. At most one of the two files is set.
     ///
-    /// @param clearText whether clear text beyond this machine was asked for
-    /// @param publicAddress whether a public address may be advertised where there is no private
+    /// @param clearText whether encryption is turned off
+    /// @param publicAddress whether a public address may be advertised
     public record MeshSecurity(
             Optional<Path> tlsConfig,
             Optional<Path> secretFile,
             boolean clearText,
             boolean publicAddress) {}
 
-    /// The mesh's time.
+    /// Cluster intervals and timeouts.
     public record Timing(
             Duration peerTimeout,
             Duration resolveTimeout,
@@ -117,14 +117,10 @@ public record Options(
             Duration reconnectInterval,
             Duration reconnectTimeout) {}
 
-    /// Bounds of one posted alert; 0 is none.
-    ///
-    /// @param maxNameBytes of the name of a label or annotation
-    /// @param maxValueBytes of its value
-    /// @param maxBytes of all of the alert
+    /// Size limits for one posted alert; 0 means no limit.
     public record AlertSize(int maxLabels, int maxNameBytes, int maxValueBytes, int maxBytes) {}
 
-    /// Bounds and beats of alerts and silences; a bound of 0 is none.
+    /// Limits and intervals for alerts and silences; a limit of 0 means none.
     public record Alerts(
             Duration gcInterval,
             int limit,
@@ -137,9 +133,9 @@ public record Options(
             int maxSilenceBytes,
             boolean logSilences) {}
 
-    /// Bounds of queries.
+    /// Query settings.
     ///
-    /// @param features that `--enable-feature` names, those of the language among them
+    /// @param features all values of `--enable-feature`
     public record Query(
             Duration lookback,
             Duration timeout,
@@ -154,6 +150,6 @@ public record Options(
         }
     }
 
-    /// What is logged, and how.
+    /// Logging settings.
     public record Log(LogLevel level, LogFormat format) {}
 }

@@ -19,7 +19,7 @@ import java.util.SequencedMap;
 @Command(
         name = "tocsin",
         description = "A gossip-clustered, highly available alert manager and PromQL rule engine.",
-        customSynopsis = {"tocsin [<flags>]", "       tocsin VERB [<flags>] [<arguments>]"},
+        customSynopsis = {"tocsin [<flags>]", "       tocsin COMMAND [<flags>] [<arguments>]"},
         sortOptions = false)
 public class ServerFlags {
     @Option(
@@ -31,7 +31,8 @@ public class ServerFlags {
     @Option(
             names = "--tocsin.config",
             paramLabel = "FILE",
-            description = "What is Tocsin's own: storage, evaluation, rule files.")
+            description =
+                    "Tocsin's own configuration file: storages, rule evaluation and delivery.")
     String tocsinConfig = "";
 
     @Option(
@@ -42,14 +43,19 @@ public class ServerFlags {
 
     @Option(
             names = "--config.auto-reload-interval",
-            description =
-                    "How often to look whether files of configuration were written; 0s for never.")
+            description = "How often to check configuration files for changes; 0s for never.")
     Duration reloadInterval = Duration.ZERO;
 
-    @Option(names = "--log.level", paramLabel = "LEVEL", description = "debug, info, warn, error.")
+    @Option(
+            names = "--log.level",
+            paramLabel = "LEVEL",
+            description = "Minimum log level: debug, info, warn or error.")
     String logLevel = "info";
 
-    @Option(names = "--log.format", paramLabel = "FORMAT", description = "logfmt, json.")
+    @Option(
+            names = "--log.format",
+            paramLabel = "FORMAT",
+            description = "Log format: logfmt or json.")
     String logFormat = "logfmt";
 
     @Option(
@@ -68,24 +74,30 @@ public class ServerFlags {
             description = "No effect: set -XX:MaxRAMPercentage in TOCSIN_JAVA_OPTS.")
     double memoryRatio = 0.9;
 
-    @Option(names = "--query.lookback-delta", description = "How old a sample may be.")
+    @Option(
+            names = "--query.lookback-delta",
+            description = "How far a selector looks back for the latest sample.")
     Duration lookback = Duration.ofMinutes(5);
 
-    @Option(names = "--query.timeout", description = "The longest a query may take.")
+    @Option(names = "--query.timeout", description = "Maximum duration of a query.")
     Duration queryTimeout = Duration.ofMinutes(2);
 
-    @Option(names = "--query.max-concurrency", description = "Queries run at once.")
+    @Option(
+            names = "--query.max-concurrency",
+            description = "Maximum number of concurrent queries.")
     int maxQueries = 20;
 
-    @Option(names = "--query.max-waiting", description = "Queries that may wait for others.")
+    @Option(names = "--query.max-waiting", description = "Maximum number of queued queries.")
     int maxWaiting = 1_000;
 
-    @Option(names = "--query.max-series", description = "Series a query may select.")
+    @Option(
+            names = "--query.max-series",
+            description = "Maximum number of series that a query may select.")
     long maxSeries = 2_000_000;
 
     @Option(
             names = "--query.max-samples",
-            description = "Samples a query may hold at once; a quarter of the heap is the most.")
+            description = "Maximum number of samples that a query may hold in memory.")
     long maxSamples = 50_000_000;
 
     @ArgGroup(validate = false, heading = "%nStorage and alerts%n")
@@ -103,7 +115,7 @@ public class ServerFlags {
     @ArgGroup(validate = false, heading = "%nCluster%n")
     ClusterFlags cluster = new ClusterFlags();
 
-    @ArgGroup(validate = false, heading = "%nAlertmanagers elsewhere%n")
+    @ArgGroup(validate = false, heading = "%nExternal Alertmanagers%n")
     AlertmanagerFlags alertmanagers = new AlertmanagerFlags();
 
     @Option(names = "--version", description = "Show the version.")
@@ -115,10 +127,10 @@ public class ServerFlags {
             description = "Show this help.")
     boolean help;
 
-    /// What the flags say.
+    /// Validates the flags.
     ///
-    /// @param texts the same as text, to be shown
-    /// @throws IllegalArgumentException when a flag's value cannot be
+    /// @param texts their values as text, for display
+    /// @throws IllegalArgumentException if a value is invalid
     Options options(SequencedMap<String, String> texts) {
         if (configFile.isEmpty()) {
             throw new IllegalArgumentException("tocsin: Options.ConfigFile is required");

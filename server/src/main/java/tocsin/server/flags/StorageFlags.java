@@ -5,14 +5,14 @@ import picocli.CommandLine.Option;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Flags about what is kept, and how much of it.
+/// Flags for storage, retention and alert limits.
 final class StorageFlags {
-    @Option(names = "--storage.path", paramLabel = "DIR", description = "Where state is kept.")
+    @Option(names = "--storage.path", paramLabel = "DIR", description = "Data directory.")
     String path = "data/";
 
     @Option(
             names = "--data.retention",
-            description = "How long to keep silences after their end, and the notification log.")
+            description = "How long to keep expired silences and the notification log.")
     Duration retention = Duration.ofDays(5);
 
     @Option(
@@ -29,14 +29,12 @@ final class StorageFlags {
     @Option(
             names = "--storage.samples.retention-size",
             paramLabel = "BYTES",
-            description =
-                    "How large all blocks of samples together may be, such as 10GB; 0 for any"
-                            + " size.")
+            description = "Maximum total size of sample blocks, such as 10GB; 0 for no limit.")
     long samplesBytes;
 
     @Option(
             names = "--storage.samples.out-of-order-window",
-            description = "How far behind the newest sample of all a sample may come late.")
+            description = "How far behind the newest sample an out-of-order sample may be.")
     Duration outOfOrderWindow = Duration.ZERO;
 
     @Option(
@@ -68,50 +66,47 @@ final class StorageFlags {
             names = "--alerts.limit",
             paramLabel = "N",
             description =
-                    "Maximum number of alerts that fire, and of ended ones beside them; new ones"
-                            + " beyond are left out, counted, and their sender told. So are new"
-                            + " ones while the heap is full, whatever the number. 0 for none.")
-    int mostAlerts = 1_000_000;
+                    "Maximum number of firing alerts, and of resolved ones. Further new"
+                            + " alerts are rejected. 0 for no limit.")
+    int maxAlerts = 1_000_000;
 
     @Option(
             names = "--alerts.max-labels",
             paramLabel = "N",
             description =
-                    "Maximum number of labels, and of annotations, of one posted alert; one with"
-                            + " more is refused. 0 for none.")
-    int mostLabels = 256;
+                    "Maximum number of labels, and of annotations, of a posted alert; 0 for"
+                            + " no limit.")
+    int maxLabels = 256;
 
     @Option(
             names = "--alerts.max-name-bytes",
             paramLabel = "BYTES",
             description =
-                    "Maximum size of the name of a label or an annotation of a posted alert; one"
-                            + " with a longer name is refused. 0 for none.")
-    int mostNameBytes = 1 << 10;
+                    "Maximum size of a label or annotation name of a posted alert; 0 for no"
+                            + " limit.")
+    int maxNameBytes = 1 << 10;
 
     @Option(
             names = "--alerts.max-value-bytes",
             paramLabel = "BYTES",
             description =
-                    "Maximum size of the value of a label or an annotation of a posted alert; one"
-                            + " with a longer value is refused. 0 for none.")
-    int mostValueBytes = 64 << 10;
+                    "Maximum size of a label or annotation value of a posted alert; 0 for"
+                            + " no limit.")
+    int maxValueBytes = 64 << 10;
 
     @Option(
             names = "--alerts.max-size-bytes",
             paramLabel = "BYTES",
-            description =
-                    "Maximum size of labels, annotations and generator URL of one posted alert; a"
-                            + " larger one is refused. 0 for none.")
-    int mostAlertBytes = 256 << 10;
+            description = "Maximum total size of a posted alert; 0 for no limit.")
+    int maxAlertBytes = 256 << 10;
 
     @Option(
             names = "--dispatch.group-limit",
             paramLabel = "N",
             description =
-                    "Maximum number of aggregation groups; alerts that would need another one are"
-                            + " not notified, and counted. 0 for none.")
-    int mostGroups;
+                    "Maximum number of aggregation groups. Alerts that need a further group"
+                            + " are counted but not sent. 0 for no limit.")
+    int maxGroups;
 
     @Option(
             names = "--dispatch.maintenance-interval",
@@ -144,14 +139,14 @@ final class StorageFlags {
         ServerFlags.positive("dispatch.maintenance-interval", dispatchMaintenance);
         return new Options.Alerts(
                 gcInterval,
-                Math.max(0, mostAlerts),
+                Math.max(0, maxAlerts),
                 Math.max(0, perAlertname),
-                Math.max(0, mostGroups),
+                Math.max(0, maxGroups),
                 new Options.AlertSize(
-                        Math.max(0, mostLabels),
-                        Math.max(0, mostNameBytes),
-                        Math.max(0, mostValueBytes),
-                        Math.max(0, mostAlertBytes)),
+                        Math.max(0, maxLabels),
+                        Math.max(0, maxNameBytes),
+                        Math.max(0, maxValueBytes),
+                        Math.max(0, maxAlertBytes)),
                 dispatchMaintenance,
                 startDelay,
                 Math.max(0, maxSilences),

@@ -15,8 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// How the server is used, as kingpin shows it: a flag stands with its default, and with the name
-/// of what it takes only where there is none.
+/// Formats the help like kingpin: each flag with its default, or else with a placeholder.
 final class Usage extends Help {
     private static final IParamLabelRenderer DEFAULTS =
             new IParamLabelRenderer() {
@@ -44,9 +43,9 @@ final class Usage extends Help {
         return DEFAULTS;
     }
 
-    /// The whole text.
+    /// Returns the help text.
     ///
-    /// @param line whose flags have their defaults still
+    /// @param line a command line that has not parsed arguments yet
     static String of(CommandLine line) {
         return line.setHelpFactory(Usage::new).getUsageMessage(Ansi.OFF);
     }

@@ -20,24 +20,28 @@ final class WebFlags {
             description = "Address to listen on; port 0 lets the system choose. May be repeated.")
     List<String> listen = new ArrayList<>();
 
-    @Option(names = "--web.config.file", paramLabel = "FILE", description = "TLS and users.")
+    @Option(
+            names = "--web.config.file",
+            paramLabel = "FILE",
+            description = "Configuration file for TLS and authentication.")
     String configFile = "";
 
     @Option(
             names = "--web.external-url",
             paramLabel = "URL",
-            description = "The URL under which people reach this.")
+            description = "External URL of Tocsin, used in links.")
     String externalUrl = "";
 
     @Option(
             names = "--web.route-prefix",
             paramLabel = "PATH",
-            description = "Prefix of all paths; the path of --web.external-url without one.")
+            description = "Prefix of all routes (default: the path of --web.external-url).")
     String routePrefix = "";
 
     @Option(
             names = "--web.get-concurrency",
-            description = "GET requests served at once; 0 for the processors, at least 8.")
+            description =
+                    "Maximum concurrent GET requests; 0 for the number of processors, at least 8.")
     int getConcurrency;
 
     @Option(names = "--web.timeout", description = "Timeout of a request; 0 for none.")
@@ -46,13 +50,13 @@ final class WebFlags {
     @Option(
             names = "--web.enable-admin-api",
             negatable = true,
-            description = "Let samples be deleted and snapshots taken under /api/v1/admin/tsdb.")
+            description = "Enable deletions and snapshots under /api/v1/admin/tsdb.")
     boolean adminApi;
 
     @Option(
             names = "--web.enable-otlp-receiver",
             negatable = true,
-            description = "Take metrics of OpenTelemetry at /api/v1/otlp/v1/metrics.")
+            description = "Accept OpenTelemetry metrics at /api/v1/otlp/v1/metrics.")
     boolean otlpReceiver;
 
     @Option(

@@ -12,32 +12,31 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// The signals that a member answers, as a queue for the main thread to take from. Reloads
-/// coalesce: one that waits is enough.
+/// Queues signals for the main thread. Pending reloads are coalesced.
 ///
-/// `sun.misc.Signal` is the only way to hear of SIGHUP, and the only way to end with status 0 on
-/// SIGTERM; javac warns of its use and cannot be told not to, hence the reflection.
+/// Only `sun.misc.Signal` can handle SIGHUP, or exit with status 0 on SIGTERM. It is called by
+/// reflection, because javac's warning about it cannot be suppressed.
 public final class Signals {
     /// What a signal asks for.
     public enum Request {
-        /// SIGHUP: load the configuration anew.
+        /// SIGHUP: reload the configuration.
         RELOAD,
-        /// SIGTERM, SIGINT: finish what is under way, and end.
+        /// SIGTERM or SIGINT: shut down gracefully.
         STOP
     }
 
     private static final Map<String, Request> MEANING =
             Map.of("HUP", Request.RELOAD, "TERM", Request.STOP, "INT", Request.STOP);
 
-    /// Each has room once.
+    /// Holds each request at most once.
     private final BlockingQueue<Request> requests = new ArrayBlockingQueue<>(2);
 
-    /// Signals come on threads of their own.
+    /// Each signal is handled on its own thread.
     private final ReentrantLock asking = new ReentrantLock();
 
     private Signals() {}
 
-    /// Listens from now on. Where the platform knows no such signals, nothing is ever heard.
+    /// Installs the handlers for the signals that the platform has.
     public static Signals listen() {
         var signals = new Signals();
         MEANING.forEach(signals::handle);
@@ -93,7 +92,7 @@ public final class Signals {
         }
     }
 
-    /// Asks for something as a signal would.
+    /// Queues a request as if its signal had arrived.
     public void put(Request request) {
         asking.lock();
         try {

@@ -1,15 +1,15 @@
 package tocsin.server.lifecycle;
 
-/// Tocsin cannot start: a file is wrong, an address is taken. The message is all an operator needs.
+/// Start-up or a reload failed. The message is complete enough to show without a stack trace.
 public final class StartException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /// A reason that stands for itself.
+    /// Creates an exception with a message for operators.
     public StartException(String message) {
         super(message);
     }
 
-    /// A reason and what it came from.
+    /// Creates an exception with a message and a cause.
     public StartException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -1,13 +1,13 @@
 package tocsin.server.log;
 
-/// From which weight on lines are written.
+/// The minimum severity that is logged.
 public enum LogLevel {
     /// Everything.
     DEBUG,
-    /// What an operator wants to know.
+    /// Normal operation.
     INFO,
-    /// What may need a hand.
+    /// Conditions that may need attention.
     WARN,
-    /// What does.
+    /// Failures.
     ERROR
 }

@@ -12,8 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// The parts of a log line, in order, whatever the format: time, level, source, message, then what
-/// the event brings along.
+/// The fields of a log line in order: time, level, source, message, then the event's own.
 final class LogLine {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);

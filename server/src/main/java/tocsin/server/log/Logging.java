@@ -12,8 +12,7 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 
 import java.util.List;
 
-/// Sets up logging from the flags, in code: there is no logging configuration to be found, and the
-/// libraries' own chatter is only heard when something is wrong.
+/// Configures logging from the flags. Libraries log only warnings and errors.
 public final class Logging {
     private static final List<String> LIBRARIES =
             List.of(
@@ -49,7 +48,7 @@ public final class Logging {
         appender.setTarget("System.err");
         appender.setEncoder(encoder);
         appender.start();
-        var hangUps = new HangUps();
+        var hangUps = new ClientDisconnectFilter();
         hangUps.setContext(context);
         hangUps.start();
         context.addTurboFilter(hangUps);
@@ -59,7 +58,7 @@ public final class Logging {
         for (String library : LIBRARIES) {
             context.getLogger(library).setLevel(Level.WARN);
         }
-        // Jersey speaks through the JDK's logger, which has a form and a place of its own.
+        // Jersey uses java.util.logging.
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
     }

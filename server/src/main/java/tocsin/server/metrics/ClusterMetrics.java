@@ -17,47 +17,43 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.DoubleSupplier;
 
-/// Upstream's metrics of the cluster, and those of the logs.
+/// Alertmanager's cluster metrics, and the metrics of the maps' logs.
 public final class ClusterMetrics {
     private final PrometheusRegistry registry;
 
-    /// Registers here.
+    /// Prepares to register metrics.
     public ClusterMetrics(PrometheusRegistry registry) {
         this.registry = registry;
     }
 
-    /// The members of a mesh.
+    /// Registers the membership metrics.
     public void members(Links links, boolean enabled) {
-        gauge(
-                "alertmanager_cluster_enabled",
-                "Indicates whether the clustering is enabled or not.",
-                () -> enabled ? 1 : 0);
+        gauge("alertmanager_cluster_enabled", "1 if clustering is enabled.", () -> enabled ? 1 : 0);
         if (!enabled) {
             return;
         }
         gauge(
                 "alertmanager_cluster_members",
-                "Number indicating current number of members in cluster.",
+                "Live members, including this one.",
                 () -> links.peers().size() + 1.0);
         gauge(
                 "alertmanager_cluster_failed_peers",
-                "Number indicating the current number of failed peers in the cluster.",
+                "Peers that failed, or are configured but unreachable.",
                 () -> Math.max(links.failed(), links.named() - links.peers().size()));
         gauge(
                 "alertmanager_peer_position",
-                "Position the Alertmanager instance believes it's in. The position determines a"
-                        + " peer's behavior in the cluster.",
+                "Position of this member among the live members, by name.",
                 () -> position(links));
         GaugeWithCallback.builder()
                 .name("alertmanager_cluster_peer_info")
-                .help("A metric with a constant '1' value labeled by peer name.")
+                .help("Always 1, with this member's name as a label.")
                 .labelNames("peer")
                 .callback(gauge -> gauge.call(1, links.self()))
                 .register(registry);
         health(links);
         updates("sent");
         updates("received");
-        comingsAndGoings(links);
+        joinsAndLeaves(links);
     }
 
     /// Alertmanager gossips one message for each entry, so entries are the comparable count.
@@ -82,16 +78,19 @@ public final class ClusterMetrics {
     private void health(Links links) {
         gauge(
                 "alertmanager_cluster_health_score",
-                "Health score of the cluster. Lower values are better and zero means 'totally"
-                        + " healthy'.",
+                "Local health score, from 0 (healthy) to 3.",
                 links::unwell);
         counter(
                 "tocsin_mesh_suspicions",
-                "How often this member was the first to suspect another of being dead.",
+                "Failure suspicions that this member raised.",
                 links::accusations);
         counter(
+                "tocsin_mesh_refutations",
+                "Failure suspicions refuted by this member.",
+                links::denials);
+        counter(
                 "tocsin_mesh_denials",
-                "How often this member was suspected, or taken for dead, and lived.",
+                "Deprecated; use tocsin_mesh_refutations_total.",
                 links::denials);
     }
 
@@ -101,7 +100,7 @@ public final class ClusterMetrics {
                 .count();
     }
 
-    private void comingsAndGoings(Links links) {
+    private void joinsAndLeaves(Links links) {
         Counter joined = counter("alertmanager_cluster_peers_joined", "joined");
         Counter left = counter("alertmanager_cluster_peers_left", "left");
         AtomicReference<Set<String>> before = new AtomicReference<>(Set.of());
@@ -120,7 +119,7 @@ public final class ClusterMetrics {
     private Counter counter(String name, String what) {
         return Counter.builder()
                 .name(name + "_total")
-                .help("A counter of the number of peers that have " + what + ".")
+                .help("Peers that have " + what + ".")
                 .register(registry);
     }
 
@@ -140,7 +139,7 @@ public final class ClusterMetrics {
                 .register(registry);
     }
 
-    /// The logs of maps, by name; the map may grow.
+    /// Registers the metrics of the logs, including those added to `logs` later.
     public void logs(Map<String, DurableLog> logs) {
         for (String map : List.of("silences", "nflog")) {
             gauge(
@@ -151,15 +150,15 @@ public final class ClusterMetrics {
                                     .map(log -> (double) log.size())
                                     .orElse(0.0));
         }
-        byMap("tocsin_log_size_bytes", "Bytes of a map's log.", logs, DurableLog::size);
+        byMap("tocsin_log_size_bytes", "Size of a replicated map's log.", logs, DurableLog::size);
         byMap(
                 "tocsin_log_lost_bytes",
-                "Bytes of a map's log that were found broken at the start.",
+                "Corrupt bytes found in a replicated map's log at start-up.",
                 logs,
                 DurableLog::lost);
         byMap(
                 "tocsin_log_refused",
-                "Whether the disk refuses a map's writes at present.",
+                "1 while writes to a replicated map's log are failing.",
                 logs,
                 log -> log.trouble().isPresent() ? 1 : 0);
     }

@@ -5,11 +5,11 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 
 import java.util.OptionalDouble;
 
-/// Reads gauges back, for pages that show what is measured anyway.
+/// Reads gauges from the registry, for status pages.
 public final class GaugeReading {
     private final PrometheusRegistry registry;
 
-    /// Of this registry.
+    /// Reads from this registry.
     public GaugeReading(PrometheusRegistry registry) {
         this.registry = registry;
     }

@@ -10,33 +10,47 @@ import tocsin.loop.LoopThread.Load;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/// How busy the loops are, and what they had to refuse: by them an operator sees which of the
-/// states that have one owner is the bottleneck.
+/// The load of each event loop, which shows the one that is the bottleneck.
 public final class LoopMetrics {
     private LoopMetrics() {}
 
     /// Registers the metrics of the loops given, each under its name.
     public static void register(PrometheusRegistry registry, List<LoopThread> loops) {
-        gauge(registry, loops, "tocsin_loop_tasks_waiting", "Tasks that wait.", Load::waiting);
-        gauge(registry, loops, "tocsin_loop_tasks_limit", "Tasks that may wait.", Load::limit);
-        gauge(registry, loops, "tocsin_loop_timers", "Timers that are set.", Load::timers);
+        gauge(
+                registry,
+                loops,
+                "tocsin_loop_tasks_waiting",
+                "Tasks queued on an event loop.",
+                Load::waiting);
+        gauge(
+                registry,
+                loops,
+                "tocsin_loop_tasks_limit",
+                "Capacity of an event loop's queue.",
+                Load::limit);
+        gauge(
+                registry,
+                loops,
+                "tocsin_loop_timers",
+                "Pending timers of an event loop.",
+                Load::timers);
         counter(
                 registry,
                 loops,
                 "tocsin_loop_tasks_refused_total",
-                "Tasks refused because the limit waited, or the loop was closed.",
+                "Tasks rejected by a full or closed event loop.",
                 Load::refused);
         counter(
                 registry,
                 loops,
                 "tocsin_loop_tasks_failed_total",
-                "Tasks that threw; the loop went on.",
+                "Event loop tasks that threw an exception.",
                 Load::failed);
         counter(
                 registry,
                 loops,
                 "tocsin_loop_busy_seconds_total",
-                "Time spent in tasks; a second a second is a loop that can do no more.",
+                "Event loop busy time; a rate of 1 is saturation.",
                 load -> load.busyNanos() / 1e9);
     }
 

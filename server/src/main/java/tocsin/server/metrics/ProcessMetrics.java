@@ -12,7 +12,7 @@ import tocsin.version.Version;
 import java.time.Instant;
 import java.util.List;
 
-/// What every process tells of itself: build, JVM, and how the last load of the configuration went.
+/// Build, JVM and configuration reload metrics.
 public final class ProcessMetrics {
     private final Gauge reloadSuccess;
     private final Gauge reloadTime;
@@ -22,7 +22,7 @@ public final class ProcessMetrics {
 
     /// Registers the metrics.
     ///
-    /// @param alertmanager the version that clients of Alertmanager shall see
+    /// @param alertmanager the version reported to Alertmanager's clients
     public ProcessMetrics(PrometheusRegistry registry, String version, String alertmanager) {
         JvmMetrics.builder().register(registry);
         degradations = new DegradationMetrics(registry);
@@ -49,11 +49,13 @@ public final class ProcessMetrics {
         quarantined =
                 Gauge.builder()
                         .name("tocsin_rule_files_quarantined")
-                        .help("Rule files with errors, whose last good version runs if any does.")
+                        .help(
+                                "Rule files with errors. Their last valid version, if any, is still"
+                                        + " evaluated.")
                         .register(registry);
     }
 
-    /// Rule files that are not used as they are.
+    /// Sets the number of quarantined rule files.
     public void quarantined(int files) {
         quarantined.set(files);
     }
@@ -70,7 +72,7 @@ public final class ProcessMetrics {
     private static void build(PrometheusRegistry registry, String name, String version) {
         Info.builder()
                 .name(name)
-                .help("The build that runs.")
+                .help("Always 1, with the version as labels.")
                 .labelNames("version", "revision", "branch", "goversion")
                 .register(registry)
                 .setLabelValues(version, "unknown", "main", System.getProperty("java.version"));

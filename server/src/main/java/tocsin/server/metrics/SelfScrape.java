@@ -21,8 +21,7 @@ import tocsin.rules.SampleSink.Sample;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Turns this member's own metrics into samples, as a scrape by Prometheus would: so that rules
-/// over Tocsin itself work with nothing else installed.
+/// Converts this member's metrics to samples, so that rules about Tocsin need no Prometheus.
 public final class SelfScrape {
     private final PrometheusRegistry registry;
     private final String job;
@@ -39,34 +38,34 @@ public final class SelfScrape {
 
     /// All metrics as they are now, and `up`.
     public List<Sample> at(long timestampMillis) {
-        var taken = new Taken(timestampMillis);
+        var scrape = new Scrape(timestampMillis);
         for (MetricSnapshot metric : registry.scrape()) {
             String name = metric.getMetadata().getPrometheusName();
             switch (metric) {
                 case CounterSnapshot counter ->
                         counter.getDataPoints()
                                 .forEach(at ->
-                                        taken.add(name + "_total", at, "", "", at.getValue()));
+                                        scrape.add(name + "_total", at, "", "", at.getValue()));
                 case GaugeSnapshot gauge ->
                         gauge.getDataPoints()
-                                .forEach(at -> taken.add(name, at, "", "", at.getValue()));
+                                .forEach(at -> scrape.add(name, at, "", "", at.getValue()));
                 case UnknownSnapshot unknown ->
                         unknown.getDataPoints()
-                                .forEach(at -> taken.add(name, at, "", "", at.getValue()));
+                                .forEach(at -> scrape.add(name, at, "", "", at.getValue()));
                 case InfoSnapshot info ->
                         info.getDataPoints()
-                                .forEach(at -> taken.add(name + "_info", at, "", "", 1));
+                                .forEach(at -> scrape.add(name + "_info", at, "", "", 1));
                 case HistogramSnapshot histogram ->
-                        histogram.getDataPoints().forEach(at -> taken.histogram(name, at));
+                        histogram.getDataPoints().forEach(at -> scrape.histogram(name, at));
                 case SummarySnapshot summary ->
-                        summary.getDataPoints().forEach(at -> taken.summary(name, at));
+                        summary.getDataPoints().forEach(at -> scrape.summary(name, at));
                 default -> {
                     // State sets are not used here.
                 }
             }
         }
-        taken.samples.add(new Sample(named("up").build(), timestampMillis, 1));
-        return taken.samples;
+        scrape.samples.add(new Sample(named("up").build(), timestampMillis, 1));
+        return scrape.samples;
     }
 
     private LabelsBuilder named(String name) {
@@ -77,15 +76,15 @@ public final class SelfScrape {
     }
 
     /// The samples of one scrape.
-    private final class Taken {
+    private final class Scrape {
         private final long at;
         private final List<Sample> samples = new ArrayList<>();
 
-        Taken(long at) {
+        Scrape(long at) {
             this.at = at;
         }
 
-        /// @param extra the name of one more label, or empty
+        /// Adds a sample; `extra` names one more label, or is empty.
         void add(String name, DataPointSnapshot point, String extra, String text, double value) {
             LabelsBuilder labels = named(name);
             var own = point.getLabels();

@@ -41,8 +41,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// All configuration files: read together at the start and at each reload, every problem of all of
-/// them in one report.
+/// Reads all configuration files at start-up and on each reload, and reports their errors together.
 public final class ConfigPart {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigPart.class);
 
@@ -64,10 +63,10 @@ public final class ConfigPart {
 
     private volatile String versionRead = "";
 
-    /// What all files say.
+    /// The parsed configuration.
     ///
-    /// @param hash of `alertmanager.yml`
-    /// @param ruleEngineYaml what of it Prometheus would have in its own file
+    /// @param hash the hash of `alertmanager.yml`
+    /// @param ruleEngineYaml the equivalent `prometheus.yml`
     public record Loaded(
             long hash,
             AlertmanagerFile.Read routing,
@@ -80,9 +79,9 @@ public final class ConfigPart {
         }
     }
 
-    /// A part that reads the files of the flags.
+    /// Prepares to read the files that the flags name.
     ///
-    /// @param network what integrations send by
+    /// @param network the client that integrations use
     public ConfigPart(
             Options options, String externalUrl, Network network, ProcessMetrics metrics) {
         this.file = options.configFile();
@@ -108,9 +107,9 @@ public final class ConfigPart {
         Parser.parse(expression, syntax);
     }
 
-    /// Reads all files. What they say is in force once it is accepted.
+    /// Reads all files, without applying them.
     ///
-    /// @throws StartException with every problem, a line each
+    /// @throws StartException with one line for each error
     public Loaded read() throws StartException {
         LOG.atInfo().addKeyValue("file", file).log("Loading configuration file");
         var problems = new Problems();
@@ -156,7 +155,7 @@ public final class ConfigPart {
                 hash(text), routing.get(), tocsin, rules, RuleEngineYaml.print(tocsin, globs));
     }
 
-    /// All parts can use what was read: it is in force. Gives it back.
+    /// Makes a configuration current, after all components have accepted it.
     public Loaded accept(Loaded loaded) {
         network.use(loaded.own().outgoing().destinations());
         metrics.watch(loaded.routing().pipeline().receivers());
@@ -188,7 +187,7 @@ public final class ConfigPart {
                 written.quarantine());
     }
 
-    /// What only the files named there can tell: whether TLS can be spoken.
+    /// Checks the TLS files of external Alertmanagers.
     private void checkAlertmanagers(TocsinFile.Read tocsin, Problems problems) {
         for (AlertmanagerSet set : tocsin.outgoing().alerting().alertmanagers()) {
             try {
@@ -202,7 +201,7 @@ public final class ConfigPart {
         }
     }
 
-    /// What `tocsin.yml` says that is in force.
+    /// The current contents of `tocsin.yml`.
     public TocsinFile.Read own() {
         return current.map(Loaded::own).orElse(TocsinFile.Read.DEFAULTS);
     }
@@ -216,32 +215,32 @@ public final class ConfigPart {
         return WatchedFiles.version(file) + own.map(WatchedFiles::version).orElse("");
     }
 
-    /// A reload was refused, by whatever part: the configuration before it runs on.
+    /// Records a failed reload. The previous configuration stays in use.
     public void refuse() {
         refused = Optional.of(Instant.now());
         metrics.refused();
     }
 
-    /// When the last reload was refused; empty when it was not.
+    /// When the last reload failed; empty if it succeeded.
     public Optional<Instant> refused() {
         return refused;
     }
 
-    /// What was loaded last.
+    /// The current configuration.
     public Optional<Loaded> current() {
         return current;
     }
 
-    /// What the text of a routing configuration says; nothing is changed by it.
+    /// Parses an `alertmanager.yml` without applying it.
     ///
-    /// @throws IllegalArgumentException with every problem, a line each
+    /// @throws IllegalArgumentException with one line for each error
     public AlertmanagerFile.Read routing(String text) {
         var problems = new Problems();
         return reader.read(file, text, problems)
                 .orElseThrow(() -> new IllegalArgumentException(problems.report().strip()));
     }
 
-    /// Rule files that are not used as they are.
+    /// The quarantined rule files.
     public List<RuleStand.Quarantined> quarantined() {
         return ruleFiles.quarantined();
     }
@@ -270,7 +269,7 @@ public final class ConfigPart {
         }
     }
 
-    /// 48 bits of the text's digest, as upstream has them in a gauge.
+    /// 48 bits of the text's digest, so that it fits a gauge.
     private static long hash(String text) {
         try {
             byte[] digest =

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/// Rule files of which one may be bad without holding up the others: the last version without
-/// errors runs on, also after a restart, for it is kept beside the state.
+/// Keeps the last valid version of each rule file in the data directory, and uses it while the file
+/// has errors.
 final class Quarantine {
     private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
 
@@ -43,8 +43,7 @@ final class Quarantine {
         this.clock = clock;
     }
 
-    /// The groups to run. Problems of files are no problems of the load, but for names of groups
-    /// that cannot be looked for.
+    /// Returns the groups to run. Only an invalid glob fails the load.
     List<RuleGroupSpec> read(List<String> globs, Problems problems) {
         var groups = new ArrayList<RuleGroupSpec>();
         var bad = new ArrayList<Quarantined>();
@@ -85,7 +84,7 @@ final class Quarantine {
             LOG.atWarn()
                     .addKeyValue("file", read.file())
                     .addKeyValue("err", e)
-                    .log("A good rule file could not be kept for the case that it turns bad");
+                    .log("Saving the last valid version of a rule file failed");
         }
     }
 

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
-/// `ack`: who looks after which alerts.
+/// `ack`: manages acknowledgements.
 public final class AckCommands {
     private static final String PATH = "/acks";
     private static final String FINGERPRINT = "[0-9a-f]{16}";
@@ -38,24 +38,24 @@ public final class AckCommands {
     }
 
     /// `ack add`.
-    @Command(name = "add", description = "Say that you look after alerts.")
+    @Command(name = "add", description = "Acknowledge alerts, which stops repeats and escalation.")
     static final class Add implements Callable<Integer> {
         private final Globals globals;
 
         @Option(
                 names = {"-a", "--author"},
-                description = "Who looks after them.")
+                description = "Name to record as the author.")
         String author = System.getProperty("user.name", "");
 
         @Option(
                 names = {"-c", "--comment"},
-                description = "What others should know.")
+                description = "Comment for other responders.")
         String comment = "";
 
         @Option(
                 names = {"-d", "--duration"},
                 defaultValue = "1d",
-                description = "When to ask again, if they still fire then.")
+                description = "How long the acknowledgement lasts.")
         String duration = "1d";
 
         @Parameters(arity = "0..*", description = "A fingerprint, or matchers; all must match.")
@@ -86,7 +86,7 @@ public final class AckCommands {
     }
 
     /// `ack query`.
-    @Command(name = "query", description = "Show who looks after what.")
+    @Command(name = "query", description = "List acknowledged alerts.")
     static final class Query implements Callable<Integer> {
         private final Globals globals;
 
@@ -102,13 +102,13 @@ public final class AckCommands {
     }
 
     /// `ack remove`.
-    @Command(name = "remove", description = "Say that you look after alerts no more.")
+    @Command(name = "remove", description = "Remove acknowledgements.")
     static final class Remove implements Callable<Integer> {
         private final Globals globals;
 
         @Option(
                 names = {"-a", "--author"},
-                description = "Who says so.")
+                description = "Name to record as the author.")
         String author = System.getProperty("user.name", "");
 
         @Parameters(arity = "1..*", description = "Fingerprints.")

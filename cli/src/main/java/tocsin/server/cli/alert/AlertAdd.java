@@ -15,18 +15,18 @@ import tocsin.server.cli.output.Json;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/// `alert add`: raises an alert.
+/// `alert add`: posts an alert.
 @Command(name = "add", description = "Add a new alert.")
 public final class AlertAdd implements Callable<Integer> {
     private final Globals globals;
 
-    @Option(names = "--generator-url", description = "Where the alert comes from.")
+    @Option(names = "--generator-url", description = "URL of the alert's source.")
     @Nullable String generatorUrl;
 
-    @Option(names = "--start", description = "When it started, in RFC 3339.")
+    @Option(names = "--start", description = "Start time, in RFC 3339.")
     @Nullable String start;
 
-    @Option(names = "--end", description = "When it ends, in RFC 3339.")
+    @Option(names = "--end", description = "End time, in RFC 3339.")
     @Nullable String end;
 
     @Option(names = "--annotation", description = "An annotation, key=value; repeatable.")

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Map.Entry;
 import java.util.concurrent.Callable;
 
-/// `alert query`: the alerts that pass.
+/// `alert query`: lists matching alerts.
 @Command(name = "query", description = "View and search through current alerts.")
 public final class AlertQuery implements Callable<Integer> {
     private final Globals globals;

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
-/// `cluster members`: how far each member follows, which amtool's `show` does not say.
-@Command(name = "members", description = "Show how far each member follows, and whose clock errs.")
+/// `cluster members`: the replication state of each member.
+@Command(name = "members", description = "Show replication lag and clock skew.")
 public final class ClusterMembers implements Callable<Integer> {
     private final Globals globals;
 
@@ -41,7 +41,7 @@ public final class ClusterMembers implements Callable<Integer> {
                 .filter(map -> !map.path("durable").asBoolean(true))
                 .forEach(map ->
                         out.print(
-                                "\n%s is not durable here: %s\n"
+                                "\n%s cannot be written to disk: %s\n"
                                         .formatted(
                                                 map.path("name").asText(),
                                                 map.path("trouble").asText())));

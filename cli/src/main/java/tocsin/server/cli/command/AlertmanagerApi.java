@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Map.Entry;
 
-/// Alertmanager's API v2, with errors in the words of upstream's client.
+/// A client of Alertmanager's API v2, with amtool's error messages.
 public final class AlertmanagerApi {
     private static final String BASE = "/api/v2";
     private static final Map<Integer, String> WORDS =
@@ -67,10 +67,10 @@ public final class AlertmanagerApi {
         required("DELETE /silence/{silenceID}", "deleteSilence", response);
     }
 
-    /// Makes or changes a silence.
+    /// Creates or updates a silence.
     ///
     /// @return its id
-    /// @throws ApiError when the server refuses it
+    /// @throws ApiError if the server rejects it
     public String postSilence(JsonNode silence) {
         Response response = http.postJson(BASE + "/silences", silence.toString());
         if (!response.isSuccess()) {
@@ -100,7 +100,8 @@ public final class AlertmanagerApi {
         try {
             return Json.MAPPER.readTree(body);
         } catch (JsonProcessingException e) {
-            throw new CommandException("the server's answer is no JSON: " + e.getOriginalMessage());
+            throw new CommandException(
+                    "the server's response is not JSON: " + e.getOriginalMessage());
         }
     }
 }

@@ -79,7 +79,7 @@ public final class ApiServer implements AutoCloseable {
         try {
             return WebUrl.http(url);
         } catch (IllegalArgumentException e) {
-            throw new CommandException("the server's address: " + e.getMessage());
+            throw new CommandException("invalid server URL: " + e.getMessage());
         }
     }
 

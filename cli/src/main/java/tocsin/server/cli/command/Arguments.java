@@ -17,11 +17,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// What stands on a command line, as values; errors in upstream's words.
+/// Parses command line arguments, with amtool's error messages.
 public final class Arguments {
     private Arguments() {}
 
-    /// Matchers, each an argument. A first one that is none means the alert of that name.
+    /// Parses one matcher from each argument. If the first is not a matcher, it is an alert name.
     public static List<Matcher> matchers(List<String> arguments, MatcherParser parser) {
         var matchers = new ArrayList<Matcher>();
         for (String text : named(arguments, parser)) {
@@ -47,7 +47,7 @@ public final class Arguments {
         return texts;
     }
 
-    /// Labels, written as matchers that compare for equality.
+    /// Converts equality matchers to labels.
     public static ObjectNode labels(List<Matcher> matchers, String otherwise) {
         ObjectNode labels = Json.MAPPER.createObjectNode();
         for (Matcher matcher : matchers) {

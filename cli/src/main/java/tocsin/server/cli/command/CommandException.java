@@ -1,6 +1,6 @@
 package tocsin.server.cli.command;
 
-/// A verb cannot do what it was asked, for a reason that the user can act on.
+/// A subcommand failed for a reason that the user can act on.
 public final class CommandException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

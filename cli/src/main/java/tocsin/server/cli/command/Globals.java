@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The flags of every verb; they may stand before or after it.
+/// The flags common to all subcommands, accepted before or after them.
 @Command(
         mixinStandardHelpOptions = true,
         versionProvider = Globals.Versions.class,
@@ -42,14 +42,14 @@ public final class Globals implements AutoCloseable {
     @Option(
             names = "--alertmanager.url",
             scope = ScopeType.INHERIT,
-            description = "The Tocsin or Alertmanager to talk to.")
+            description = "URL of the Tocsin or Alertmanager server.")
     public @Nullable String url;
 
     @Option(
             names = {"-o", "--output"},
             scope = ScopeType.INHERIT,
             defaultValue = "simple",
-            description = "simple, extended or json.")
+            description = "Output format: simple, extended or json.")
     public String output = "simple";
 
     @Option(
@@ -71,7 +71,7 @@ public final class Globals implements AutoCloseable {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "Compare versions with the server's first.")
+            description = "Warn if the server's version differs.")
     boolean versionCheck = true;
 
     @Option(
@@ -104,7 +104,7 @@ public final class Globals implements AutoCloseable {
         servers.values().forEach(ApiServer::close);
     }
 
-    /// A client of the server that the flags name, after the look at its version.
+    /// Returns a client for the configured server, after checking its version.
     public AlertmanagerApi api() {
         if (url == null || url.isEmpty()) {
             throw new CommandException("required flag --alertmanager.url not provided");
@@ -117,7 +117,7 @@ public final class Globals implements AutoCloseable {
         return api;
     }
 
-    /// A client of the server's own API.
+    /// Returns a client for Tocsin's own API.
     public TocsinApi own() {
         if (url == null || url.isEmpty()) {
             throw new CommandException("required flag --alertmanager.url not provided");
@@ -125,7 +125,7 @@ public final class Globals implements AutoCloseable {
         return new TocsinApi(server(url));
     }
 
-    /// Whether the answer is wanted as JSON.
+    /// Whether JSON output was requested.
     public boolean wantsJson() {
         return output.equals("json");
     }
@@ -179,7 +179,7 @@ public final class Globals implements AutoCloseable {
         };
     }
 
-    /// What `--version` says.
+    /// The output of `--version`.
     public static final class Versions implements IVersionProvider {
         @Override
         public String[] getVersion() {

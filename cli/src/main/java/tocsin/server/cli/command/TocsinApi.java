@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import tocsin.server.cli.command.ApiServer.Response;
 import tocsin.server.cli.output.Json;
 
-/// Tocsin's own API.
+/// A client of Tocsin's own API.
 public final class TocsinApi {
     private static final String BASE = "/api/tocsin/v1";
 
@@ -40,7 +40,8 @@ public final class TocsinApi {
             if (!response.isSuccess()) {
                 throw refused(response, response.body().strip());
             }
-            throw new CommandException("the server's answer is no JSON: " + e.getOriginalMessage());
+            throw new CommandException(
+                    "the server's response is not JSON: " + e.getOriginalMessage());
         }
         if (!response.isSuccess()) {
             throw refused(response, node.path("error").asText(response.body().strip()));

@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// `check-config`: whether configuration files can be used; every problem is named.
+/// `check-config`: validates Alertmanager configuration files, and reports all errors.
 @Command(name = "check-config", description = "Validate configuration files.")
 public final class CheckConfig implements Callable<Integer> {
     private final Globals globals;
 
-    @Parameters(arity = "0..*", description = "Files; standard input without one.")
+    @Parameters(arity = "0..*", description = "Files to check (default: standard input).")
     List<Path> files = List.of();
 
     public CheckConfig(Globals globals) {

@@ -27,37 +27,35 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/// `check config`: whether a Prometheus would take a `prometheus.yml`, and the rule files it names.
-@Command(name = "config", description = "Check files of the form of prometheus.yml.")
+/// `check config`: validates a `prometheus.yml` and its rule files.
+@Command(name = "config", description = "Check Prometheus configuration files.")
 public final class CheckPrometheusConfig implements Callable<Integer> {
     private final Globals globals;
 
     @Option(
             names = "--syntax-only",
-            description = "Leave alone the files that a configuration names.")
+            description = "Do not check the files that the configuration refers to.")
     boolean syntaxOnly;
 
-    @Option(names = "--agent", description = "The configuration is that of an agent.")
+    @Option(names = "--agent", description = "Check for Prometheus's agent mode.")
     boolean agent;
 
     @Option(
             names = "--lint",
             defaultValue = "duplicate-rules",
-            description = "all, duplicate-rules, too-long-scrape-interval or none.")
+            description = "Lint checks: all, duplicate-rules, too-long-scrape-interval or none.")
     String lint = "duplicate-rules";
 
-    @Option(names = "--lint-fatal", description = "What lint finds is an error.")
+    @Option(names = "--lint-fatal", description = "Treat lint findings as errors.")
     boolean lintFatal;
 
-    @Option(
-            names = "--ignore-unknown-fields",
-            description = "Pass over fields of rule files that are not known.")
+    @Option(names = "--ignore-unknown-fields", description = "Ignore unknown fields in rule files.")
     boolean ignoreUnknown;
 
     @Option(
             names = "--query.lookback-delta",
             defaultValue = "5m",
-            description = "How far the server looks back for a sample.")
+            description = "The server's lookback period.")
     String lookbackDelta = "5m";
 
     @Parameters(arity = "1..*", description = "Files.")

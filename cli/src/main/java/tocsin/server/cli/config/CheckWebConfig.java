@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/// `check web-config`: whether a member would start with a file for `--web.config.file`.
+/// `check web-config`: validates files for `--web.config.file`.
 @Command(name = "web-config", description = "Check files for --web.config.file.")
 public final class CheckWebConfig implements Callable<Integer> {
     private final Globals globals;

@@ -15,7 +15,9 @@ import java.nio.file.Path;
 
 /// Where a routing tree comes from: a file, or the server.
 final class RouteSource {
-    @Option(names = "--config.file", description = "A configuration file, instead of the server's.")
+    @Option(
+            names = "--config.file",
+            description = "Configuration file to use instead of the server's.")
     @Nullable Path file;
 
     Route read(Globals globals) {

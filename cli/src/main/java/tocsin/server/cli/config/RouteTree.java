@@ -10,7 +10,7 @@ import java.util.List;
 
 /// Draws a routing tree as amtool does.
 final class RouteTree {
-    /// The library that amtool draws with puts blanks there that no line breaks at.
+    /// amtool's output has no-break spaces here.
     private static final String BESIDE = "│\u00a0\u00a0 ";
 
     private final StringBuilder text = new StringBuilder(".\n");
@@ -25,7 +25,7 @@ final class RouteTree {
         return draw(whole(root));
     }
 
-    /// The nodes that match, receivers shown where the alert ends up.
+    /// Draws the matching routes, with the receivers that the alert reaches.
     static String matching(Route root, Labels labels) {
         return draw(matched(root, labels));
     }

@@ -19,13 +19,15 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /// `config routes test`: which receivers an alert of these labels reaches.
-@Command(name = "test", description = "Test which receivers labels lead to.")
+@Command(name = "test", description = "Show the receivers that a label set is routed to.")
 public final class RoutesTest implements Callable<Integer> {
     private final Globals globals;
 
     @Mixin RouteSource source = new RouteSource();
 
-    @Option(names = "--verify.receivers", description = "The receivers expected, by comma.")
+    @Option(
+            names = "--verify.receivers",
+            description = "Comma-separated list of the expected receivers.")
     String expected = "";
 
     @Option(names = "--tree", description = "Draw the routes that match.")

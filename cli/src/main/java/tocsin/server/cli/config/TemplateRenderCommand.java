@@ -22,8 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// `template render`: with amtool's flags; and with a real group's data, of now or past, asked of
-/// the server.
+/// `template render`: amtool's command, which can also use the data of a group on the server.
 @Command(name = "render", description = "Render a template to standard output.")
 public final class TemplateRenderCommand implements Callable<Integer> {
     private final Globals globals;
@@ -37,15 +36,15 @@ public final class TemplateRenderCommand implements Callable<Integer> {
     @Option(names = "--template.text", required = true, description = "The template to render.")
     String text = "";
 
-    @Option(names = "--template.type", description = "text or html.")
+    @Option(names = "--template.type", description = "Template type: text or html.")
     String type = "text";
 
-    @Option(names = "--template.data", description = "A JSON file with the data.")
+    @Option(names = "--template.data", description = "JSON file with the template data.")
     @Nullable String data;
 
     @Option(
             names = "--template.group",
-            description = "The key of a group on the server, whose newest data is used.")
+            description = "Use the latest data of the server's group with this key.")
     @Nullable String group;
 
     public TemplateRenderCommand(Globals globals) {
@@ -58,7 +57,8 @@ public final class TemplateRenderCommand implements Callable<Integer> {
             throw new CommandException("enum value must be one of html,text, got '" + type + "'");
         }
         if (data != null && group != null) {
-            throw new CommandException("--template.data and --template.group exclude each other");
+            throw new CommandException(
+                    "--template.data and --template.group are mutually exclusive");
         }
         try {
             globals.streams().out().writeBytes(render().getBytes(UTF_8));

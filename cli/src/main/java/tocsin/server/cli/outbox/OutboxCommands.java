@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Map.Entry;
 import java.util.concurrent.Callable;
 
-/// `outbox`: what is not told yet, and what is to become of it.
+/// `outbox`: manages undelivered notifications.
 public final class OutboxCommands {
     private OutboxCommands() {}
 
@@ -31,12 +31,12 @@ public final class OutboxCommands {
                 .addSubcommand(new Drop(globals));
     }
 
-    /// Which letters.
-    static final class Choice {
-        @Option(names = "--state", description = "Only letters of this state: pending or dead.")
+    /// Selects outbox entries.
+    static final class Selection {
+        @Option(names = "--state", description = "Only entries in this state: pending or dead.")
         @Nullable String state;
 
-        @Option(names = "--receiver", description = "Only letters to this receiver.")
+        @Option(names = "--receiver", description = "Only entries for this receiver.")
         @Nullable String receiver;
 
         private String query() {
@@ -52,11 +52,11 @@ public final class OutboxCommands {
     }
 
     /// `outbox show`.
-    @Command(name = "show", description = "Show what is not told yet.")
+    @Command(name = "show", description = "List undelivered notifications.")
     static final class Show implements Callable<Integer> {
         private final Globals globals;
 
-        @CommandLine.Mixin private Choice choice = new Choice();
+        @CommandLine.Mixin private Selection selection = new Selection();
 
         Show(Globals globals) {
             this.globals = globals;
@@ -64,9 +64,9 @@ public final class OutboxCommands {
 
         @Override
         public Integer call() {
-            JsonNode letters = globals.own().get("/outbox" + choice.query());
+            JsonNode entries = globals.own().get("/outbox" + selection.query());
             if (globals.wantsJson()) {
-                globals.streams().out().print(letters + "\n");
+                globals.streams().out().print(entries + "\n");
                 return 0;
             }
             var table =
@@ -80,17 +80,17 @@ public final class OutboxCommands {
                             "Resolved",
                             "Cause",
                             "Group");
-            for (JsonNode letter : letters) {
+            for (JsonNode entry : entries) {
                 table.line(
-                        letter.path("id").asText(),
-                        letter.path("state").asText(),
-                        place(letter),
-                        letter.path("since").asText(),
-                        letter.path("attempts").asText(),
-                        letter.path("firing").asText(),
-                        letter.path("resolved").asText(),
-                        letter.path("cause").asText().lines().findFirst().orElse(""),
-                        letter.path("groupKey").asText());
+                        entry.path("id").asText(),
+                        entry.path("state").asText(),
+                        place(entry),
+                        entry.path("since").asText(),
+                        entry.path("attempts").asText(),
+                        entry.path("firing").asText(),
+                        entry.path("resolved").asText(),
+                        entry.path("cause").asText().lines().findFirst().orElse(""),
+                        entry.path("groupKey").asText());
             }
             table.print(globals.streams().out());
             return 0;
@@ -107,13 +107,13 @@ public final class OutboxCommands {
     }
 
     /// `outbox retry`.
-    @Command(name = "retry", description = "Try letters again now, with a new deadline.")
+    @Command(name = "retry", description = "Retry notifications now, with a new deadline.")
     static final class Retry implements Callable<Integer> {
         private final Globals globals;
 
-        @CommandLine.Mixin private Choice choice = new Choice();
+        @CommandLine.Mixin private Selection selection = new Selection();
 
-        @Parameters(arity = "0..*", description = "Ids of letters; none for all that are chosen.")
+        @Parameters(arity = "0..*", description = "Entry ids (default: all that match the flags).")
         private List<String> ids = List.of();
 
         Retry(Globals globals) {
@@ -124,12 +124,12 @@ public final class OutboxCommands {
         public Integer call() {
             int done = 0;
             if (ids.isEmpty()) {
-                done = count(globals.own().post("/outbox/retry" + choice.query()));
+                done = count(globals.own().post("/outbox/retry" + selection.query()));
             }
             for (String id : ids) {
                 done += count(globals.own().post("/outbox/" + QueryString.encode(id) + "/retry"));
             }
-            globals.streams().out().print(done + " tried again\n");
+            globals.streams().out().print(done + " retried\n");
             return 0;
         }
     }
@@ -139,13 +139,13 @@ public final class OutboxCommands {
     }
 
     /// `outbox drop`.
-    @Command(name = "drop", description = "Decide that letters need not be told.")
+    @Command(name = "drop", description = "Discard queued notifications.")
     static final class Drop implements Callable<Integer> {
         private final Globals globals;
 
-        @CommandLine.Mixin private Choice choice = new Choice();
+        @CommandLine.Mixin private Selection selection = new Selection();
 
-        @Parameters(arity = "0..*", description = "Ids of letters; none for all that are chosen.")
+        @Parameters(arity = "0..*", description = "Entry ids (default: all that match the flags).")
         private List<String> ids = List.of();
 
         Drop(Globals globals) {
@@ -156,7 +156,7 @@ public final class OutboxCommands {
         public Integer call() {
             int done = 0;
             if (ids.isEmpty()) {
-                done = count(globals.own().delete("/outbox" + choice.query()));
+                done = count(globals.own().delete("/outbox" + selection.query()));
             }
             for (String id : ids) {
                 done += count(globals.own().delete("/outbox/" + QueryString.encode(id)));

@@ -13,7 +13,7 @@ import tocsin.server.cli.output.Table;
 
 import java.util.concurrent.Callable;
 
-/// `receiver`: how receivers do, and tests of them.
+/// `receiver`: shows and tests receivers.
 public final class ReceiverCommands {
     private ReceiverCommands() {}
 
@@ -24,7 +24,7 @@ public final class ReceiverCommands {
     }
 
     /// `receiver show`.
-    @Command(name = "show", description = "Show how each receiver does.")
+    @Command(name = "show", description = "Show the health of each receiver.")
     static final class Show implements Callable<Integer> {
         private final Globals globals;
 
@@ -69,7 +69,7 @@ public final class ReceiverCommands {
     }
 
     /// `receiver test`.
-    @Command(name = "test", description = "Send a message that says it is a test.")
+    @Command(name = "test", description = "Send a test notification.")
     static final class Test implements Callable<Integer> {
         private final Globals globals;
 
@@ -85,12 +85,12 @@ public final class ReceiverCommands {
             JsonNode tested =
                     globals.own().post("/receivers/test?name=" + QueryString.encode(name));
             if (tested.isEmpty()) {
-                globals.streams().out().print(name + " tells nobody, for it has no integrations\n");
+                globals.streams().out().print(name + " has no integrations, so it sends nothing\n");
             }
-            boolean allWell = true;
+            boolean allSucceeded = true;
             for (JsonNode each : tested) {
                 String outcome = each.path("outcome").asText();
-                allWell &= outcome.equals("delivered");
+                allSucceeded &= outcome.equals("delivered");
                 globals.streams()
                         .out()
                         .printf(
@@ -101,7 +101,7 @@ public final class ReceiverCommands {
                                 each.path("seconds").asDouble(),
                                 each.path("detail").asText());
             }
-            return allWell ? 0 : 1;
+            return allSucceeded ? 0 : 1;
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/// Writes times by Go's layouts, which show how the second of January 2006 would look.
+/// Formats times with Go layouts.
 public final class GoLayout {
     private static final List<Token> TOKENS =
             List.of(
@@ -79,7 +79,7 @@ public final class GoLayout {
         return offset.endsWith("00") ? offset.substring(0, 3) : offset;
     }
 
-    /// A time as the API gives it, in the zone it is given in.
+    /// Formats a timestamp from the API in its own time zone.
     String format(String time) {
         OffsetDateTime parsed = OffsetDateTime.parse(time);
         var text = new StringBuilder();

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 import java.util.Locale;
 
-/// JSON as Go writes it: `<`, `>` and `&` are escaped, for pages that put it into a script.
+/// Writes JSON as Go does, with `<`, `>` and `&` escaped.
 public final class Json {
     /// Reads and writes trees; fields keep their order.
     public static final ObjectMapper MAPPER = new ObjectMapper();
@@ -22,7 +22,7 @@ public final class Json {
 
     private Json() {}
 
-    /// One line, without its end.
+    /// Returns one line without a line break.
     public static String text(JsonNode node) {
         try {
             return GO.writeValueAsString(node);

@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/// Prints what the API answered, in one of amtool's three styles.
+/// Prints API responses in one of amtool's three formats.
 public record Output(Style style, GoLayout dates, PrintStream out) {
-    /// How much is printed.
+    /// An output format.
     public enum Style {
-        /// What a person needs.
+        /// The main fields, as a table.
         SIMPLE,
         /// Everything, as a table.
         EXTENDED,
-        /// Everything, as the API has it.
+        /// The API's JSON.
         JSON
     }
 

@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Columns as Go's tabwriter lays them out for amtool: every cell, also the last of a line, is
-/// padded to the widest of its column and two blanks more. An open header's last cell is not, and
-/// makes its column no wider.
+/// Lays out columns like amtool: each cell is padded to its column's width plus two spaces. The
+/// last cell of an open header is neither padded nor measured.
 public final class Table {
     private final List<List<String>> lines = new ArrayList<>();
     private final boolean hasOpenHeader;

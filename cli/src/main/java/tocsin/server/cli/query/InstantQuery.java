@@ -18,7 +18,7 @@ import java.util.Map.Entry;
 /// `query instant`.
 @Command(name = "instant", description = "Run an instant query.")
 public final class InstantQuery extends PromQuery {
-    @Option(names = "--time", description = "When, in seconds or RFC 3339.")
+    @Option(names = "--time", description = "Evaluation time, in Unix seconds or RFC 3339.")
     @Nullable String time;
 
     @Parameters(index = "1", description = "The expression.")

@@ -21,10 +21,10 @@ public final class LabelsQuery extends PromQuery {
     @Option(names = "--match", description = "A selector; repeatable.")
     List<String> match = List.of();
 
-    @Option(names = "--start", description = "From when, in seconds or RFC 3339.")
+    @Option(names = "--start", description = "Start time, in Unix seconds or RFC 3339.")
     @Nullable String start;
 
-    @Option(names = "--end", description = "Until when.")
+    @Option(names = "--end", description = "End time.")
     @Nullable String end;
 
     @Parameters(index = "1", description = "The label's name.")

@@ -21,14 +21,17 @@ import java.util.List;
 import java.util.Map.Entry;
 import java.util.concurrent.Callable;
 
-/// What the verbs that query a server of Prometheus's API share: the server, the form of the
+/// What the subcommands that query a server of Prometheus's API share: the server, the form of the
 /// response, and how its errors are told.
 public abstract class PromQuery implements Callable<Integer> {
     private static final BigDecimal MILLIS = BigDecimal.valueOf(1_000);
 
     private final Globals globals;
 
-    @Option(names = "--format", defaultValue = "promql", description = "promql or json.")
+    @Option(
+            names = "--format",
+            defaultValue = "promql",
+            description = "Output format: promql or json.")
     String form = "promql";
 
     @Parameters(index = "0", description = "The server: http://host:port.")
@@ -77,7 +80,7 @@ public abstract class PromQuery implements Callable<Integer> {
         return 0;
     }
 
-    /// A time as typed: seconds since 1970, or RFC 3339.
+    /// Parses Unix seconds or RFC 3339.
     public static Instant time(String text) {
         try {
             return Instant.ofEpochMilli(new BigDecimal(text).multiply(MILLIS).longValue());

@@ -11,7 +11,7 @@ import tocsin.server.cli.command.Globals;
 
 import java.util.concurrent.Callable;
 
-/// `promql format`: an expression as it should be written.
+/// `promql format`: pretty-prints an expression.
 @Command(name = "format", description = "Format a PromQL expression.")
 public final class PromqlFormat implements Callable<Integer> {
     private final Globals globals;

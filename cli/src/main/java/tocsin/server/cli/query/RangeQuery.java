@@ -24,13 +24,13 @@ public final class RangeQuery extends PromQuery {
     private static final Duration SPAN = Duration.ofMinutes(5);
     private static final long STEPS = 250;
 
-    @Option(names = "--start", description = "From when, in seconds or RFC 3339.")
+    @Option(names = "--start", description = "Start time, in Unix seconds or RFC 3339.")
     @Nullable String start;
 
-    @Option(names = "--end", description = "Until when.")
+    @Option(names = "--end", description = "End time.")
     @Nullable String end;
 
-    @Option(names = "--step", description = "How far apart: 30s.")
+    @Option(names = "--step", description = "Query resolution, such as 30s.")
     @Nullable String step;
 
     @Parameters(index = "1", description = "The expression.")

@@ -22,10 +22,10 @@ public final class SeriesQuery extends PromQuery {
     @Option(names = "--match", required = true, description = "A selector; repeatable.")
     List<String> match = List.of();
 
-    @Option(names = "--start", description = "From when, in seconds or RFC 3339.")
+    @Option(names = "--start", description = "Start time, in Unix seconds or RFC 3339.")
     @Nullable String start;
 
-    @Option(names = "--end", description = "Until when.")
+    @Option(names = "--end", description = "End time.")
     @Nullable String end;
 
     public SeriesQuery(Globals globals) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/// `check rules`: whether rule files can be used, and whether a rule stands in one twice.
+/// `check rules`: validates rule files and finds duplicate rules.
 @Command(name = "rules", description = "Check rule files.")
 public final class CheckRules implements Callable<Integer> {
     private final Globals globals;
@@ -21,16 +21,16 @@ public final class CheckRules implements Callable<Integer> {
     @Option(
             names = "--lint",
             defaultValue = "duplicate-rules",
-            description = "all, duplicate-rules or none.")
+            description = "Lint checks: all, duplicate-rules or none.")
     String lint = "duplicate-rules";
 
-    @Option(names = "--lint-fatal", description = "What lint finds is an error.")
+    @Option(names = "--lint-fatal", description = "Treat lint findings as errors.")
     boolean lintFatal;
 
-    @Option(names = "--ignore-unknown-fields", description = "Pass over fields that are not known.")
+    @Option(names = "--ignore-unknown-fields", description = "Ignore unknown fields.")
     boolean ignoreUnknown;
 
-    @Parameters(arity = "0..*", description = "Files; standard input without one.")
+    @Parameters(arity = "0..*", description = "Files to check (default: standard input).")
     List<Path> files = List.of();
 
     public CheckRules(Globals globals) {

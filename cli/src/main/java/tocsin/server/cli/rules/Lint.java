@@ -7,11 +7,11 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What is looked for in good files that may still not be what was meant.
+/// Checks for likely mistakes in valid files.
 public enum Lint {
     /// The same rule twice in a file.
     DUPLICATE_RULES("duplicate-rules"),
-    /// A job whose samples are stale before the next ones come.
+    /// A scrape interval longer than the lookback period.
     TOO_LONG_SCRAPE_INTERVAL("too-long-scrape-interval");
 
     /// What `all` means for rule files.
@@ -26,8 +26,7 @@ public enum Lint {
         this.option = option;
     }
 
-    /// The lints that the value of `--lint` names. A word that means nothing is warned of, and
-    /// passed over, as promtool does.
+    /// Parses the value of `--lint`. As in promtool, an unknown option only causes a warning.
     public static Set<Lint> of(String words, Set<Lint> all, PrintStream warnings) {
         var found = EnumSet.noneOf(Lint.class);
         for (String word : Arguments.words(words)) {

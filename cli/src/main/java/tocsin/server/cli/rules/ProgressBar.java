@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.util.Locale;
 import java.util.Optional;
 
-/// How far a long work is: a bar that is drawn over on a terminal, and nothing elsewhere.
+/// A progress bar, shown only on a terminal.
 final class ProgressBar {
     private static final int WIDTH = 30;
 

@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/// Checks rule files one by one, and tells of each as promtool does.
+/// Checks rule files, with promtool's output.
 ///
 /// @param features the value of `--enable-feature`
-/// @param duplicates whether a rule that stands in a file twice is told
+/// @param duplicates whether to report duplicate rules
 public record RuleCheck(
         Streams streams, String features, RuleFile.Unknown unknown, boolean duplicates) {
     private static final int LINT_FAILED = 3;
 
-    /// What became of files.
+    /// The result of checking files.
     public enum Verdict {
         GOOD,
         LINT,
@@ -70,7 +70,7 @@ public record RuleCheck(
         List<RuleSpec> rules = groups.stream().flatMap(group -> group.rules().stream()).toList();
         List<RuleSpec> twice = duplicates ? twiceIn(rules) : List.of();
         if (!twice.isEmpty()) {
-            failed(List.of(told(twice)));
+            failed(List.of(output(twice)));
             out.print("\n");
             return Verdict.LINT;
         }
@@ -95,7 +95,7 @@ public record RuleCheck(
         return twice;
     }
 
-    private static String told(List<RuleSpec> twice) {
+    private static String output(List<RuleSpec> twice) {
         var text = new StringBuilder();
         text.append(twice.size()).append(" duplicate rule(s) found.\n");
         for (RuleSpec rule : twice) {

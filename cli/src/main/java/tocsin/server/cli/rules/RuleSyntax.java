@@ -5,7 +5,7 @@ import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.ExpressionSyntax;
 
-/// Whether expressions of rules are well formed, without anything to evaluate them over.
+/// Checks the syntax of rule expressions without a storage.
 public final class RuleSyntax {
     private RuleSyntax() {}
 

@@ -32,29 +32,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// `test rules`: runs unit tests of rules, and of the way of their alerts to receivers.
-@Command(name = "rules", description = "Unit tests for rules and routing.")
+/// `test rules`: runs unit tests of rules and routing.
+@Command(name = "rules", description = "Run unit tests for rules and routing.")
 public final class TestRules implements Callable<Integer> {
     private final Globals globals;
 
     @Option(names = "--run", description = "Run only tests whose name matches; repeatable.")
     List<String> run = List.of();
 
-    @Option(names = "--diff", description = "Tell only what differs.")
+    @Option(names = "--diff", description = "Print only the differences.")
     boolean diff;
 
     @Option(names = "--debug", description = "Print the input and recorded series of each test.")
     boolean debug;
 
-    @Option(
-            names = "--ignore-unknown-fields",
-            description = "Pass over fields of rule files that are not known.")
+    @Option(names = "--ignore-unknown-fields", description = "Ignore unknown fields in rule files.")
     boolean ignoreUnknown;
 
     @Option(names = "--junit", description = "Write the results to this file as JUnit XML.")
     Optional<Path> junit = Optional.empty();
 
-    @Parameters(arity = "1..*", description = "Files of tests.")
+    @Parameters(arity = "1..*", description = "Test files.")
     List<Path> files = List.of();
 
     public TestRules(Globals globals) {
@@ -97,8 +95,8 @@ public final class TestRules implements Callable<Integer> {
             return whole(file, List.of(String.valueOf(e.getMessage())), report);
         }
         if (!problems.isEmpty()) {
-            List<String> told = problems.all().stream().map(Object::toString).toList();
-            return whole(file, told, report);
+            List<String> output = problems.all().stream().map(Object::toString).toList();
+            return whole(file, output, report);
         }
         var failures = new ArrayList<Failure>();
         for (Test test : tests.tests()) {

@@ -20,14 +20,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/// `silence add`: mutes.
+/// `silence add`: creates a silence.
 @Command(name = "add", description = "Add a new silence.")
 public final class SilenceAdd implements Callable<Integer> {
     private final Globals globals;
 
     @Option(
             names = {"-a", "--author"},
-            description = "Who makes it.")
+            description = "Name to record as the author.")
     String author = System.getProperty("user.name", "");
 
     @Option(
@@ -41,18 +41,18 @@ public final class SilenceAdd implements Callable<Integer> {
     @Option(
             names = {"-d", "--duration"},
             defaultValue = "1h",
-            description = "How long it lasts.")
+            description = "Duration of the silence.")
     String duration = "1h";
 
-    @Option(names = "--start", description = "When it starts, in RFC 3339.")
+    @Option(names = "--start", description = "Start time, in RFC 3339.")
     @Nullable String start;
 
-    @Option(names = "--end", description = "When it ends, in RFC 3339; stands above --duration.")
+    @Option(names = "--end", description = "End time, in RFC 3339; overrides --duration.")
     @Nullable String end;
 
     @Option(
             names = {"-c", "--comment"},
-            description = "Why.")
+            description = "Reason for the silence.")
     String comment = "";
 
     @Option(names = "--annotation", description = "An annotation, key=value; repeatable.")

@@ -27,24 +27,24 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// `silence import`: makes the silences that `silence query -o json` printed. One that is known no
-/// more is made anew; those that fail do not stop the others.
+/// `silence import`: creates the silences that `silence query -o json` printed. Unknown ids are
+/// created as new silences, and one failure does not stop the rest.
 @Command(name = "import", description = "Import silences.")
 public final class SilenceImport implements Callable<Integer> {
     private final Globals globals;
 
     @Option(
             names = {"-f", "--force"},
-            description = "Make new silences even where they exist.")
+            description = "Create new silences even if they exist.")
     boolean force;
 
     @Option(
             names = {"-w", "--worker"},
             defaultValue = "8",
-            description = "How many are sent at once.")
+            description = "Number of concurrent requests.")
     int workers = 8;
 
-    @Parameters(arity = "0..1", description = "A file; standard input without one.")
+    @Parameters(arity = "0..1", description = "File to import (default: standard input).")
     @Nullable Path file;
 
     public SilenceImport(Globals globals) {
@@ -62,7 +62,7 @@ public final class SilenceImport implements Callable<Integer> {
                 sent.add(pool.submit(() -> send(api, silence)));
             }
             for (int i = 0; i < sent.size(); i++) {
-                failures += told(sent.get(i), silences.get(i).path("id").asText()) ? 0 : 1;
+                failures += output(sent.get(i), silences.get(i).path("id").asText()) ? 0 : 1;
             }
         }
         if (failures > 0) {
@@ -108,7 +108,7 @@ public final class SilenceImport implements Callable<Integer> {
         }
     }
 
-    private boolean told(Future<String> sent, String id) throws InterruptedException {
+    private boolean output(Future<String> sent, String id) throws InterruptedException {
         try {
             globals.streams().out().print(sent.get() + "\n");
             return true;

@@ -25,12 +25,12 @@ import java.util.Map;
 import java.util.Map.Entry;
 import java.util.concurrent.Callable;
 
-/// `silence query`: the silences that pass, most of the choice being made here as upstream does.
+/// `silence query`: lists matching silences. As in amtool, most filtering happens in the client.
 @Command(name = "query", description = "Query silences.")
 public final class SilenceQuery implements Callable<Integer> {
     private final Globals globals;
 
-    @Option(names = "--expired", description = "Show expired silences instead of others.")
+    @Option(names = "--expired", description = "Show expired silences instead of active ones.")
     boolean expired;
 
     @Option(
@@ -38,16 +38,18 @@ public final class SilenceQuery implements Callable<Integer> {
             description = "Only show ids.")
     boolean quiet;
 
-    @Option(names = "--created-by", description = "Show silences of this author.")
+    @Option(names = "--created-by", description = "Show silences by this author.")
     @Nullable String createdBy;
 
-    @Option(names = "--id", description = "Show the silence of this id.")
+    @Option(names = "--id", description = "Show the silence with this id.")
     @Nullable String id;
 
-    @Option(names = "--within", description = "Show silences that end, or ended, within this.")
+    @Option(
+            names = "--within",
+            description = "Show silences that expire, or expired, within this duration.")
     String within = "0s";
 
-    @Parameters(arity = "0..*", description = "Matchers that stand in the silence.")
+    @Parameters(arity = "0..*", description = "Matchers that the silence must contain.")
     List<String> matchers = List.of();
 
     public SilenceQuery(Globals globals) {

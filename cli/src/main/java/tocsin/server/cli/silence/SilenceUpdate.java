@@ -32,18 +32,18 @@ public final class SilenceUpdate implements Callable<Integer> {
 
     @Option(
             names = {"-d", "--duration"},
-            description = "How long it lasts from its start.")
+            description = "Duration, counted from the start of the silence.")
     @Nullable String duration;
 
-    @Option(names = "--start", description = "When it starts, in RFC 3339.")
+    @Option(names = "--start", description = "Start time, in RFC 3339.")
     @Nullable String start;
 
-    @Option(names = "--end", description = "When it ends, in RFC 3339; stands above --duration.")
+    @Option(names = "--end", description = "End time, in RFC 3339; overrides --duration.")
     @Nullable String end;
 
     @Option(
             names = {"-c", "--comment"},
-            description = "Why.")
+            description = "Reason for the silence.")
     @Nullable String comment;
 
     @Parameters(arity = "0..*", description = "Ids.")
@@ -74,7 +74,7 @@ public final class SilenceUpdate implements Callable<Integer> {
 
     private JsonNode update(AlertmanagerApi api, String id) {
         if (!(api.silence(id) instanceof ObjectNode silence)) {
-            throw new CommandException("the server's answer for " + id + " is no silence");
+            throw new CommandException("the server's response for " + id + " is not a silence");
         }
         if (start != null) {
             silence.put("startsAt", Arguments.time(start).toString());

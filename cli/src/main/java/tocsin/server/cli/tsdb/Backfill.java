@@ -19,12 +19,12 @@ import java.time.Instant;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Gathers what recording rules gave over the time of one block, and writes it. Where two rules
-/// give the same series the later one has the say. What does not fit in memory goes into a block of
-/// its own for the same time, which the store joins with the others.
+/// Collects recording rule results for one block and writes it. If two rules produce the same
+/// series, the later one wins. Results that exceed the memory limit go into further blocks, which
+/// the store merges.
 final class Backfill {
     /// Samples held at once: about 500 MB.
-    private static final long MOST_SAMPLES = 5_000_000;
+    private static final long MAX_SAMPLES = 5_000_000;
 
     private final Path folder;
     private final Consumer<BlockMeta> written;
@@ -32,7 +32,6 @@ final class Backfill {
     private final TreeMap<Labels, Column> series = new TreeMap<>();
     private long held;
 
-    /// @param written told of each block when it is whole
     Backfill(Path folder, Consumer<BlockMeta> written) throws IOException {
         this.folder = Files.createDirectories(folder);
         this.written = written;
@@ -50,14 +49,14 @@ final class Backfill {
         }
     }
 
-    /// Takes the result of a range query. Native histograms are passed over, as promtool does.
+    /// Adds the result of a range query. Native histograms are skipped, as in promtool.
     void take(JsonNode result, RuleSpec.Recording rule) throws IOException {
         for (JsonNode each : result) {
             JsonNode values = each.path("values");
             if (values.isEmpty()) {
                 continue;
             }
-            if (held > 0 && held + values.size() > MOST_SAMPLES) {
+            if (held > 0 && held + values.size() > MAX_SAMPLES) {
                 write();
             }
             Column column =
@@ -85,11 +84,11 @@ final class Backfill {
                 default -> Double.parseDouble(text);
             };
         } catch (NumberFormatException e) {
-            throw new CommandException("query error: a value that is no number: \"" + text + "\"");
+            throw new CommandException("query error: not a number: \"" + text + "\"");
         }
     }
 
-    /// Writes what was gathered, and forgets it. Without samples there is no block.
+    /// Writes and clears the collected samples, if there are any.
     void write() throws IOException {
         if (!series.isEmpty()) {
             String name = BlockNames.next(Instant.now(), random);

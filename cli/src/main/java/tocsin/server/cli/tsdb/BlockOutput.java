@@ -8,7 +8,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/// How the blocks that a verb makes are told: promtool's flags.
+/// promtool's flags for printing created blocks.
 final class BlockOutput {
     @Option(
             names = {"-r", "--human-readable"},
@@ -20,8 +20,7 @@ final class BlockOutput {
             description = "Do not print created blocks.")
     boolean quiet;
 
-    /// Tells each block as it is made.
-    Consumer<BlockMeta> teller(PrintStream out, Path folder) {
+    Consumer<BlockMeta> printer(PrintStream out, Path folder) {
         if (quiet) {
             return _ -> {};
         }

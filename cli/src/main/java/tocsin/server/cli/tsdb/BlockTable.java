@@ -13,7 +13,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Tells of blocks that were made, a line each, as promtool does.
+/// Prints one line for each created block, as promtool does.
 final class BlockTable {
     private static final String LINE = "%-26s  %-13s  %-13s  %-11s  %-11s  %-11s  %-11s  %s\n";
     private static final String READABLE_LINE = LINE.replace("%-13s", "%-29s");

@@ -20,19 +20,14 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/// `tsdb create-blocks-from openmetrics`: history into blocks, which the store of Tocsin and that
-/// of Prometheus take in.
-@Command(
-        name = "openmetrics",
-        description =
-                "Import samples from OpenMetrics input and produce TSDB blocks. Please refer to the"
-                        + " storage docs for more details.")
+/// `tsdb create-blocks-from openmetrics`: backfills blocks for Tocsin or Prometheus.
+@Command(name = "openmetrics", description = "Create TSDB blocks from an OpenMetrics file.")
 public final class CreateBlocks implements Callable<Integer> {
     private static final Duration RANGE = Duration.ofHours(2);
 
     private final Globals globals;
 
-    @Mixin private final BlockOutput told = new BlockOutput();
+    @Mixin private final BlockOutput report = new BlockOutput();
 
     @Option(names = "--label", description = "Label to attach to metrics, as name=value.")
     Map<String, String> labels = Map.of();
@@ -59,7 +54,7 @@ public final class CreateBlocks implements Callable<Integer> {
             importing.run(
                     Instant.now(),
                     new SecureRandom(),
-                    told.teller(globals.streams().out(), output));
+                    report.printer(globals.streams().out(), output));
         } catch (IOException e) {
             throw new CommandException(input + ": " + e.getMessage());
         }

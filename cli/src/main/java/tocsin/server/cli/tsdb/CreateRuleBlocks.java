@@ -35,37 +35,36 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// `tsdb create-blocks-from rules`: what recording rules would have recorded, asked of a server
-/// that has the data. Rules are asked for at the instants at which their group is evaluated, so
-/// that what is made here continues in what the rule records from now on.
+/// `tsdb create-blocks-from rules`: backfills recording rules by querying a server. It uses each
+/// group's evaluation times, so that live results continue the series.
 ///
-/// Alerting rules are passed over, as promtool's help has it; promtool's code makes series of their
-/// names. No rule sees what another one gives here.
+/// Alerting rules are skipped, as promtool's help says. A rule cannot read the backfilled output of
+/// another.
 @Command(name = "rules", description = "Create blocks of data for new recording rules.")
 public final class CreateRuleBlocks implements Callable<Integer> {
     private static final Duration RANGE = Duration.ofHours(2);
     private static final Duration SETTLED = Duration.ofHours(3);
 
-    /// A server refuses to answer more steps at once.
-    private static final int MOST_STEPS = 11_000;
+    /// Prometheus's limit for one range query.
+    private static final int MAX_STEPS = 11_000;
 
     private final Globals globals;
 
-    @Mixin private final BlockOutput told = new BlockOutput();
+    @Mixin private final BlockOutput report = new BlockOutput();
 
     @Option(
             names = "--url",
             defaultValue = "http://localhost:9090",
-            description = "The server with the data where the rule will be backfilled from.")
+            description = "URL of the server to query.")
     String url = "http://localhost:9090";
 
     @Option(
             names = "--start",
             required = true,
-            description = "From when, in seconds or RFC 3339. Required.")
+            description = "Start time, in Unix seconds or RFC 3339. Required.")
     String start = "";
 
-    @Option(names = "--end", description = "Until when; 3 hours ago without it.")
+    @Option(names = "--end", description = "End time (default: 3 hours ago).")
     Optional<String> end = Optional.empty();
 
     @Option(
@@ -77,7 +76,7 @@ public final class CreateRuleBlocks implements Callable<Integer> {
     @Option(
             names = "--eval-interval",
             defaultValue = "60s",
-            description = "Of groups that name none.")
+            description = "Default evaluation interval.")
     String interval = "60s";
 
     @Parameters(arity = "1..*", paramLabel = "rule-files", description = "Rule files.")
@@ -87,8 +86,8 @@ public final class CreateRuleBlocks implements Callable<Integer> {
         this.globals = globals;
     }
 
-    /// A rule to ask for.
-    private record Asked(RuleGroupSpec group, RuleSpec.Recording rule, Duration every) {
+    /// A rule to backfill.
+    private record BackfillRule(RuleGroupSpec group, RuleSpec.Recording rule, Duration every) {
         String place() {
             return group.file() + ": group \"" + group.name() + "\", rule \"" + rule.name() + "\"";
         }
@@ -101,16 +100,16 @@ public final class CreateRuleBlocks implements Callable<Integer> {
         if (!from.isBefore(to)) {
             throw new CommandException("start time is not before end time");
         }
-        List<Asked> rules = rules();
+        List<BackfillRule> rules = rules();
         ApiServer http = globals.server(url);
         try {
-            var blocks = new Backfill(output, told.teller(globals.streams().out(), output));
+            var blocks = new Backfill(output, report.printer(globals.streams().out(), output));
             long width = RANGE.toSeconds();
             long first = Math.floorDiv(from.getEpochSecond(), width) * width;
             for (long at = first; at <= to.getEpochSecond(); at += width) {
                 Instant begin = Instant.ofEpochSecond(Math.max(at, from.getEpochSecond()));
                 Instant last = Instant.ofEpochSecond(Math.min(at + width - 1, to.getEpochSecond()));
-                for (Asked rule : rules) {
+                for (BackfillRule rule : rules) {
                     ask(http, rule, begin, last, blocks);
                 }
                 blocks.write();
@@ -125,10 +124,10 @@ public final class CreateRuleBlocks implements Callable<Integer> {
         return Instant.ofEpochSecond(time.getEpochSecond());
     }
 
-    private List<Asked> rules() {
+    private List<BackfillRule> rules() {
         Duration standard = length(interval);
         var problems = new Problems();
-        var rules = new ArrayList<Asked>();
+        var rules = new ArrayList<BackfillRule>();
         for (Path file : files) {
             String text = ConfigFiles.text(file);
             var syntax = RuleSyntax.of(Features.parser(globals.features));
@@ -137,7 +136,7 @@ public final class CreateRuleBlocks implements Callable<Integer> {
                 for (RuleSpec rule : group.rules()) {
                     switch (rule) {
                         case RuleSpec.Recording recording ->
-                                rules.add(new Asked(group, recording, every));
+                                rules.add(new BackfillRule(group, recording, every));
                         case RuleSpec.Alerting alerting ->
                                 globals.streams()
                                         .err()
@@ -145,7 +144,7 @@ public final class CreateRuleBlocks implements Callable<Integer> {
                                                 file
                                                         + ": alerting rule \""
                                                         + alerting.name()
-                                                        + "\" passed over\n");
+                                                        + "\" skipped\n");
                     }
                 }
             }
@@ -168,13 +167,14 @@ public final class CreateRuleBlocks implements Callable<Integer> {
         throw new CommandException("--eval-interval: must be above 0, got " + text);
     }
 
-    private void ask(ApiServer http, Asked asked, Instant begin, Instant last, Backfill blocks)
+    private void ask(
+            ApiServer http, BackfillRule asked, Instant begin, Instant last, Backfill blocks)
             throws IOException {
         ParserOptions syntax = Features.parser(globals.features);
         String query = Printer.print(Parser.parse(asked.rule().expression(), syntax));
         Instant at = asked.group().slotAtOrAfter(begin, asked.every());
         while (!at.isAfter(last)) {
-            Instant next = at.plus(asked.every().multipliedBy(MOST_STEPS));
+            Instant next = at.plus(asked.every().multipliedBy(MAX_STEPS));
             Instant until = next.isAfter(last) ? last : next.minus(asked.every());
             var parameters =
                     List.of(
@@ -187,7 +187,7 @@ public final class CreateRuleBlocks implements Callable<Integer> {
             try {
                 data = PromQuery.data(http.postForm("/api/v1/query_range", form), globals);
                 if (!data.path("resultType").asText().equals("matrix")) {
-                    throw new CommandException("query error: the answer is no matrix");
+                    throw new CommandException("query error: the result is not a matrix");
                 }
                 blocks.take(data.path("result"), asked.rule());
             } catch (CommandException e) {

@@ -39,7 +39,7 @@ class ClusterMembersTest {
     }
 
     @Test
-    void whoFollowsAndWhoDoesNotIsSeenAtAGlance() throws Exception {
+    void showsLagAndSyncState() throws Exception {
         var settings =
                 new HttpSettings(
                         List.of(new InetSocketAddress("127.0.0.1", 0)), "", 8, Duration.ZERO);
@@ -57,7 +57,7 @@ class ClusterMembersTest {
                                     b     10.0.0.2:9094  +0.012s     0.0s    0        -        \s
                                     c     10.0.0.3:9094  -3600.000s  2.5s    3        silences \s
 
-                                    silences is not durable here: no space left
+                                    silences cannot be written to disk: no space left
                                     """,
                                     ""));
         }

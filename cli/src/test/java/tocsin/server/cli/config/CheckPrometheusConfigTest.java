@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Each case of the corpus says whether it is good; where promtool is installed it must say the
-/// same, in the same words as far as they are not about what is wrong.
+/// Each case states its expected verdict. promtool must agree, and print the same apart from error
+/// details.
 class CheckPrometheusConfigTest {
     private static final Path CASES = Path.of("src/test/resources/promconfigs/cases.txt");
     private static final Path PROMTOOL = Path.of("/usr/bin/promtool");
@@ -74,7 +74,7 @@ class CheckPrometheusConfigTest {
     }
 
     @BeforeEach
-    void writeWhatStandsBeside() throws IOException {
+    void writeReferencedFiles() throws IOException {
         for (Map.Entry<String, String> file : BESIDE.entrySet()) {
             Files.writeString(folder.resolve(file.getKey()), file.getValue());
         }
@@ -116,7 +116,7 @@ class CheckPrometheusConfigTest {
         assertThat(others).isEmpty();
     }
 
-    /// What was said; after a broken rule file 2.42 leaves a line free, and 3.14 no longer does.
+    /// Ignores blank lines, which differ between promtool 2.42 and 3.14.
     private static String said(CliRun ran) {
         return ran.out().replaceAll("\n+", "\n");
     }
@@ -139,7 +139,7 @@ class CheckPrometheusConfigTest {
     }
 
     @Test
-    void everyProblemIsToldWithItsLine() throws IOException {
+    void everyErrorNamesItsLine() throws IOException {
         Path file = folder.resolve("prometheus.yml");
         Files.writeString(
                 file,
@@ -160,7 +160,7 @@ class CheckPrometheusConfigTest {
     }
 
     @Test
-    void aFileThatIsNotThereEndsEverything() {
+    void aMissingFileStopsTheCheck() {
         CliRun ran = CliRun.of("promtool", "check", "config", folder.resolve("nope") + "");
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.out()).isEmpty();

@@ -72,7 +72,7 @@ class OutboxCommandsTest {
     }
 
     @Test
-    void lettersAreListedRetriedAndDropped() {
+    void entriesAreListedRetriedAndDropped() {
         CliRun shown = run("outbox");
         assertThat(shown.out().lines()).hasSize(3);
         assertThat(shown.out())
@@ -80,7 +80,7 @@ class OutboxCommandsTest {
                 .contains("400: no such channel")
                 .contains(GROUP);
         assertThat(run("outbox", "show", "--state=dead").out().lines()).hasSize(2);
-        assertThat(run("outbox", "retry", "--receiver=chat").out()).isEqualTo("1 tried again\n");
+        assertThat(run("outbox", "retry", "--receiver=chat").out()).isEqualTo("1 retried\n");
         String id = run("outbox").out().lines().skip(1).findFirst().orElseThrow().substring(0, 16);
         assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
         assertThat(fake.decided()).containsExactly("ASKED chat", "DROPPED pager");
@@ -88,7 +88,7 @@ class OutboxCommandsTest {
     }
 
     @Test
-    void nobodyDropsAllByMistake() {
+    void droppingRequiresAFilter() {
         assertThat(run("outbox", "drop").err()).contains("expected a state or a receiver");
         assertThat(run("outbox", "show", "--state=lost").err())
                 .contains("expected pending or dead");
@@ -96,7 +96,7 @@ class OutboxCommandsTest {
     }
 
     @Test
-    void receiversShowHowTheyDo() throws Exception {
+    void receiverHealthIsShown() throws Exception {
         assertThat(run("receiver").out())
                 .contains("chat/webhook[0]")
                 .contains("2026-01-02T03:03:05Z")

@@ -22,9 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/// `ALERTS` and `ALERTS_FOR_STATE` over an hour of random data, minute by minute, beside
-/// Prometheus: what the rule engine wrote is put into a unit-test file as what is expected, and
-/// promtool, which has Prometheus's rule engine inside, must find it so.
+/// Compares `ALERTS` and `ALERTS_FOR_STATE` with Prometheus over an hour of random data. Tocsin's
+/// results become the expectations of a unit test that promtool runs.
 class AlertSeriesBesideTest {
     private static final int INSTANCES = 6;
     private static final List<String> ASKED =
@@ -37,16 +36,16 @@ class AlertSeriesBesideTest {
         double value = random.nextInt(10);
         int since = 0;
         for (int i = 0; i < values.length; i++) {
-            int chance = random.nextInt(100);
-            // Whether a sample of exactly five minutes ago counts is told otherwise by 3.x.
+            int roll = random.nextInt(100);
+            // Prometheus 2 and 3 differ on a sample that is exactly five minutes old.
             boolean ends = Double.isNaN(value) && i - since > 2;
-            if (chance < 25 || ends) {
+            if (roll < 25 || ends) {
                 value = random.nextInt(10);
                 since = i;
-            } else if (chance < 32) {
+            } else if (roll < 32) {
                 since = Double.isNaN(value) ? since : i;
                 value = Double.NaN;
-            } else if (chance < 35) {
+            } else if (roll < 35) {
                 since = Double.isNaN(value) ? since : i;
                 value = StaleMarker.VALUE;
             }
@@ -118,8 +117,8 @@ class AlertSeriesBesideTest {
         return beside;
     }
 
-    private static String start(String told) {
-        return told.substring(0, Math.min(told.length(), 4_000));
+    private static String start(String output) {
+        return output.substring(0, Math.min(output.length(), 4_000));
     }
 
     @ParameterizedTest
@@ -129,7 +128,7 @@ class AlertSeriesBesideTest {
         RulesBeside beside = run(seed);
         assertThat(Files.readString(beside.tests()))
                 .contains("alertstate=\"firing\"", "alertstate=\"pending\"");
-        assertThat(beside.promtool()).as(start(beside.told())).isZero();
+        assertThat(beside.promtool()).as(start(beside.output())).isZero();
         assertThat(CliRun.of("test", "rules", beside.tests().toString()).status()).isZero();
     }
 

@@ -41,14 +41,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Each rule of the files in a folder, alone, over an hour of random samples that its selectors
-/// find, beside Prometheus. The project's own are few; `-Dtocsin.rules.folder=…` names a folder of
-/// published ones (plain rule files: `KEEP=… tools/rules-beside-promtool` takes manifests apart).
+/// Compares each rule in a directory with Prometheus over an hour of random samples.
+/// `-Dtocsin.rules.folder=…` selects other plain rule files; `KEEP=… tools/rules-beside-promtool`
+/// extracts them from manifests.
 class PublishedRulesTest {
     private static final Path OWN = Path.of("src/test/resources/publishedrules");
 
-    /// Not a divisor of any window: whether a sample on its left edge counts is told otherwise by
-    /// 3.x.
+    /// Divides no window, because Prometheus 2 and 3 differ on samples at the left edge.
     private static final Duration SPACING = Duration.ofSeconds(61);
 
     private static final int SERIES = 6;
@@ -139,19 +138,19 @@ class PublishedRulesTest {
         return text.toString();
     }
 
-    /// What promtool told otherwise, beyond the last digits of a number; empty when nothing.
+    /// The differences that promtool reports, ignoring rounding; empty if there are none.
     private static String other(RulesBeside beside, String failure) throws Exception {
         int status = beside.promtool();
-        String told = beside.told();
-        boolean failed = told.contains(", err: ");
+        String output = beside.output();
+        boolean failed = output.contains(", err: ");
         if (failed != !failure.isEmpty()) {
-            return "ours: " + failure + "\ntheirs: " + told;
+            return "ours: " + failure + "\ntheirs: " + output;
         }
         if (failed || status == 0) {
             return "";
         }
         var other = new StringBuilder();
-        var differences = DIFFERENCE.matcher(told);
+        var differences = DIFFERENCE.matcher(output);
         boolean any = false;
         while (differences.find()) {
             any = true;
@@ -159,7 +158,7 @@ class PublishedRulesTest {
                 other.append(differences.group()).append('\n');
             }
         }
-        return any ? other.toString() : told;
+        return any ? other.toString() : output;
     }
 
     private static Map<String, Double> samples(String text) {
@@ -209,7 +208,7 @@ class PublishedRulesTest {
         return List.copyOf(inputs.values());
     }
 
-    /// Of equal values any may be the greatest.
+    /// Avoids ties, which `topk` may break either way.
     private static void setApart(Map<Labels, Input> inputs) {
         double place = 0;
         for (Input input : inputs.values()) {
@@ -230,8 +229,7 @@ class PublishedRulesTest {
         return new PromqlExpressions(engine).compile(expression).selectors();
     }
 
-    /// The first two series of all selectors agree in the labels that nobody asks for, so that
-    /// joins find something.
+    /// The first two series of all selectors share their unconstrained labels, so that joins match.
     private static Labels labels(
             List<Matcher> selector, Set<String> listed, int place, Random random) {
         var labels = new LabelsBuilder();
@@ -268,7 +266,7 @@ class PublishedRulesTest {
 
     private static double[] values(boolean counts, int times, Random random) {
         var values = new double[RulesBeside.MINUTES];
-        // What is extrapolated where a counter is near zero is told otherwise by 3.x.
+        // Prometheus 2 and 3 extrapolate differently near zero.
         double value = counts ? 1_000_000 : random.nextInt(3);
         for (int i = 1; i < values.length; i++) {
             boolean changes = random.nextInt(4) == 0;

@@ -35,9 +35,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Runs rules over an hour of given data in virtual time, each minute, and writes what came of them
-/// into a unit-test file as what is expected, for promtool to confirm: it has Prometheus's rule
-/// engine inside.
+/// Evaluates rules every minute over an hour of data, and writes the results as a unit test for
+/// promtool to confirm.
 final class RulesBeside {
     static final Path PROMTOOL = Path.of("/usr/bin/promtool");
     static final int MINUTES = 60;
@@ -47,7 +46,6 @@ final class RulesBeside {
     private final MemorySeries series = new MemorySeries();
     private final Engine engine = engine(series);
 
-    /// @param spacing between the values of a series
     RulesBeside(Path folder, Duration spacing) {
         this.folder = folder;
         this.spacingMillis = spacing.toMillis();
@@ -80,10 +78,10 @@ final class RulesBeside {
                 series, options, Engine.Limits.SERVER, new EngineMetrics(new PrometheusRegistry()));
     }
 
-    /// Runs rules, and writes the unit-test file.
+    /// Runs rules and writes the unit test.
     ///
-    /// @param asked expressions whose results are expected at each minute
-    /// @return why a rule failed, empty when none did; nothing is expected then
+    /// @param asked the expressions to record at each minute
+    /// @return a rule's error, or the empty string
     String run(String rules, List<Input> inputs, List<String> asked)
             throws IOException, QueryException {
         var problems = new Problems();
@@ -204,16 +202,15 @@ final class RulesBeside {
 
     /// promtool's exit status over the file.
     int promtool() throws IOException, InterruptedException {
-        File told = folder.resolve("told").toFile();
+        File output = folder.resolve("told").toFile();
         return new ProcessBuilder(PROMTOOL.toString(), "test", "rules", tests().toString())
                 .redirectErrorStream(true)
-                .redirectOutput(told)
+                .redirectOutput(output)
                 .start()
                 .waitFor();
     }
 
-    /// What promtool said.
-    String told() throws IOException {
+    String output() throws IOException {
         return Files.readString(folder.resolve("told"));
     }
 }

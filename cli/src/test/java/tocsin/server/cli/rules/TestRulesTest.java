@@ -19,8 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Each file of the corpus says in its name whether its tests pass; where promtool is installed it
-/// must say the same.
+/// The name of each file states whether its tests pass, and promtool must agree.
 class TestRulesTest {
     private static final Path CORPUS = Path.of("src/test/resources/ruletests");
     private static final Path PROMTOOL = Path.of("/usr/bin/promtool");
@@ -67,7 +66,7 @@ class TestRulesTest {
     }
 
     @Test
-    void whatDiffersIsToldNameByName() {
+    void diffPrintsOnlyTheDifferences() {
         CliRun ran =
                 CliRun.of(
                         "test", "rules", "--diff", CORPUS.resolve("bad-wrong-annotation.yml") + "");
@@ -79,7 +78,7 @@ class TestRulesTest {
     }
 
     @Test
-    void resultsAreWrittenAsJunitHasThem(@TempDir Path folder) throws Exception {
+    void resultsAreWrittenAsJunitXml(@TempDir Path folder) throws Exception {
         Path report = folder.resolve("report.xml");
         String[] files =
                 Stream.of("good-down.yml", "bad-value.yml")
@@ -101,8 +100,8 @@ class TestRulesTest {
     }
 
     @Test
-    void checkRulesFindsTemplatesThatAreNoneAndPassesOverUnknownFieldsWhenAsked(
-            @TempDir Path folder) throws Exception {
+    void checkRulesFindsInvalidTemplatesAndCanIgnoreUnknownFields(@TempDir Path folder)
+            throws Exception {
         Path template =
                 Files.writeString(
                         folder.resolve("t.yml"),

@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/// Blocks of recording rules, beside those that promtool makes of the same answers.
+/// Compares backfilled blocks with those that promtool creates from the same responses.
 class CreateRuleBlocksTest {
     private static final String PROMTOOL = "/usr/bin/promtool";
     private static final String START = "1700000123";
@@ -165,7 +165,7 @@ class CreateRuleBlocksTest {
             assertThat(seconds(form.get("start"))).isBetween(first, first + 60_000);
         }
         assertThat(weAsked).isEqualTo(theyAsked).isNotEmpty();
-        Files.createDirectories(theirs.resolve("wal")); // promtool opens nothing without
+        Files.createDirectories(theirs.resolve("wal")); // promtool needs this directory
         Files.createDirectories(own.resolve("wal"));
         List<String> expected =
                 promtool("tsdb", "dump", theirs.toString()).lines().sorted().toList();
@@ -176,16 +176,16 @@ class CreateRuleBlocksTest {
     }
 
     @Test
-    void alertingRulesArePassedOver() throws IOException {
+    void alertingRulesAreSkipped() throws IOException {
         Files.writeString(rules, "groups: [{name: g, rules: [{alert: A, expr: up == 0}]}]\n");
         CliRun ran = CliRun.of(arguments(folder.resolve("own")));
         assertThat(ran.status()).isZero();
-        assertThat(ran.err()).isEqualTo(rules + ": alerting rule \"A\" passed over\n");
+        assertThat(ran.err()).isEqualTo(rules + ": alerting rule \"A\" skipped\n");
         assertThat(asked).isEmpty();
     }
 
     @Test
-    void aQueryThatFailsIsToldWithItsRule() throws IOException {
+    void aFailedQueryNamesItsRule() throws IOException {
         Files.writeString(rules, "groups: [{name: g, rules: [{record: r, expr: broken}]}]\n");
         CliRun ran = CliRun.of(arguments(folder.resolve("own")));
         assertThat(ran.status()).isEqualTo(1);
@@ -203,7 +203,7 @@ class CreateRuleBlocksTest {
     }
 
     @Test
-    void fineStepsAreAskedForInParts() throws IOException {
+    void longRangesAreQueriedInParts() throws IOException {
         Files.writeString(
                 rules,
                 "groups: [{name: g, interval: 500ms, rules: [{record: r, expr: broken == 1}]}]\n");

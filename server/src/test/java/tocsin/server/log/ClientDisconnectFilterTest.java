@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-class HangUpsTest {
+class ClientDisconnectFilterTest {
     private static FilterReply decide(String logger, Throwable thrown) {
         var context = new LoggerContext();
-        return new HangUps()
+        return new ClientDisconnectFilter()
                 .decide(null, context.getLogger(logger), Level.ERROR, "failed", null, thrown);
     }
 

@@ -11,9 +11,9 @@ import org.slf4j.Marker;
 import java.io.EOFException;
 import java.nio.channels.ClosedChannelException;
 
-/// Keeps out of the log what the HTTP libraries say when a client hung up before it had its answer:
-/// a page of stack for something that browsers do all day.
-final class HangUps extends TurboFilter {
+/// Suppresses the stack traces that HTTP libraries log when a client disconnects early, as browsers
+/// often do.
+final class ClientDisconnectFilter extends TurboFilter {
     @Override
     public FilterReply decide(
             @Nullable Marker marker,
