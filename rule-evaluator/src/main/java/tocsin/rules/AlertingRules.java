@@ -159,12 +159,15 @@ final class AlertingRules {
         }
         held.forEach(
                 alert -> states.put(evaluation.rule().key(), sendIfDue(evaluation, alert, toSend)));
+        if (!evaluation.tick().quiet() && !evaluation.isDeferred()) {
+            evaluation.rule().unconfirmedSince(Instant.MAX);
+        }
         return new Outcome(samples, toSend, fires, overtaken);
     }
 
     private RuleAlert sendIfDue(Evaluation evaluation, RuleAlert alert, List<Alert> toSend) {
-        if (evaluation.tick().quiet()
-                || !alert.needsSending(evaluation.slot(), config.settings().resendDelay())) {
+        boolean due = alert.needsSending(evaluation.slot(), config.settings().resendDelay());
+        if (evaluation.tick().quiet() || !(due || isUnconfirmed(evaluation, alert))) {
             return alert;
         }
         // An alert from a missed evaluation must not arrive already expired.
@@ -176,7 +179,18 @@ final class AlertingRules {
                         evaluation.slot(),
                         validFrom,
                         alert));
-        return alert.sent(evaluation.slot());
+        return due ? alert.sent(evaluation.slot()) : alert;
+    }
+
+    /// Whether the alert fired or resolved just before this member took over its group.
+    private static boolean isUnconfirmed(Evaluation evaluation, RuleAlert alert) {
+        Instant changed =
+                switch (alert.state().orElse(null)) {
+                    case AlertState.Firing firing -> firing.firedAt();
+                    case AlertState.Resolved resolved -> resolved.resolvedAt();
+                    case null, default -> Instant.MIN;
+                };
+        return changed.isAfter(evaluation.rule().unconfirmedSince());
     }
 
     /// Sends the transitions that late samples reveal. If an alert both fired and resolved within

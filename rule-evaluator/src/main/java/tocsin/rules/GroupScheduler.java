@@ -2,11 +2,13 @@ package tocsin.rules;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.loop.EventLoop;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -133,6 +135,12 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
 
     @Override
     public void ownershipAcquired(Instant restoredTo) {
+        // Rule state and alerts replicate separately, so a crash can lose the alert alone.
+        Instant lastEvaluation = Collections.max(List.of(restoredTo, Instant.EPOCH));
+        group.rules()
+                .forEach(rule ->
+                        rule.unconfirmedSince(
+                                lastEvaluation.minus(ClusterTiming.DEFAULT.syncTimeout())));
         String stateKey = recovery.stateKey();
         context.progress()
                 .of(stateKey)

@@ -37,6 +37,7 @@ final class Rule {
     private int untilRestoration;
     private boolean moved;
     private boolean resuming;
+    private Instant unconfirmedSince = Instant.MAX;
     private Watermarks watermarks = Watermarks.NONE;
     private Instant awaitsSince = Instant.MIN;
 
@@ -111,6 +112,15 @@ final class Rule {
 
     boolean isAlerting() {
         return spec instanceof RuleSpec.Alerting;
+    }
+
+    /// Alerts recorded as sent from this time on may have been lost with the previous owner.
+    Instant unconfirmedSince() {
+        return unconfirmedSince;
+    }
+
+    void unconfirmedSince(Instant time) {
+        unconfirmedSince = time;
     }
 
     Optional<LateData> lateData() {

@@ -80,6 +80,22 @@ class OwnershipTest {
     }
 
     @Test
+    void aNewOwnerResendsWhatFiredJustBeforeTheCrash() {
+        run();
+        List.of(a, b, c).forEach(member -> member.load(FILE, rules("g", NEW_RULE)));
+        while (a.alerts().size() < 3 * GROUPS) {
+            cluster.pass(1);
+        }
+        List.of(a, b, c).forEach(Member::kill);
+        cluster.sent.clear();
+        cluster.start("a").load(FILE, rules("g", NEW_RULE));
+        cluster.pass(20);
+        assertThat(cluster.sent)
+                .filteredOn(alert -> alert.labels().get("alertname").equals("New"))
+                .hasSize(GROUPS);
+    }
+
+    @Test
     void oneMemberCannotRemoveARule() {
         run();
         List.of(a, b, c).forEach(member -> member.load(FILE, rules("g", NEW_RULE)));

@@ -209,7 +209,7 @@ class RuleManagerTest {
         world.run(DOWN);
         pass(35);
         assertThat(rule().state()).isEqualTo("firing");
-        assertThat(sent()).as("sent before the restart").isEmpty();
+        assertThat(sent()).as("resent once, in case it was lost").hasSize(1);
     }
 
     @Test
