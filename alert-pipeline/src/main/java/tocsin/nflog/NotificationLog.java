@@ -166,6 +166,18 @@ public final class NotificationLog {
                 });
     }
 
+    /// Adds the snapshot's alerts in doubt to the entry, so that they will be resolved.
+    public void keepInDoubt(LogKey key, Basis basis, Duration repeatInterval) {
+        if (basis.perhapsTold().isEmpty()) {
+            return;
+        }
+        LogEntry last =
+                basis.last().orElseGet(() -> delivered(basis, Set.of(), Set.of(), Map.of()));
+        var owed = new HashSet<>(owed(basis, last.firing(), last.resolved()));
+        owed.addAll(last.letGo());
+        map.put(key, next(basis, last.saying(last.firing(), owed), repeatInterval));
+    }
+
     private SharedEntry next(Basis basis, LogEntry entry, Duration repeatInterval) {
         Duration kept =
                 entry.awaited().isEmpty()

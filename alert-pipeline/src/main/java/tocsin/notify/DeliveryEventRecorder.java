@@ -201,6 +201,9 @@ final class DeliveryEventRecorder {
     void deliveredByPeer(LogKey key, LogEntry entry, String peer) {
         var alerts = new ArrayList<>(entry.firing());
         alerts.addAll(entry.resolved());
+        if (alerts.isEmpty()) {
+            return;
+        }
         String detail =
                 "by member "
                         + peer

@@ -93,6 +93,10 @@ record DeliveryStore(
     /// Records notified alerts that resolved without a notification, so that their next occurrence
     /// counts as new. Members write in rank order, unless the entry has changed by then.
     void recordSkip(LogKey key, Plan.Skip plan, Duration repeatInterval) {
+        if (leases.isLastHolder(key)) {
+            // No attempt will renew the lease, which can expire or lose a merge.
+            log.keepInDoubt(key, snapshot(key), repeatInterval);
+        }
         Selection selection = plan.selection();
         var ended = new HashSet<>(selection.omitted().mutedResolved());
         if (plan.reason() instanceof SkipReason.IncidentStillFiring) {

@@ -180,7 +180,9 @@ final class DeliveryInvariants {
         if (hasFaultSince(before)) {
             return;
         }
-        if (!Collections.disjoint(before.resolved(), request.firing())) {
+        if (request.firing().stream()
+                .anyMatch(alert ->
+                        before.resolved().contains(alert) && !lastFault.isAfter(alert.start()))) {
             violated(Invariant.NO_FIRING_AFTER_RESOLUTION, before, request);
         }
         if (request.endpoint().incidents()
