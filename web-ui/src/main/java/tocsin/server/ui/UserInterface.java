@@ -17,6 +17,8 @@ import tocsin.server.ui.explain.WhyPage;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.page.Assets;
+import tocsin.server.ui.page.Banner;
+import tocsin.server.ui.page.BannerPage;
 import tocsin.server.ui.page.ForeignCalls;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.SameOrigin;
@@ -28,11 +30,13 @@ import tocsin.server.ui.silences.SilenceForms;
 import tocsin.server.ui.silences.SilencesPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.ClusterOverview;
+import tocsin.server.ui.status.HealthChecks;
 import tocsin.server.ui.status.Received;
 import tocsin.server.ui.status.ReceiverPage;
 import tocsin.server.ui.status.RoutesPage;
 import tocsin.server.ui.status.StatusPages;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -72,12 +76,19 @@ public final class UserInterface {
     public static List<Object> pages(Ports ports) {
         var assets = new Assets();
         var matchers = new TypedMatchers(ports.matchers());
-        var render = new Rendering(assets);
+        Supplier<ClusterOverview> cluster =
+                () -> ClusterOverview.of(ports.cluster().get(), ports.rules().members());
+        var checks =
+                new ArrayList<>(
+                        new HealthChecks(ports.outgoing(), ports.rules(), ports.build(), cluster)
+                                .all());
+        var render = new Rendering(assets, new Banner(checks, ports.alerting()::now));
         var snapshots = new Snapshots(ports.alerting(), ports.responding());
         var origin = new SameOrigin(ports.externalOrigin());
         return List.of(
                 assets,
                 new ForeignCalls(origin),
+                new BannerPage(render),
                 new AlertsPage(snapshots, matchers, ports.outgoing(), render),
                 new AcksPage(ports.responding(), snapshots, origin, render),
                 new SilencesPage(
@@ -93,7 +104,7 @@ public final class UserInterface {
                 new ReceiverPage(ports.outgoing(), origin, render),
                 new StatusPages(
                         ports.alerting(),
-                        () -> ClusterOverview.of(ports.cluster().get(), ports.rules().members()),
+                        cluster,
                         ports.outgoing(),
                         ports.received(),
                         ports.build(),

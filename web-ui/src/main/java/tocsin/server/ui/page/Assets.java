@@ -14,66 +14,47 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
-/// Style, script and pictures. Pages name them with the hash of their content, so that browsers may
-/// keep them for ever and yet never show an old one.
+/// Serves stylesheets, scripts and images from the class path. A URL that carries the content's
+/// hash is cached indefinitely; any other is revalidated.
 @Path("/assets")
 public final class Assets {
-    private static final Map<String, String> TYPES =
-            Map.of(
-                    "tocsin.css", "text/css; charset=utf-8",
-                    "tocsin.js", "text/javascript; charset=utf-8",
-                    "graph.js", "text/javascript; charset=utf-8",
-                    "bell.svg", "image/svg+xml");
-    private static final int TAG_BYTES = 8;
+    private static final String FOLDER = "/tocsin/server/ui/assets/";
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z-]*\\.(css|js|svg)");
+    private static final int HASH_BYTES = 8;
 
-    private final Map<String, Asset> assets = new TreeMap<>();
+    /// Holds existing assets only, so requests cannot make it grow.
+    private final Map<String, Asset> loaded = new ConcurrentHashMap<>();
 
-    private record Asset(byte[] content, String type, String hash) {}
+    private record Asset(byte[] content, String hash) {}
 
-    public Assets() {
-        TYPES.forEach((name, type) -> assets.put(name, load(name, type)));
+    /// Whether this build includes an optional asset.
+    public boolean has(String name) {
+        return find(name).isPresent();
     }
 
-    private static Asset load(String name, String type) {
-        try (InputStream in =
-                Assets.class.getResourceAsStream("/tocsin/server/ui/assets/" + name)) {
-            if (in == null) {
-                throw new IllegalStateException("asset " + name + " is not in the jar");
-            }
-            byte[] content = in.readAllBytes();
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(content);
-            return new Asset(content, type, HexFormat.of().formatHex(hash, 0, TAG_BYTES));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
-    }
-
-    /// Where a page finds an asset, below the root.
+    /// The asset's URL relative to the root.
     public String link(String name) {
-        Asset asset = assets.get(name);
-        if (asset == null) {
-            throw new IllegalArgumentException("no such asset: " + name);
-        }
+        Asset asset =
+                find(name)
+                        .orElseThrow(() -> new IllegalArgumentException("no such asset: " + name));
         return "assets/" + name + "?v=" + asset.hash();
     }
 
-    /// One asset.
     @GET
     @Path("{name}")
     public Response asset(
             @PathParam("name") String name,
             @QueryParam("v") @Nullable String version,
             @Context Request request) {
-        Asset asset = assets.get(name);
+        Asset asset = find(name).orElse(null);
         if (asset == null) {
             return Response.status(404).build();
         }
@@ -84,10 +65,36 @@ public final class Assets {
         var tag = new EntityTag(asset.hash());
         Response.ResponseBuilder unchanged = request.evaluatePreconditions(tag);
         Response.ResponseBuilder response =
-                unchanged == null ? Response.ok(asset.content(), asset.type()) : unchanged;
+                unchanged == null ? Response.ok(asset.content(), mediaType(name)) : unchanged;
         return response.tag(tag)
                 .header(HttpHeaders.CACHE_CONTROL, cache)
                 .header("X-Content-Type-Options", "nosniff")
                 .build();
+    }
+
+    private Optional<Asset> find(String name) {
+        return NAME.matcher(name).matches()
+                ? Optional.ofNullable(loaded.computeIfAbsent(name, Assets::load))
+                : Optional.empty();
+    }
+
+    private static @Nullable Asset load(String name) {
+        try (InputStream in = Assets.class.getResourceAsStream(FOLDER + name)) {
+            if (in == null) {
+                return null;
+            }
+            byte[] content = in.readAllBytes();
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(content);
+            return new Asset(content, HexFormat.of().formatHex(hash, 0, HASH_BYTES));
+        } catch (IOException | NoSuchAlgorithmException e) {
+            throw new IllegalStateException("cannot load the asset " + name, e);
+        }
+    }
+
+    private static String mediaType(String name) {
+        if (name.endsWith(".svg")) {
+            return "image/svg+xml";
+        }
+        return (name.endsWith(".css") ? "text/css" : "text/javascript") + "; charset=utf-8";
     }
 }

@@ -1,7 +1,6 @@
 package tocsin.server.ui.page;
 
 import com.github.mustachejava.DefaultMustacheFactory;
-import com.github.mustachejava.Mustache;
 
 import jakarta.ws.rs.core.EntityTag;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -16,39 +15,38 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 
-/// Renders pages. Each consists of a frame and a live part; the script asks for the live part alone
-/// and is told when it has not changed.
+/// Renders pages. The template `NAME` is the whole page. `NAME-live` is the part that scripts fetch
+/// to update it or to embed it in another page.
 ///
-/// Everything is escaped, no page has a script, a style or a handler in line, and the policy sent
-/// along forbids them: text from alerts, which anyone may send, can never run.
+/// Alert text is untrusted: templates escape it, and the content security policy forbids inline
+/// scripts and styles.
 public final class Rendering {
-    /// The header by which the script asks for the live part.
+    /// The request header that selects the live part.
     static final String LIVE = "X-Tocsin-Live";
 
     private static final String POLICY =
             "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src"
                     + " 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'self'";
-    private static final List<Section> SECTIONS =
-            List.of(
-                    new Section("Alerts", ""),
-                    new Section("Silences", "silences"),
-                    new Section("History", "history"),
-                    new Section("Routes", "routes"),
-                    new Section("Rules", "rules"),
-                    new Section("Query", "graph"),
-                    new Section("Cluster", "cluster"),
-                    new Section("Receivers", "receivers"),
-                    new Section("Status", "status"));
 
-    private static final Caller NOBODY = new Caller("", Role.VIEWER);
+    private static final Caller ANONYMOUS = new Caller("", Role.VIEWER);
 
     private final DefaultMustacheFactory templates = new Escaping();
     private final Assets assets;
+    private final Banner banner;
 
+    /// Renders pages with an empty banner.
     public Rendering(Assets assets) {
+        this(assets, new Banner(List.of(), () -> Instant.EPOCH));
+    }
+
+    public Rendering(Assets assets, Banner banner) {
+        this.banner = banner;
         this.assets = assets;
         templates.setRecursionLimit(8);
     }
@@ -80,32 +78,27 @@ public final class Rendering {
         }
     }
 
-    private record Section(String name, String path) {}
-
-    /// A link of the navigation.
-    record NavLink(String name, String href, boolean current) {}
-
-    /// What every page has.
+    /// The values that every template can use.
     ///
-    /// @param root the way up to `/`, relative, so that any proxy may stand in front
-    /// @param user who looks; empty where nobody is asked for a name
-    /// @param role what he may do
-    /// @param refreshSeconds how often the live part is asked for; 0 for never
+    /// @param root the relative path to `/`, which works behind any proxy
+    /// @param asset turns `{{#asset}}NAME{{/asset}}` into the asset's URL
+    /// @param user empty without authentication
+    /// @param refreshSeconds the polling interval of the live part; 0 for none
     record Frame(
             String title,
             String root,
-            List<NavLink> navigation,
-            String style,
-            String script,
-            String icon,
+            List<Navigation.Item> navigation,
+            Callable<List<Banner.Notice>> bannerNotices,
+            Function<String, String> asset,
+            boolean hasEditor,
             String user,
             String role,
             int refreshSeconds) {}
 
     /// A page to render.
     ///
-    /// @param template the name of its live part
-    /// @param section the entry of the navigation it stands under
+    /// @param template the template's name, without `-live`
+    /// @param section the name of its navigation entry
     public record Page(
             String template, String title, String section, int refreshSeconds, Object model) {
         public static Page still(String template, String title, String section, Object model) {
@@ -113,20 +106,18 @@ public final class Rendering {
         }
     }
 
-    /// The way from a page up to `/`.
+    /// The relative path from a page to `/`.
     public static String root(UriInfo uri) {
         String path = uri.getPath().replaceFirst("^/", "");
         long depth = path.chars().filter(c -> c == '/').count();
         return depth == 0 ? "./" : "../".repeat((int) depth);
     }
 
-    /// The answer for a browser, or for the script when it asks for the live part.
+    /// Responds with the page, or with its live part if the request asks for that.
     public Response answer(Page page, UriInfo uri, HttpHeaders headers) {
         boolean live = "1".equals(headers.getHeaderString(LIVE));
-        var text = new StringWriter();
-        Object[] scopes = {frame(page, root(uri), Caller.of(headers)), page.model()};
-        mustache(live ? page.template() + "-live" : page.template()).execute(text, scopes);
-        byte[] body = text.toString().getBytes(StandardCharsets.UTF_8);
+        Frame frame = frame(page, uri, Caller.of(headers), banner::notices);
+        byte[] body = render(page.template() + (live ? "-live" : ""), frame, page);
         var tag = new EntityTag(hash(body));
         String known = headers.getHeaderString(HttpHeaders.IF_NONE_MATCH);
         boolean unchanged = live && ("\"" + tag.getValue() + "\"").equals(known);
@@ -135,13 +126,35 @@ public final class Rendering {
         return live ? secured(response.tag(tag)) : secured(response);
     }
 
-    /// A page with another status, for what went wrong.
+    /// Responds with an error status, for example with a form that failed validation.
+    public Response answer(int status, Page page, UriInfo uri, HttpHeaders headers) {
+        return respond(status, page, frame(page, uri, Caller.of(headers), banner::notices));
+    }
+
+    /// Responds without the user and the banner, so it is safe for unauthenticated requests.
     public Response answer(int status, Page page, UriInfo uri) {
-        var text = new StringWriter();
-        mustache(page.template())
-                .execute(text, new Object[] {frame(page, root(uri), NOBODY), page.model()});
-        byte[] body = text.toString().getBytes(StandardCharsets.UTF_8);
-        return secured(Response.status(status).entity(body).type("text/html; charset=utf-8"));
+        return respond(status, page, frame(page, uri, ANONYMOUS, List::of));
+    }
+
+    /// Responds with a page that shows only an error message.
+    public Response error(int status, String section, String heading, String message, UriInfo uri) {
+        return answer(
+                status,
+                Page.still("message", section, section, new Message(heading, message)),
+                uri);
+    }
+
+    /// Redirects to a path below the root. JAX-RS would make the location absolute, which breaks
+    /// behind a proxy.
+    public static Response redirect(UriInfo uri, String path) {
+        return Response.status(303).header(HttpHeaders.LOCATION, root(uri) + path).build();
+    }
+
+    private Response respond(int status, Page page, Frame frame) {
+        return secured(
+                Response.status(status)
+                        .entity(render(page.template(), frame, page))
+                        .type("text/html; charset=utf-8"));
     }
 
     private static Response secured(Response.ResponseBuilder response) {
@@ -153,26 +166,22 @@ public final class Rendering {
                 .build();
     }
 
-    private Mustache mustache(String name) {
-        return templates.compile(name + ".mustache");
+    private byte[] render(String template, Frame frame, Page page) {
+        var text = new StringWriter();
+        templates.compile(template + ".mustache").execute(text, new Object[] {frame, page.model()});
+        return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private Frame frame(Page page, String root, Caller caller) {
-        List<NavLink> navigation =
-                SECTIONS.stream()
-                        .map(section ->
-                                new NavLink(
-                                        section.name(),
-                                        root + section.path(),
-                                        section.name().equals(page.section())))
-                        .toList();
+    private Frame frame(
+            Page page, UriInfo uri, Caller caller, Callable<List<Banner.Notice>> notices) {
+        String root = root(uri);
         return new Frame(
                 page.title(),
                 root,
-                navigation,
-                root + assets.link("tocsin.css"),
-                root + assets.link("tocsin.js"),
-                root + assets.link("bell.svg"),
+                Navigation.items(page.section()),
+                notices,
+                name -> root + assets.link(name),
+                assets.has("editor.js"),
                 caller.name(),
                 caller.role().word(),
                 page.refreshSeconds());

@@ -1,0 +1,80 @@
+package tocsin.server.ui.page;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/// The notices at the top of every page. They are cached, so their cost does not grow with the
+/// number of open pages.
+public final class Banner {
+    private static final Logger LOG = LoggerFactory.getLogger(Banner.class);
+    private static final Duration MAX_AGE = Duration.ofSeconds(2);
+
+    private final List<Check> checks;
+    private final Supplier<Instant> clock;
+    private final ReentrantLock refreshing = new ReentrantLock();
+    private Instant refreshedAt = Instant.EPOCH;
+    private volatile List<Notice> notices = List.of();
+
+    public Banner(List<Check> checks, Supplier<Instant> clock) {
+        this.checks = List.copyOf(checks);
+        this.clock = clock;
+    }
+
+    /// One item of the banner.
+    ///
+    /// @param level `critical`, `warning` or `info`
+    /// @param href the page with details, relative to the root
+    public record Notice(String level, String text, String href) {
+        public static Notice critical(String text, String href) {
+            return new Notice("critical", text, href);
+        }
+
+        public static Notice warning(String text, String href) {
+            return new Notice("warning", text, href);
+        }
+    }
+
+    /// Reports one condition, or nothing while all is well.
+    @FunctionalInterface
+    public interface Check {
+        Optional<Notice> run() throws InterruptedException;
+    }
+
+    /// Returns the previous notices while another request is refreshing them.
+    List<Notice> notices() {
+        if (refreshing.tryLock()) {
+            try {
+                if (Duration.between(refreshedAt, clock.get()).abs().compareTo(MAX_AGE) >= 0) {
+                    notices =
+                            checks.stream()
+                                    .flatMap(check -> run(check).stream())
+                                    .distinct()
+                                    .toList();
+                    refreshedAt = clock.get();
+                }
+            } finally {
+                refreshing.unlock();
+            }
+        }
+        return notices;
+    }
+
+    private static Optional<Notice> run(Check check) {
+        try {
+            return check.run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        } catch (RuntimeException e) {
+            LOG.atWarn().addKeyValue("err", e).log("A health check for the console failed");
+            return Optional.of(Notice.warning("A health check failed; see the log", "status"));
+        }
+    }
+}

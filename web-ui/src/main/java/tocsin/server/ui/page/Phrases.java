@@ -1,0 +1,24 @@
+package tocsin.server.ui.page;
+
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+/// Counts and lists as they appear in sentences.
+public final class Phrases {
+    private static final int MAX_NAMES = 3;
+
+    private Phrases() {}
+
+    /// `1 alert` or `2 alerts`.
+    public static String count(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /// `a, b, c and 4 more`.
+    public static String list(Collection<String> names) {
+        String first = names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "));
+        return names.size() > MAX_NAMES
+                ? first + " and " + (names.size() - MAX_NAMES) + " more"
+                : first;
+    }
+}

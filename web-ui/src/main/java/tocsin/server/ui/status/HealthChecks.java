@@ -1,0 +1,95 @@
+package tocsin.server.ui.status;
+
+import tocsin.server.api.tocsin.Outgoing;
+import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.ui.page.Banner;
+import tocsin.server.ui.page.Banner.Notice;
+import tocsin.server.ui.page.Phrases;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The banner's checks of receivers, rules, configuration and cluster.
+public record HealthChecks(
+        Outgoing outgoing, RuleStand rules, Build build, Supplier<ClusterOverview> cluster) {
+    public List<Banner.Check> all() {
+        return List.of(
+                this::failingReceivers,
+                this::failingRules,
+                this::failedReload,
+                this::invalidRuleFiles,
+                this::inconsistentCluster);
+    }
+
+    /// Outbox entries count too, because another member may be the one that fails to deliver.
+    private Optional<Notice> failingReceivers() throws InterruptedException {
+        Stream<String> local =
+                outgoing.destinations().stream()
+                        .filter(each -> each.health().failures() > 0)
+                        .map(each -> each.place().receiver());
+        Stream<String> undelivered =
+                outgoing.letters().stream()
+                        .filter(each -> each.letter().attempts() > 0)
+                        .map(each -> each.key().receiver());
+        Set<String> failing = Stream.concat(local, undelivered).collect(Collectors.toSet());
+        return failing(
+                "receiver",
+                outgoing.receivers().stream()
+                        .map(each -> each.name())
+                        .filter(failing::contains)
+                        .toList(),
+                "receivers");
+    }
+
+    private Optional<Notice> failingRules() throws InterruptedException {
+        List<String> names =
+                rules.groups().stream()
+                        .flatMap(group -> group.rules().stream())
+                        .filter(rule -> rule.health().equals("err"))
+                        .map(rule -> rule.spec().name())
+                        .toList();
+        return failing("rule", names, "rules?state=unhealthy");
+    }
+
+    private Optional<Notice> invalidRuleFiles() {
+        return failing(
+                "rule file",
+                rules.quarantined().stream().map(each -> each.file()).toList(),
+                "rules");
+    }
+
+    private Optional<Notice> failedReload() {
+        return build.refused()
+                .get()
+                .map(_ -> Notice.critical("Configuration reload failed", "status"));
+    }
+
+    private Optional<Notice> inconsistentCluster() {
+        ClusterOverview overview = cluster.get();
+        if (overview.status().equals("settling")) {
+            return Optional.of(
+                    Notice.warning("This member is still joining the cluster", "cluster"));
+        }
+        return overview.rulesDiffer() || overview.routingDiffers()
+                ? Optional.of(
+                        Notice.warning(
+                                "Cluster degraded: members have different configurations",
+                                "cluster"))
+                : Optional.empty();
+    }
+
+    private static Optional<Notice> failing(String noun, List<String> names, String href) {
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Notice.critical(
+                                Phrases.count(names.size(), noun)
+                                        + " failing: "
+                                        + Phrases.list(names),
+                                href));
+    }
+}

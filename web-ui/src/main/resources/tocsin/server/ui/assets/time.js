@@ -1,0 +1,95 @@
+// The server renders and reads UTC. This module shows times in the browser's zone unless the UTC switch is on.
+import { all, element, one, preference, savePreference } from "./dom.js";
+
+const TIMESTAMP = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/;
+const VERBATIM = "time, code, pre, textarea, option, svg, .chip, .notes, .summary, .verbatim";
+const UNITS = { ms: 1, s: 1e3, m: 6e4, h: 36e5, d: 864e5, w: 6048e5, y: 31536e6 };
+const zoneNames = new Intl.DateTimeFormat("en-GB", { timeZoneName: "short" });
+const utcSwitch = one("#utc");
+
+export const isUtc = () => utcSwitch.checked;
+export const onZoneChange = (listener) => utcSwitch.addEventListener("change", listener);
+
+/** The wall-clock time in the selected zone, in the format of a datetime-local input. */
+function wallClock(date) {
+  if (isNaN(date)) return "";
+  const offset = isUtc() ? 0 : date.getTimezoneOffset() * UNITS.m;
+  return new Date(date - offset).toISOString().slice(0, 19);
+}
+
+export function formatTime(date) {
+  const zone = isUtc() ? "UTC" : zoneNames.formatToParts(date).find((part) => part.type === "timeZoneName").value;
+  return `${wallClock(date).replace("T", " ")} ${zone}`;
+}
+
+/** The milliseconds in a Prometheus duration, or NaN. */
+export function parseDuration(text) {
+  if (!/^(\d+(ms|[smhdwy]))+$/.test(text)) return NaN;
+  return [...text.matchAll(/(\d+)(ms|[smhdwy])/g)].reduce((sum, [, count, unit]) => sum + count * UNITS[unit], 0);
+}
+
+export function formatDuration(millis) {
+  let text = "";
+  for (const unit of "dhms") {
+    if (millis >= UNITS[unit]) text += Math.floor(millis / UNITS[unit]) + unit;
+    millis %= UNITS[unit];
+  }
+  return text || "1s";
+}
+
+/** Wraps the timestamps inside server messages in time elements. */
+function markTimestamps(parent) {
+  const texts = document.createTreeWalker(parent, NodeFilter.SHOW_TEXT);
+  while (texts.nextNode()) {
+    const node = texts.currentNode;
+    const found = TIMESTAMP.exec(node.data);
+    if (!found || node.parentElement?.closest(VERBATIM)) continue;
+    const timestamp = node.splitText(found.index);
+    timestamp.splitText(found[0].length);
+    timestamp.replaceWith(element("time", { dateTime: found[0] }, found[0]));
+  }
+}
+
+/** Converts absolute times. Relative ones, such as "3m ago", get the converted time as a tooltip. */
+export function localize(parent) {
+  markTimestamps(parent);
+  for (const time of all("time[datetime]", parent)) {
+    const date = new Date(time.dateTime);
+    if (isNaN(date)) continue;
+    time.title = formatTime(date);
+    if (/\d\d:\d\d/.test(time.textContent)) time.textContent = time.title;
+  }
+}
+
+/** Shows a picker in place of a field with an RFC 3339 time. The field keeps its exact value until the user picks another. */
+export function timePicker(field, onPick) {
+  const picker = element("input", { type: "datetime-local", step: 1, id: field.id, max: "9999-12-31T23:59:59" });
+  let shown = new Date(field.value);
+  const draw = () => (picker.value = wallClock(shown));
+  const store = () => (field.value = isNaN(shown) ? "" : shown.toISOString());
+  field.removeAttribute("id");
+  field.type = "hidden";
+  field.after(picker);
+  picker.addEventListener("change", () => {
+    shown = new Date(picker.value && picker.value + (isUtc() ? "Z" : ""));
+    store();
+    onPick();
+  });
+  onZoneChange(draw);
+  draw();
+  return {
+    /** Sets the time; NaN clears it. */
+    set(millis) {
+      shown = new Date(millis);
+      store();
+      draw();
+    },
+  };
+}
+
+utcSwitch.checked = preference("utc") === "true";
+onZoneChange(() => {
+  savePreference("utc", isUtc());
+  localize(document.body);
+});
+localize(document.body);
