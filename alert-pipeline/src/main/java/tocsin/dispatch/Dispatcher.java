@@ -297,6 +297,9 @@ public final class Dispatcher implements AlertStore.Listener {
     }
 
     private void due(Group group) {
+        if (groups.get(group.id()) != group) {
+            return;
+        }
         Instant nominal = group.state().nextFlush();
         GroupState next = next(group, nominal, parts.loop().now());
         group.state(next);
