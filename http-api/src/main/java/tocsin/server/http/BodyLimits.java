@@ -10,10 +10,10 @@ import java.io.InputStream;
 import java.lang.reflect.Parameter;
 import java.util.Arrays;
 
-/// Bounds the body of every method that is given it whole, as a text or a form. Those that read a
-/// stream have bounds of their own.
+/// Limits the body size for resource methods that take a string or a form. Those that
+/// read a stream apply their own limit.
 final class BodyLimits implements DynamicFeature {
-    private static final long MOST_BYTES = 10L << 20;
+    private static final long MAX_BYTES = 10L << 20;
 
     @Override
     public void configure(ResourceInfo info, FeatureContext context) {
@@ -25,7 +25,7 @@ final class BodyLimits implements DynamicFeature {
         }
     }
 
-    /// A body is the one parameter that no annotation says the origin of.
+    /// The body is the parameter without a JAX-RS annotation.
     private static boolean isWhole(Parameter parameter) {
         return !parameter.getType().equals(InputStream.class)
                 && Arrays.stream(parameter.getAnnotations())
@@ -36,7 +36,7 @@ final class BodyLimits implements DynamicFeature {
     private static final class Limit implements ContainerRequestFilter {
         @Override
         public void filter(ContainerRequestContext request) {
-            request.setEntityStream(new BoundedInput(request.getEntityStream(), MOST_BYTES));
+            request.setEntityStream(new BoundedInput(request.getEntityStream(), MAX_BYTES));
         }
     }
 }

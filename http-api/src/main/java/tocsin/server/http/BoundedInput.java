@@ -4,12 +4,12 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/// A stream with an end: a body that goes on beyond the limit is refused instead of read.
+/// A stream that fails once a size limit is exceeded.
 public final class BoundedInput extends FilterInputStream {
     private final long limit;
     private long left;
 
-    /// A stream that ends with [TooLong] behind so many bytes.
+    /// Creates a stream that throws [TooLong] after `limit` bytes.
     public BoundedInput(InputStream body, long limit) {
         super(body);
         this.limit = limit;

@@ -14,18 +14,18 @@ public record Caller(String name, Role role) {
     /// The request attribute in which [WebSecurity] stores the caller.
     public static final String ATTRIBUTE = "tocsin.caller";
 
-    /// Whoever it is, where there are no users.
-    static final Caller ANYBODY = new Caller("", Role.ADMIN);
+    /// The caller when no users are configured.
+    static final Caller ANONYMOUS = new Caller("", Role.ADMIN);
 
     private static final String NAME = "X-Tocsin-Caller";
     private static final String ROLE = "X-Tocsin-Caller-Role";
 
     static Caller of(@Nullable Object attribute) {
-        return attribute instanceof Caller caller ? caller : ANYBODY;
+        return attribute instanceof Caller caller ? caller : ANONYMOUS;
     }
 
-    /// Leaves itself for the resource, in place of what a client may have sent.
-    void leaveIn(MultivaluedMap<String, String> headers) {
+    /// Passes the caller to the resource in headers, replacing any that the client sent.
+    void writeTo(MultivaluedMap<String, String> headers) {
         headers.remove(NAME);
         headers.remove(ROLE);
         if (!name.isEmpty()) {
@@ -34,10 +34,10 @@ public record Caller(String name, Role role) {
         }
     }
 
-    /// Who sent the request that a resource answers.
+    /// The caller of the current request.
     public static Caller of(HttpHeaders headers) {
         String name = headers.getHeaderString(NAME);
         String role = headers.getHeaderString(ROLE);
-        return name == null || role == null ? ANYBODY : new Caller(name, Role.of(role));
+        return name == null || role == null ? ANONYMOUS : new Caller(name, Role.of(role));
     }
 }

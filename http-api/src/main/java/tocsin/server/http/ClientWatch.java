@@ -22,15 +22,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Notices that the client of a request that is worked on has hung up. The HTTP server looks at a
-/// connection again only when its request is answered; here a connection is looked at from the side
-/// once its request is older than a moment; those with TLS by way of [WatchedTls]. Of HTTP/2 the
-/// server reads all the time, and tells by itself.
+/// Detects clients that disconnect while their request is running. Jetty does not read
+/// an HTTP/1 connection until it has responded, so a separate selector watches the
+/// socket, through [WatchedTls] if it is encrypted. For HTTP/2, Jetty reports the
+/// failure itself.
 public final class ClientWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientWatch.class);
 
-    /// How old a request is before it is worth looking at, and the time between looks.
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    /// The polling interval, and the age from which a request is watched.
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final Watching NOTHING = () -> {};
 
@@ -46,26 +46,26 @@ public final class ClientWatch implements AutoCloseable {
         void close();
     }
 
-    /// Looks at a socket on which something is to be seen.
-    private interface Look {
+    /// Examines a readable socket.
+    private interface Probe {
         Client now() throws IOException;
     }
 
     private static final class Watched {
         final SocketChannel channel;
-        final Look look;
+        final Probe probe;
         final Runnable gone;
         final long since = System.nanoTime();
 
-        /// Held while it is looked at: nobody looks once the request goes on without being watched.
+        /// Held during a probe, so that none runs after the watch has ended.
         final ReentrantLock lock = new ReentrantLock();
 
         boolean isRegistered;
-        boolean isOver;
+        boolean isFinished;
 
-        Watched(SocketChannel channel, Look look, Runnable gone) {
+        Watched(SocketChannel channel, Probe probe, Runnable gone) {
             this.channel = channel;
-            this.look = look;
+            this.probe = probe;
             this.gone = gone;
         }
     }
@@ -75,21 +75,21 @@ public final class ClientWatch implements AutoCloseable {
         thread = Thread.ofPlatform().daemon().name("client-watch").unstarted(this::run);
     }
 
-    /// Begins.
-    ///
-    /// @throws IOException when the system has no selector left
+    /// Starts the watcher thread.
+///
+/// @throws IOException if no selector can be opened
     public static ClientWatch open() throws IOException {
         var watch = new ClientWatch(Selector.open());
         watch.thread.start();
         return watch;
     }
 
-    /// Watches the client of a request whose body was read.
-    ///
-    /// @param gone called at most once, from a thread that must not be kept
+    /// Watches the client of a request whose body has been read.
+///
+/// @param gone called at most once; must not block
     public Watching watch(Request jetty, Runnable gone) {
         if (jetty.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
-            return told(jetty, gone);
+            return watchHttp2(jetty, gone);
         }
         return switch (jetty.getConnectionMetaData().getConnection().getEndPoint()) {
             case SocketChannelEndPoint plain ->
@@ -97,13 +97,12 @@ public final class ClientWatch implements AutoCloseable {
             case SslConnection.SslEndPoint encrypted
                     when encrypted.getSslConnection() instanceof WatchedTls tls
                             && tls.getEndPoint() instanceof SocketChannelEndPoint socket ->
-                    watch(new Watched(socket.getChannel(), tls::look, gone));
+                    watch(new Watched(socket.getChannel(), tls::probe, gone));
             default -> NOTHING;
         };
     }
 
-    /// The server says when a stream of HTTP/2, or its connection, has ended.
-    private static Watching told(Request request, Runnable gone) {
+    private static Watching watchHttp2(Request request, Runnable gone) {
         var watches = new AtomicBoolean(true);
         request.addFailureListener(_ -> {
             if (watches.getAndSet(false)) {
@@ -120,55 +119,56 @@ public final class ClientWatch implements AutoCloseable {
             watched.remove(one);
             one.lock.lock();
             try {
-                one.isOver = true;
+                one.isFinished = true;
             } finally {
                 one.lock.unlock();
             }
         };
     }
 
-    /// Bytes are the next request of a client that does not wait: it is there.
+    /// Available bytes are a pipelined request, so the client is still connected.
     private static Client plain(SocketChannel channel) throws IOException {
-        return channel.socket().getInputStream().available() > 0 ? Client.TALKS : Client.GONE;
+        return channel.socket().getInputStream().available() > 0 ? Client.PIPELINING : Client.GONE;
     }
 
     private void run() {
         try (selector) {
             while (!closed) {
-                lookOnce();
+                pollOnce();
             }
         } catch (IOException e) {
-            LOG.debug("the selector of clients cannot be closed", e);
+            LOG.debug("Closing the client selector failed", e);
         }
     }
 
-    private void lookOnce() {
+    private void pollOnce() {
         try {
-            look();
+            probe();
         } catch (IOException | RuntimeException e) {
-            LOG.atWarn().addKeyValue("why", e).log("Clients that hang up may go unnoticed");
-            LockSupport.parkNanos(LOOK_NANOS);
+            LOG.atWarn().addKeyValue("why", e).log("Watching connections failed; queries of disconnected clients may keep" + " running");
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
-    private void look() throws IOException {
+    private void probe() throws IOException {
         if (watched.isEmpty()) {
-            forget();
+            cancelFinished();
             LockSupport.park(this);
             return;
         }
         long now = System.nanoTime();
         for (Watched one : watched) {
-            if (!one.isRegistered && now - one.since >= LOOK_NANOS) {
+            if (!one.isRegistered && now - one.since >= POLL_NANOS) {
                 register(one);
             }
         }
-        selector.select(this::readable, TimeUnit.NANOSECONDS.toMillis(LOOK_NANOS));
-        forget();
+        selector.select(this::readable, TimeUnit.NANOSECONDS.toMillis(POLL_NANOS));
+        cancelFinished();
     }
 
-    /// Lets go of connections whose requests are answered: one that is held is not quite closed.
-    private void forget() throws IOException {
+    /// Cancels the keys of finished requests, because a registered channel cannot close
+/// completely.
+    private void cancelFinished() throws IOException {
         for (SelectionKey key : selector.keys()) {
             if (!(key.attachment() instanceof Watched one) || !watched.contains(one)) {
                 key.cancel();
@@ -184,7 +184,7 @@ public final class ClientWatch implements AutoCloseable {
         } catch (ClosedChannelException e) {
             gone(one);
         } catch (CancelledKeyException e) {
-            LOG.trace("the request before on this connection is let go first", e);
+            LOG.trace("The key of the previous request is not yet deregistered", e);
         }
     }
 
@@ -192,9 +192,9 @@ public final class ClientWatch implements AutoCloseable {
         if (!(key.attachment() instanceof Watched one)) {
             return;
         }
-        switch (look(one)) {
-            case THERE -> LOG.trace("bytes that are no end");
-            case TALKS -> {
+        switch (probe(one)) {
+            case CONNECTED -> LOG.trace("The client is still connected");
+            case PIPELINING -> {
                 key.cancel();
                 watched.remove(one);
             }
@@ -205,12 +205,12 @@ public final class ClientWatch implements AutoCloseable {
         }
     }
 
-    private static Client look(Watched one) {
+    private static Client probe(Watched one) {
         one.lock.lock();
         try {
-            return one.isOver ? Client.TALKS : one.look.now();
+            return one.isFinished ? Client.PIPELINING : one.probe.now();
         } catch (IOException e) {
-            LOG.trace("the connection is broken", e);
+            LOG.trace("Probing the connection failed", e);
             return Client.GONE;
         } finally {
             one.lock.unlock();

@@ -34,37 +34,37 @@ public final class ControlPages {
     /// Reloads the configuration.
     @FunctionalInterface
     public interface Reloading {
-        /// Blocks until the new configuration runs.
-        ///
-        /// @throws ReloadException when it is refused; the old one runs on
+        /// Blocks until the new configuration is in use.
+///
+/// @throws ReloadException if it is invalid; the previous one stays in use
         void reload() throws ReloadException;
     }
 
-    /// A configuration was refused.
+    /// The new configuration is invalid.
     public static final class ReloadException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        /// With every problem, a line each.
+        /// Creates an exception with one problem on each line.
         public ReloadException(String problems) {
             super(problems);
         }
     }
 
-    /// Alive.
+    /// Liveness.
     @GET
     @Path("healthy")
     public Response healthy() {
         return ok("OK");
     }
 
-    /// Alive, without a body.
+    /// Liveness, without a body.
     @HEAD
     @Path("healthy")
     public Response healthyHead() {
         return ok("");
     }
 
-    /// Ready: this server starts to listen once everything behind it is open.
+    /// Readiness. The server listens only after all components have started.
     @GET
     @Path("ready")
     public Response ready() {
@@ -73,7 +73,7 @@ public final class ControlPages {
                 .orElseGet(() -> ok("OK"));
     }
 
-    /// Ready, without a body.
+    /// Readiness, without a body.
     @HEAD
     @Path("ready")
     public Response readyHead() {

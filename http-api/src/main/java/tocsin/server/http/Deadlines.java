@@ -14,9 +14,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Interrupts the thread that serves a request once its time is up. Waiting for a loop or for
-/// storage is what takes long here, and both end when interrupted; the answer is then a 503, unless
-/// another one has begun.
+/// Interrupts a request's thread at the timeout, which ends waits for a loop or a
+/// storage. The response is 503 unless one has already begun.
 final class Deadlines {
     private final Duration timeout;
 

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Dropwizard's connector with TLS that is handed in, and HTTP/2 for those who ask for it.
-/// Dropwizard's own for TLS wants key stores in files.
+/// A TLS connector with optional HTTP/2. Dropwizard's own requires key store files.
 final class EncryptedConnector extends HttpConnectorFactory {
     private static final String HTTP2 = "h2";
     private static final int MAX_STREAMS = 250;
@@ -40,13 +39,12 @@ final class EncryptedConnector extends HttpConnectorFactory {
     public Connector build(
             Server server, MetricRegistry metrics, String name, @Nullable ThreadPool threadPool) {
         HttpConfiguration config = buildHttpConfiguration();
-        // Clients come by address as well as by name: whom the certificate names is theirs to
-        // check.
+        // No SNI host check, because clients also connect by IP address.
         config.addCustomizer(new SecureRequestCustomizer(false));
         HttpConnectionFactory http1 = buildHttpConnectionFactory(config);
         List<ConnectionFactory> factories = new ArrayList<>();
         if (http2) {
-            // Without names it offers what the connector has, spelt as clients spell it.
+            // Without arguments, it offers the connector's protocols.
             var alpn = new ALPNServerConnectionFactory();
             alpn.setDefaultProtocol(HttpVersion.HTTP_1_1.asString());
             factories.add(new WatchedTls.Factory(tls, alpn.getProtocol()));

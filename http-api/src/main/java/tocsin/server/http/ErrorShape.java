@@ -5,10 +5,9 @@ import jakarta.ws.rs.core.Response;
 
 import java.util.List;
 
-/// How an API words the errors that it did not make itself: unknown path, wrong method, wrong media
-/// type.
+/// An API's format for generic errors, such as an unknown path, method or media type.
 public interface ErrorShape {
-    /// Plain text in Go's words, for what is no API.
+    /// Go's plain-text errors, for paths outside the APIs.
     ErrorShape PLAIN =
             new ErrorShape() {
                 @Override
@@ -28,7 +27,7 @@ public interface ErrorShape {
                 }
             };
 
-    /// What Tocsin's own API says when it is not a resource that speaks.
+    /// The errors of the Tocsin API.
     ErrorShape OWN =
             new ErrorShape() {
                 @Override
@@ -42,23 +41,23 @@ public interface ErrorShape {
                 }
 
                 @Override
-                public Response forbidden(String words) {
-                    return JsonAnswer.refused(403, words).getResponse();
+                public Response forbidden(String message) {
+                    return JsonAnswer.refused(403, message).getResponse();
                 }
             };
 
     /// Whether the path belongs to this API.
     boolean isFor(String path);
 
-    /// The answer.
+    /// The error response.
     Response answer(Problem problem);
 
-    /// The answer to somebody who may not do what he asked for.
-    default Response forbidden(String words) {
-        return plain(403, words + "\n", List.of());
+    /// The response for a caller who lacks the required role.
+    default Response forbidden(String message) {
+        return plain(403, message + "\n", List.of());
     }
 
-    /// An answer in plain text.
+    /// A plain-text response.
     static Response plain(int status, String text, List<String> allowed) {
         var response = Response.status(status).entity(text).type("text/plain; charset=utf-8");
         if (!allowed.isEmpty()) {
@@ -67,10 +66,10 @@ public interface ErrorShape {
         return response.build();
     }
 
-    /// What went wrong.
-    ///
-    /// @param path below the prefix, with its slash
-    /// @param allowed the methods the path has, when the one used is not among them
+    /// A failed request.
+///
+/// @param path relative to the route prefix, with a leading slash
+/// @param allowed the supported methods, for status 405
     record Problem(
             int status, String path, String method, String contentType, List<String> allowed) {
         /// Copies the methods.

@@ -25,9 +25,8 @@ import java.util.TreeSet;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 
-/// Turns what went wrong into the answer that the API under the request's path would give: each has
-/// its own shape for errors, and clients parse it. A loop that is full answers 503: come back
-/// later.
+/// Maps exceptions to responses in the error format of the requested API. Overload
+/// becomes 503.
 public final class Errors implements ExceptionMapper<Throwable> {
     private static final Logger LOG = LoggerFactory.getLogger(Errors.class);
     private static final Set<String> IMPLIED = Set.of("HEAD", "OPTIONS");
@@ -38,7 +37,7 @@ public final class Errors implements ExceptionMapper<Throwable> {
     @Context private UriInfo uri;
     @Context private HttpHeaders headers;
 
-    /// Errors in these shapes; the first whose path fits decides, and plain text does for the rest.
+    /// Uses the first format that matches the path, or plain text.
     @SuppressWarnings("NullAway.Init")
     public Errors(List<ErrorShape> shapes) {
         this.shapes = List.copyOf(shapes);
@@ -78,7 +77,7 @@ public final class Errors implements ExceptionMapper<Throwable> {
                     .build();
         }
         if (!isCausedBy(thrown, EOFException.class)) {
-            LOG.atError().addKeyValue("path", failed.path()).log("a request failed", thrown);
+            LOG.atError().addKeyValue("path", failed.path()).log("HTTP request failed", thrown);
         }
         return failed.answer(500, List.of());
     }

@@ -24,8 +24,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 
-/// The running HTTP server. Everything it serves was made before and is handed in, so that there is
-/// no time at which it answers and is not ready.
+/// The HTTP server. All resources exist before it listens.
 public final class HttpServer implements AutoCloseable {
     private final Server jetty;
 
@@ -98,7 +97,7 @@ public final class HttpServer implements AutoCloseable {
         return new HttpServer(jetty);
     }
 
-    /// The addresses really listened on.
+    /// The bound addresses.
     public List<InetSocketAddress> addresses() {
         return Arrays.stream(jetty.getConnectors())
                 .map(ServerConnector.class::cast)
@@ -113,7 +112,7 @@ public final class HttpServer implements AutoCloseable {
                 : new InetSocketAddress(host, connector.getLocalPort());
     }
 
-    /// Stops to listen, lets what is being answered finish for up to five seconds, and ends.
+    /// Stops listening, and waits up to five seconds for running requests.
     @Override
     public void close() {
         try {

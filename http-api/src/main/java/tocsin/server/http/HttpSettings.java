@@ -4,12 +4,12 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
-/// What holds for the whole HTTP server.
+/// The settings of the HTTP server.
 ///
-/// @param listen where to listen; port 0 lets the system choose
-/// @param prefix what stands before every path: empty, or `/x/y`
-/// @param getConcurrency the GET requests served at once; more are refused
-/// @param timeout after which a request is given up; zero for never
+/// @param listen the addresses; port 0 picks a free port
+/// @param prefix the route prefix: empty, or `/x/y`
+/// @param getConcurrency the limit on concurrent GET requests
+/// @param timeout the request timeout; zero for none
 public record HttpSettings(
         List<InetSocketAddress> listen, String prefix, int getConcurrency, Duration timeout) {
 
@@ -18,14 +18,13 @@ public record HttpSettings(
         listen = List.copyOf(listen);
     }
 
-    /// A path as the prefix wants to be: `/x/y`, or empty.
+    /// Normalizes a prefix to `/x/y`, or the empty string.
     public static String normalizedPrefix(String path) {
         String inner = path.replaceAll("^/+", "").replaceAll("/+$", "");
         return inner.isEmpty() ? "" : "/" + inner;
     }
 
-    /// The GET requests served at once when the flag says `flag`: as many as there are processors,
-    /// at least 8.
+    /// The limit for a flag value. The default is the number of processors, but at least 8.
     public static int getConcurrency(int flag) {
         return flag > 0 ? flag : Math.max(Runtime.getRuntime().availableProcessors(), 8);
     }

@@ -27,16 +27,16 @@ import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.Set;
 
-/// Builds Dropwizard's server from our settings: one application, no admin port, no access log, no
-/// compression behind our back, virtual threads.
+/// Builds Dropwizard's server with virtual threads, and without an admin port, access
+/// log or automatic compression.
 final class JettyFactory extends AbstractServerFactory {
     /// Holds a typical batch of alerts, which then takes one read instead of several.
     private static final DataSize INPUT_BUFFER = DataSize.kibibytes(32);
 
     private static final DataSize HEADERS = DataSize.kibibytes(64);
     private static final Duration IDLE = Duration.minutes(5);
-    private static final Duration CROWDED = Duration.seconds(5);
-    private static final int LEAST_CONNECTIONS = 256;
+    private static final Duration IDLE_AT_LIMIT = Duration.seconds(5);
+    private static final int MIN_CONNECTIONS = 256;
     private static final Duration DRAIN = Duration.seconds(5);
 
     private final HttpSettings settings;
@@ -99,15 +99,15 @@ final class JettyFactory extends AbstractServerFactory {
         }
         server.addBean(connections(server));
         router.setHandler(application);
-        var door = new FrontDoor(settings.prefix(), router);
-        var clients = new SlowClientLimiter(maxSlowClients(), registry, security.guard(door));
+        var paths = new PathNormalizer(settings.prefix(), router);
+        var clients = new SlowClientLimiter(maxSlowClients(), registry, security.guard(paths));
         server.setHandler(addGracefulHandler(clients));
         return server;
     }
 
-    /// Dropwizard's, whose virtual threads have a limit. What notices that a client sends, or has
-    /// hung up, would stand in line there behind the requests that wait for just that. What may
-    /// wait is bounded where it waits.
+    /// Removes Dropwizard's limit on virtual threads. With it, I/O callbacks would queue
+/// behind the requests that wait for them. [SlowClientLimiter] limits those requests
+/// instead.
     @Override
     protected ThreadPool createThreadPool(MetricRegistry metrics) {
         ThreadPool threads = super.createThreadPool(metrics);
@@ -116,10 +116,9 @@ final class JettyFactory extends AbstractServerFactory {
         return threads;
     }
 
-    /// A connection may cost half a mebibyte before anybody knows whose it is: by a head of
-    /// thousands of fields.
+    /// One for each MiB of heap, because each has buffers outside the memory budget.
     private static int maxConnections() {
-        long most = Math.max(LEAST_CONNECTIONS, Runtime.getRuntime().maxMemory() >> 20);
+        long most = Math.max(MIN_CONNECTIONS, Runtime.getRuntime().maxMemory() >> 20);
         return (int) Math.min(Integer.MAX_VALUE, most);
     }
 
@@ -128,10 +127,10 @@ final class JettyFactory extends AbstractServerFactory {
         return Math.min(512, maxConnections());
     }
 
-    /// At the limit those that are idle are closed, and new ones wait.
+    /// At the limit, idle connections are closed and new ones wait.
     private static NetworkConnectionLimit connections(Server server) {
         var limit = new NetworkConnectionLimit(maxConnections(), server);
-        limit.setEndPointIdleTimeout(CROWDED.toMilliseconds());
+        limit.setEndPointIdleTimeout(IDLE_AT_LIMIT.toMilliseconds());
         return limit;
     }
 

@@ -12,20 +12,20 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 
-/// Answers of Tocsin's own API: JSON that is written as it is sent, and refusals with their reason.
+/// Streamed JSON responses and errors of the Tocsin API.
 public final class JsonAnswer {
     private static final JsonFactory JSON = new JsonFactory();
 
     private JsonAnswer() {}
 
-    /// Something that is written.
+    /// The content of a response.
     @FunctionalInterface
     public interface Part {
         /// Writes one value.
         void write(JsonGenerator json) throws IOException;
     }
 
-    /// 200 with one value, which nobody on the way may keep.
+    /// A 200 response that must not be cached.
     public static Response of(Part part) {
         StreamingOutput stream =
                 out -> {
@@ -40,7 +40,7 @@ public final class JsonAnswer {
                 .build();
     }
 
-    /// A refusal with this status and reason.
+    /// An error response with a status and a reason.
     public static WebApplicationException refused(int status, String why) {
         var text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(text)) {

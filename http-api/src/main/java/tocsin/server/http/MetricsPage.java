@@ -18,14 +18,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.zip.GZIPOutputStream;
 
-/// `/metrics`: text 0.0.4, or OpenMetrics for who asks for it.
+/// `/metrics`, in text format 0.0.4 or OpenMetrics.
 @Path("/metrics")
 public final class MetricsPage {
     private final ExpositionFormatWriter text = PrometheusTextFormatWriter.create();
     private final ExpositionFormatWriter openMetrics = OpenMetricsTextFormatWriter.create();
     private final PrometheusRegistry registry;
 
-    /// The page of a registry.
+    /// Exposes a registry.
     public MetricsPage(PrometheusRegistry registry) {
         this.registry = registry;
     }

@@ -7,11 +7,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Which role a resource, or one method of it, needs. Without it a method that answers `GET` needs
-/// a viewer, and every other an editor.
+/// The role that a resource or method requires. The default is viewer for `GET`, and
+/// editor otherwise.
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.TYPE})
 public @interface Needs {
-    /// The least that will do.
+    /// The minimum role.
     Role value();
 }

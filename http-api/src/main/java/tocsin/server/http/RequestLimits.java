@@ -74,8 +74,8 @@ final class RequestLimits implements Filter {
             }
             return;
         }
-        Semaphore room = path.startsWith(SAMPLES) ? samples : gets;
-        if (!room.tryAcquire()) {
+        Semaphore permits = path.startsWith(SAMPLES) ? samples : gets;
+        if (!permits.tryAcquire()) {
             refuse((HttpServletResponse) response);
             return;
         }
@@ -84,7 +84,7 @@ final class RequestLimits implements Filter {
             deadlines.run(http, (HttpServletResponse) response, chain);
         } finally {
             inFlight.labelValues("get").dec();
-            room.release();
+            permits.release();
         }
     }
 

@@ -2,7 +2,7 @@ package tocsin.server.http;
 
 import tocsin.config.web.Role;
 
-/// Somebody asked for what his role may not do.
+/// The caller lacks the required role.
 final class RoleException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -16,8 +16,8 @@ import tocsin.config.web.Role;
 
 import java.lang.reflect.Method;
 
-/// Stands before every method of every resource, behind the matching of paths, so that no spelling
-/// of a path leads past it: asks for the role that the method needs.
+/// Checks the caller's role for every resource method. It runs after path matching, so
+/// no spelling of a path bypasses it.
 public final class Roles implements DynamicFeature {
     private final Counter forbidden;
 
@@ -25,7 +25,7 @@ public final class Roles implements DynamicFeature {
         forbidden =
                 Counter.builder()
                         .name("tocsin_http_requests_forbidden_total")
-                        .help("Requests of users whose role may not do what they asked for.")
+                        .help("Requests rejected because the user lacks the required role.")
                         .labelNames("needed")
                         .register(registry);
     }
@@ -70,7 +70,7 @@ public final class Roles implements DynamicFeature {
         @Override
         public void filter(ContainerRequestContext request) {
             Caller caller = Caller.of(request.getProperty(Caller.ATTRIBUTE));
-            caller.leaveIn(request.getHeaders());
+            caller.writeTo(request.getHeaders());
             require(caller, needed);
         }
     }

@@ -87,7 +87,7 @@ final class SlowClientLimiter extends Handler.Wrapper {
         }
     }
 
-    /// Not on this thread, which may hold locks of its own request.
+    /// Uses another thread, because this one may hold locks of its own request.
     private void abort(Request request) {
         getServer()
                 .getThreadPool()
@@ -106,7 +106,7 @@ final class SlowClientLimiter extends Handler.Wrapper {
         private static final long serialVersionUID = 1;
 
         SlowClientException() {
-            super("too many requests wait for their clients", new EofException());
+            super("too many requests are blocked on slow clients", new EofException());
         }
 
         @Override

@@ -16,13 +16,12 @@ import java.util.concurrent.locks.ReentrantLock;
 
 import javax.net.ssl.SSLEngine;
 
-/// A connection with TLS that can be looked at from the side while its request is worked on: what
-/// has come, still encrypted, is taken from the socket and kept for the connection, which finds it
-/// when it reads on. So the end of the connection is seen behind whatever was sent before it, such
-/// as the word of farewell of TLS.
+/// A TLS connection that can be probed while its request is running. A probe reads
+/// encrypted bytes ahead and keeps them for the connection, so it finds the end of the
+/// stream even behind a `close_notify`.
 final class WatchedTls extends SslConnection {
-    /// More than a client sends before it has its answer, unless it does not wait for answers.
-    private static final int MOST_AHEAD = 4_096;
+    /// Only a pipelining client sends more before it has its response.
+    private static final int MAX_READ_AHEAD = 4_096;
 
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable ByteBuffer ahead;
@@ -36,7 +35,6 @@ final class WatchedTls extends SslConnection {
         super(buffers, executor, tls, socket, engine);
     }
 
-    /// Makes such connections.
     static final class Factory extends SslConnectionFactory {
         Factory(SslContextFactory.Server tls, String next) {
             super(tls, next);
@@ -54,33 +52,33 @@ final class WatchedTls extends SslConnection {
         }
     }
 
-    /// What is seen of a client.
+    /// The result of a probe.
     enum Client {
-        /// It is there, as far as can be seen.
-        THERE,
-        /// It sends so much that nothing can be seen behind it.
-        TALKS,
-        /// It has hung up.
+        /// No end of the stream was found.
+        CONNECTED,
+        /// The client has sent more than can be read ahead.
+        PIPELINING,
+        /// The client has closed the connection.
         GONE
     }
 
-    /// Looks at the client, while a request of it is worked on whose body was read.
-    Client look() throws IOException {
+    /// Call it only after the request body has been read.
+    Client probe() throws IOException {
         lock.lock();
         try {
             ByteBuffer kept = ahead;
             if (kept == null) {
-                kept = BufferUtil.allocate(MOST_AHEAD);
+                kept = BufferUtil.allocate(MAX_READ_AHEAD);
             }
             while (BufferUtil.space(kept) > 0) {
                 int more = getEndPoint().fill(kept);
                 if (more <= 0) {
                     ahead = kept.hasRemaining() ? kept : null;
-                    return more < 0 ? Client.GONE : Client.THERE;
+                    return more < 0 ? Client.GONE : Client.CONNECTED;
                 }
             }
             ahead = kept;
-            return Client.TALKS;
+            return Client.PIPELINING;
         } finally {
             lock.unlock();
         }
@@ -118,7 +116,8 @@ final class WatchedTls extends SslConnection {
         return new Watched();
     }
 
-    /// Its plain side, which does not wait for the socket while something is kept.
+    /// The decrypted end point, which must not wait for the socket while bytes are
+/// buffered.
     private final class Watched extends SslEndPoint {
         @Override
         protected void needsFillInterest() {

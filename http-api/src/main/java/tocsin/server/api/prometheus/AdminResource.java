@@ -27,10 +27,10 @@ public final class AdminResource {
     private final Optional<TsdbAdmin> storage;
     private final Function<String, List<Matcher>> selectors;
 
-    /// Administration of a storage.
-    ///
-    /// @param storage nothing where the flag is not set
-    /// @param selectors reads a metric selector, and throws IllegalArgumentException
+    /// Creates the resource.
+///
+/// @param storage empty if the flag is not set
+/// @param selectors parses a metric selector, or throws IllegalArgumentException
     public AdminResource(Optional<TsdbAdmin> storage, Function<String, List<Matcher>> selectors) {
         this.storage = storage;
         this.selectors = selectors;
@@ -70,14 +70,14 @@ public final class AdminResource {
         }
     }
 
-    /// The same.
+    /// Like [#delete], for `PUT`.
     @PUT
     @Path("delete_series")
     public Response deleteByPut(@Context UriInfo uri, InputStream form) throws IOException {
         return delete(uri, form);
     }
 
-    /// Gives the room of what was deleted back.
+    /// Frees the disk space of deleted samples.
     @POST
     @Path("clean_tombstones")
     public Response clean() {
@@ -86,7 +86,7 @@ public final class AdminResource {
         return Response.noContent().build();
     }
 
-    /// The same.
+    /// Like [#clean], for `PUT`.
     @PUT
     @Path("clean_tombstones")
     public Response cleanByPut() {
@@ -109,7 +109,7 @@ public final class AdminResource {
         return Envelope.data(json -> JsonTree.write(json, Map.of("name", name[0])));
     }
 
-    /// The same.
+    /// Like [#snapshot], for `PUT`.
     @PUT
     @Path("snapshot")
     public Response snapshotByPut(@Context UriInfo uri, InputStream form) throws IOException {

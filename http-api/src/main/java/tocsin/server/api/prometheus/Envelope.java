@@ -11,18 +11,16 @@ import tocsin.json.GoJson;
 import java.io.IOException;
 import java.util.List;
 
-/// The envelope around every answer: `{"status":"success","data":…}`.
+/// The envelope of every response: `{"status":"success","data":…}`.
 final class Envelope {
     private static final int MAX_NOTES = 10;
 
     private Envelope() {}
 
-    /// Success.
     static Response data(GoJson.Content data) {
         return data(data, List.of(), List.of());
     }
 
-    /// Success with notes for the user.
     static Response data(GoJson.Content data, List<String> warnings, List<String> infos) {
         return response(
                 200,
@@ -52,7 +50,6 @@ final class Envelope {
         json.writeEndArray();
     }
 
-    /// A failure.
     static Response error(int status, String type, String message) {
         return response(
                 status,
@@ -70,7 +67,6 @@ final class Envelope {
         return Response.status(status).type(MediaType.APPLICATION_JSON_TYPE).entity(stream).build();
     }
 
-    /// A list of strings.
     static void texts(JsonGenerator json, Iterable<String> texts) throws IOException {
         json.writeStartArray();
         for (String text : texts) {

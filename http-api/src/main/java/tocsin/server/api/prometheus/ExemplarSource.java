@@ -5,11 +5,11 @@ import tocsin.labels.Matcher;
 
 import java.util.List;
 
-/// Where exemplars come from.
+/// Provides exemplars.
 @FunctionalInterface
 public interface ExemplarSource {
-    /// The exemplars of a range of time, both ends included, of the series that any of the
-    /// selections holds, in order of labels.
+    /// Finds the exemplars in an inclusive range for the series that match any selector, in
+/// label order.
     List<OfSeries> find(List<List<Matcher>> selections, long from, long to);
 
     /// The exemplars of a series, the oldest first.

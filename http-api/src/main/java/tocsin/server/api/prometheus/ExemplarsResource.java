@@ -30,21 +30,21 @@ public final class ExemplarsResource {
     private final ExemplarSource source;
     private final Function<String, Expr> parser;
 
-    /// The exemplars of a source.
-    ///
-    /// @param parser reads an expression, and throws [ParseException]
+    /// Creates the resource.
+///
+/// @param parser parses an expression, or throws [ParseException]
     public ExemplarsResource(ExemplarSource source, Function<String, Expr> parser) {
         this.source = source;
         this.parser = parser;
     }
 
-    /// Exemplars.
+    /// Returns the matching exemplars.
     @GET
     public Response query(@Context UriInfo uri) {
         return answer(Parameters.of(uri));
     }
 
-    /// The same, with the parameters in a form.
+    /// Also accepts form parameters.
     @POST
     @Needs(Role.VIEWER)
     public Response query(@Context UriInfo uri, InputStream form) throws IOException {
@@ -59,7 +59,7 @@ public final class ExemplarsResource {
         }
         List<List<Matcher>> selections;
         try {
-            // What `info` joins with nobody named.
+            // `info` adds an implicit selector without matchers.
             selections =
                     Selectors.of(parser.apply(parameters.text("query"))).stream()
                             .filter(each -> !each.isEmpty())

@@ -15,12 +15,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// An expression as the tree that upstream's UI draws. Keys stand in order of the alphabet, as Go
-/// writes maps.
+/// Converts an expression to the tree that the Prometheus UI draws. Keys are sorted, as
+/// in Go's JSON.
 final class ExprTree {
     private ExprTree() {}
 
-    /// The tree of an expression.
     static Map<String, @Nullable Object> of(Expr expr) {
         return switch (expr) {
             case Expr.NumberLiteral(double value, _, _) ->
@@ -102,8 +101,8 @@ final class ExprTree {
                 });
     }
 
-    /// A duration that is known stands in milliseconds under its name; one to be computed stands
-    /// under the name with `Expr` behind it.
+    /// A constant duration is written in milliseconds under `name`, and an expression under
+/// `name` plus `Expr`.
     private static void duration(
             Map<String, @Nullable Object> tree, String name, @Nullable Durations value) {
         boolean known = value == null || value.isLiteral() || value instanceof Durations.Signed;

@@ -13,7 +13,7 @@ import tocsin.promql.parse.ParserOptions;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// `/features`: what this server can do, so that clients need not try or guess by version.
+/// `/features`: the capabilities of this server.
 @Path("/api/v1/features")
 public final class FeaturesResource {
     private static final String API =
@@ -34,10 +34,10 @@ public final class FeaturesResource {
 
     private final Map<String, Map<String, Boolean>> features = new TreeMap<>();
 
-    /// What a parser with these options, and this API, can do.
-    ///
-    /// @param adminApi whether samples may be deleted
-    /// @param otlp whether metrics of OpenTelemetry are taken
+    /// Creates the resource.
+///
+/// @param adminApi whether samples may be deleted
+/// @param otlp whether the OTLP receiver is enabled
     public FeaturesResource(ParserOptions options, boolean adminApi, boolean otlp) {
         language(options);
         all("api", API);
@@ -83,7 +83,7 @@ public final class FeaturesResource {
         }
     }
 
-    /// By category.
+    /// Returns the features by category.
     @GET
     public Response get() {
         return Envelope.data(json -> JsonTree.write(json, features));

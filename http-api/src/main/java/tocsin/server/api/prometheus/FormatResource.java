@@ -34,7 +34,7 @@ public final class FormatResource {
         return format(Parameters.of(uri));
     }
 
-    /// The same, with the parameters in a form.
+    /// Also accepts form parameters.
     @POST
     @Needs(Role.VIEWER)
     @Path("format_query")

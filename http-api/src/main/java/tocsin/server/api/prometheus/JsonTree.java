@@ -8,8 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/// Writes small answers that are more easily built than streamed: maps, lists, texts, whole
-/// numbers, floats, truths, and nothing.
+/// Writes a small response from maps, lists, strings, numbers, booleans and nulls.
 final class JsonTree {
     private JsonTree() {}
 

@@ -3,7 +3,7 @@ package tocsin.server.api.prometheus;
 import java.util.List;
 import java.util.Map;
 
-/// What senders said of metrics.
+/// Provides the metric metadata that senders supplied.
 @FunctionalInterface
 public interface MetadataSource {
     /// All descriptions, by metric.

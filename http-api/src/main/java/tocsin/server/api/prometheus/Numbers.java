@@ -6,8 +6,8 @@ import java.math.BigDecimal;
 public final class Numbers {
     private Numbers() {}
 
-    /// A sample's value: shortest digits, without an exponent unless the value is below 1e-6 or
-    /// from 1e21.
+    /// Formats a sample value with the fewest digits. Values below 1e-6, or from 1e21 on,
+/// have an exponent.
     public static String sample(double value) {
         double size = Math.abs(value);
         if (size < 1e15 && value == Math.rint(value) && (value != 0 || 1 / value > 0)) {
@@ -35,11 +35,11 @@ public final class Numbers {
         return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
     }
 
-    /// `1.25E-5` as `0.0000125`: the point moves, and no digit changes.
+    /// Rewrites `1.25E-5` as `0.0000125`.
     private static String moved(String text, int end) {
         int begin = text.charAt(0) == '-' ? 1 : 0;
         int places = Integer.parseInt(text, end + 1, text.length(), 10);
-        // One digit stands before the point; a single zero behind it is none.
+        // One digit precedes the point. A lone zero after it does not count.
         int behind = end - begin - 2;
         behind = behind == 1 && text.charAt(end - 1) == '0' ? 0 : behind;
         var out = new StringBuilder(32).append(text, 0, begin);
@@ -75,7 +75,7 @@ public final class Numbers {
                 + Math.abs(exponent);
     }
 
-    /// A sample's time: whole seconds, or three digits behind the point with their zeros.
+    /// Formats a timestamp in seconds, with three decimals unless they are all zero.
     static String time(long millis) {
         long size = Math.abs(millis);
         String text = Long.toString(size / 1000);

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/// `POST /api/v1/otlp/v1/metrics`: metrics of OpenTelemetry, in protobuf. What of a request is
-/// refused is told as OTLP has it: by a partial success, which senders log.
+/// `POST /api/v1/otlp/v1/metrics`: OpenTelemetry metrics in protobuf. Rejected points
+/// are reported as a partial success.
 @Path("/api/v1/otlp/v1/metrics")
 public final class OtlpResource {
     private static final String PROTOBUF = "application/x-protobuf";
@@ -27,13 +27,13 @@ public final class OtlpResource {
     private final Optional<OtlpWrite> storage;
     private final MessageRoom room;
 
-    /// Writes into this storage, if that is enabled.
+    /// Creates the resource; `storage` is empty if the receiver is disabled.
     public OtlpResource(Optional<OtlpWrite> storage, MessageRoom room) {
         this.storage = storage;
         this.room = room;
     }
 
-    /// Takes a request.
+    /// Stores a request.
     @POST
     public Response write(
             @HeaderParam(HttpHeaders.CONTENT_ENCODING) @Nullable String encoding,
@@ -65,12 +65,12 @@ public final class OtlpResource {
         return switch (outcome) {
             case OtlpWrite.Outcome.Read read -> answer(200, read);
             case OtlpWrite.Outcome.Unreadable unreadable -> answer(400, unreadable);
-            // Of those that mean trouble here, OTLP lets senders try again after this one.
+            // OTLP senders retry 503, but not 500.
             case OtlpWrite.Outcome.Failed failed -> answer(503, failed);
         };
     }
 
-    /// In upstream's words; empty when there is none.
+    /// Returns Prometheus's error message, or the empty string.
     private static String problem(String type, String encoding) {
         if (!type.equals(PROTOBUF)) {
             return "unsupported content type: " + type + ", supported: [" + PROTOBUF + "]";

@@ -1,23 +1,23 @@
 package tocsin.server.api.prometheus;
 
-/// What OTLP asks of the storage. Blocks until the samples are as durable as it promises.
+/// Stores OTLP requests. Blocks until the samples are committed.
 @FunctionalInterface
 public interface OtlpWrite {
-    /// Takes an `ExportMetricsServiceRequest`, already decompressed.
+    /// Stores a decompressed `ExportMetricsServiceRequest`.
     Outcome write(byte[] message);
 
-    /// What became of it, with the body of the answer.
+    /// The result of a request.
     sealed interface Outcome {
-        /// What was sent, as a message of OTLP.
+        /// The response body, as an OTLP message.
         byte[] body();
 
-        /// It was read; the body says what of it was refused.
+        /// The request was parsed; the body lists any rejected points.
         record Read(byte[] body) implements Outcome {}
 
-        /// It cannot be read, and must not be sent again.
+        /// The request is malformed and must not be retried.
         record Unreadable(byte[] body) implements Outcome {}
 
-        /// The storage is in trouble; the sender may try again.
+        /// The storage failed; the sender may retry.
         record Failed(byte[] body) implements Outcome {}
     }
 }

@@ -21,18 +21,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// The parameters of a request: those of the form come before those of the URL, as in Go.
+/// The parameters of a request. Form values precede URL values, as in Go.
 final class Parameters {
     private static final int MAX_FORM = 10 * 1024 * 1024;
     private static final BigDecimal MAX_SECONDS =
             BigDecimal.valueOf(Long.MAX_VALUE / 1_000_000_000);
 
-    /// Longer numbers are no times, and take minutes and gigabytes to be read: those of a million
-    /// digits, and `1e999999999`.
+    /// Limits digits and scale, because parsing `1e999999999` would take minutes and
+/// gigabytes.
     private static final int LONGEST_NUMBER = 100;
 
-    /// The last moment that upstream knows, as it writes it: without the sign that years of more
-    /// than four digits have elsewhere.
+    /// The maximum time as Prometheus writes it, without the sign that ISO 8601 requires
+/// for such a year.
     private static final String LAST = "292277025-08-18T07:12:54.999999999Z";
 
     private final Map<String, List<String>> values = new LinkedHashMap<>();
@@ -94,7 +94,6 @@ final class Parameters {
         return values.getOrDefault(name, List.of());
     }
 
-    /// A moment that may be left out.
     Optional<Instant> time(String name) {
         String text = text(name);
         if (text.isEmpty()) {
@@ -108,7 +107,6 @@ final class Parameters {
         }
     }
 
-    /// A moment that must be there.
     Instant requiredTime(String name) {
         try {
             return parseTime(text(name));
@@ -122,7 +120,7 @@ final class Parameters {
             BigDecimal millis = number(text).movePointRight(3).setScale(0, RoundingMode.HALF_UP);
             return Instant.ofEpochMilli(millis.longValueExact());
         } catch (ArithmeticException | NumberFormatException _) {
-            // not seconds: RFC 3339, then
+            // Try RFC 3339 next.
         }
         try {
             Instant time = OffsetDateTime.parse(text.equals(LAST) ? "+" + text : text).toInstant();
@@ -144,12 +142,10 @@ final class Parameters {
         return number;
     }
 
-    /// A duration that may be left out.
     Optional<Duration> duration(String name) {
         return text(name).isEmpty() ? Optional.empty() : Optional.of(requiredDuration(name));
     }
 
-    /// A duration that must be there.
     Duration requiredDuration(String name) {
         String text = text(name);
         try {
@@ -161,7 +157,7 @@ final class Parameters {
             }
             return Duration.ofNanos(seconds.movePointRight(9).longValue());
         } catch (NumberFormatException _) {
-            // not seconds: a duration with units, then
+            // Try a duration with units next.
         }
         try {
             return DurationText.parse(text);
@@ -171,7 +167,7 @@ final class Parameters {
         }
     }
 
-    /// Whether something is asked for, in any of Go's words for it; when left out it is not.
+    /// Parses a boolean in any of Go's spellings. The default is false.
     boolean flag(String name) {
         String text = text(name).toLowerCase(Locale.ROOT);
         return switch (text) {

@@ -16,14 +16,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Function;
 
-/// `/parse_query`: a query as a tree, which the explain view of upstream's UI draws.
+/// `/parse_query`: the syntax tree for the explain view of the Prometheus UI.
 @Path("/api/v1/parse_query")
 public final class ParseResource {
     private final Function<String, Expr> parser;
 
-    /// Trees of this parser.
-    ///
-    /// @param parser reads an expression, and throws [ParseException]
+    /// Creates the resource.
+///
+/// @param parser parses an expression, or throws [ParseException]
     public ParseResource(Function<String, Expr> parser) {
         this.parser = parser;
     }
@@ -34,7 +34,7 @@ public final class ParseResource {
         return tree(Parameters.of(uri));
     }
 
-    /// The same, with the parameters in a form.
+    /// Also accepts form parameters.
     @POST
     @Needs(Role.VIEWER)
     public Response post(@Context UriInfo uri, InputStream form) throws IOException {

@@ -7,13 +7,13 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// What the status pages say of the process and its configuration.
+/// The process information for the status endpoints.
 ///
-/// @param version of the Prometheus whose API this is; Grafana switches features by it
-/// @param flags names without dashes, and values
-/// @param config the configuration of the rule engine as YAML
-/// @param retention of samples
-/// @param gauges the measured values by the names of their metrics
+/// @param version the emulated Prometheus version, by which Grafana enables features
+/// @param flags values by flag name, without dashes
+/// @param config the rule engine's configuration as YAML
+/// @param retention the sample retention
+/// @param gauges looks up a metric's value by name
 public record ProcessView(
         String version,
         Instant started,

@@ -20,7 +20,7 @@ import java.util.function.BiConsumer;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 
-/// What holds for every path of the API: origins and compression, and the words of errors.
+/// CORS, compression and the error format of the Prometheus API.
 @PreMatching
 public final class PromConventions
         implements ContainerRequestFilter, ContainerResponseFilter, WriterInterceptor, ErrorShape {
@@ -55,8 +55,8 @@ public final class PromConventions
     }
 
     @Override
-    public Response forbidden(String words) {
-        return Envelope.error(403, "forbidden", words);
+    public Response forbidden(String message) {
+        return Envelope.error(403, "forbidden", message);
     }
 
     @Override
@@ -99,7 +99,7 @@ public final class PromConventions
                 : new DeflaterOutputStream(out);
     }
 
-    /// The first encoding named that is known; weights are not looked at, as upstream does not.
+    /// Returns the first supported encoding. Like Prometheus, it ignores weights.
     static String encoding(@org.jspecify.annotations.Nullable String header) {
         if (header == null) {
             return "";

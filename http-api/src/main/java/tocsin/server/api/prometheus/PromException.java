@@ -2,7 +2,7 @@ package tocsin.server.api.prometheus;
 
 import jakarta.ws.rs.WebApplicationException;
 
-/// An answer other than success, in the envelope.
+/// An error response of the Prometheus API.
 final class PromException extends WebApplicationException {
     private static final long serialVersionUID = 1L;
 
@@ -30,12 +30,10 @@ final class PromException extends WebApplicationException {
         super(Envelope.error(kind.status, kind.word, message));
     }
 
-    /// A parameter is wrong.
     static PromException badData(String message) {
         return new PromException(Kind.BAD_DATA, message);
     }
 
-    /// The parameter of this name is wrong.
     static PromException parameter(String name, String message) {
         return badData("invalid parameter \"" + name + "\": " + message);
     }

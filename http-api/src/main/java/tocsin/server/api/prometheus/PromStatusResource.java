@@ -18,19 +18,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What Grafana and others ask to find out whom they talk to: `/status/*`.
+/// `/status/*`, which clients such as Grafana use to identify the server.
 @Path("/api/v1")
 public final class PromStatusResource {
     private static final String HEAD = "prometheus_tsdb_head_";
     private static final String LOADED =
             "alertmanager_config_last_reload_success_timestamp_seconds";
-    private static final int USUAL_LIMIT = 10;
-    private static final int MOST = 10_000;
+    private static final int DEFAULT_LIMIT = 10;
+    private static final int MAX_LIMIT = 10_000;
 
     private final ProcessView process;
     private final SeriesSource series;
 
-    /// The status of this process and of what it stores.
+    /// Creates the resource.
     public PromStatusResource(ProcessView process, SeriesSource series) {
         this.process = process;
         this.series = series;
@@ -43,7 +43,7 @@ public final class PromStatusResource {
         return tree(Map.of("yaml", process.config().get()));
     }
 
-    /// The build.
+    /// Build information.
     @GET
     @Path("status/buildinfo")
     public Response buildInfo() {
@@ -57,7 +57,7 @@ public final class PromStatusResource {
         return tree(info);
     }
 
-    /// The process.
+    /// Runtime information.
     @GET
     @Path("status/runtimeinfo")
     public Response runtimeInfo() {
@@ -96,7 +96,7 @@ public final class PromStatusResource {
         return tree(process.flags());
     }
 
-    /// The log of the store is read before this server listens.
+    /// Always reports completion, because the WAL is replayed before the server listens.
     @GET
     @Path("status/walreplay")
     public Response walReplay() {
@@ -107,7 +107,7 @@ public final class PromStatusResource {
         return tree(replay);
     }
 
-    /// What makes the store large.
+    /// Cardinality statistics.
     @GET
     @Path("status/tsdb")
     public Response store(@Context UriInfo uri) {
@@ -129,7 +129,7 @@ public final class PromStatusResource {
 
     private static int limit(String text) {
         if (text.isEmpty()) {
-            return USUAL_LIMIT;
+            return DEFAULT_LIMIT;
         }
         int limit;
         try {
@@ -140,13 +140,13 @@ public final class PromStatusResource {
         if (limit < 1) {
             throw PromException.badData("limit must be a positive number");
         }
-        if (limit > MOST) {
-            throw PromException.badData("limit must not exceed " + MOST);
+        if (limit > MAX_LIMIT) {
+            throw PromException.badData("limit must not exceed " + MAX_LIMIT);
         }
         return limit;
     }
 
-    /// What the bell of upstream's UI shows.
+    /// Notifications for the Prometheus UI; always empty.
     @GET
     @Path("notifications")
     public Response notifications() {

@@ -35,7 +35,7 @@ public final class QueryHandlers {
     static final String INSTANT_PATH = "/api/v1/query";
     static final String RANGE_PATH = "/api/v1/query_range";
 
-    /// Enough for a week at a minute's resolution, as upstream has it.
+    /// Prometheus's limit: enough for a week at a resolution of one minute.
     private static final long MAX_POINTS = 11_000;
 
     private static final String TRUNCATED = "results truncated due to limit";
@@ -137,7 +137,7 @@ public final class QueryHandlers {
         int limit = parameters.limit();
         Instant at = parameters.time("time").orElseGet(clock::instant);
         String query = parameters.text("query");
-        return answer(
+        return respond(
                 parameters,
                 limit,
                 client,
@@ -158,14 +158,14 @@ public final class QueryHandlers {
                     "zero or negative query resolution step widths are not accepted. Try a positive"
                             + " integer");
         }
-        // All of JavaScript's time is more than a long holds with a sign.
+        // The difference can overflow a signed long.
         if (Long.compareUnsigned(Long.divideUnsigned(end - start, step), MAX_POINTS) > 0) {
             throw PromException.badData(
                     "exceeded maximum resolution of 11,000 points per timeseries. Try decreasing"
                             + " the query resolution (?step=XX)");
         }
         String query = parameters.text("query");
-        return answer(
+        return respond(
                 parameters, limit, client, wishes -> engine.range(query, start, end, step, wishes));
     }
 
@@ -175,18 +175,17 @@ public final class QueryHandlers {
         return new Wishes(timeout, lookback, cancellation);
     }
 
-    /// A query that has been prepared and not yet run.
-    private interface Asked {
+    private interface Evaluation {
         Result run(Wishes wishes);
     }
 
-    private Response answer(Parameters parameters, int limit, Request client, Asked asked) {
+    private Response respond(Parameters parameters, int limit, Request client, Evaluation evaluation) {
         long began = System.nanoTime();
         var cancellation = new Cancellation();
         Wishes wishes = wishes(parameters, cancellation);
         Result result;
         try (Watching _ = clients.watch(client, cancellation::cancel)) {
-            result = run(asked, wishes);
+            result = run(evaluation, wishes);
         }
         Duration took = Duration.ofNanos(System.nanoTime() - began);
         var warnings = new ArrayList<>(result.warnings());
@@ -197,7 +196,7 @@ public final class QueryHandlers {
         if (!engine.hasRoomToWrite(value)) {
             throw new PromException(
                     PromException.Kind.BUSY,
-                    "too many large answers are being read already; try again later");
+                    "too many large responses are being sent; try again later");
         }
         boolean stats = !parameters.text("stats").isEmpty();
         return Envelope.data(
@@ -215,9 +214,9 @@ public final class QueryHandlers {
                 result.infos());
     }
 
-    private static Result run(Asked asked, Wishes wishes) {
+    private static Result run(Evaluation evaluation, Wishes wishes) {
         try {
-            return asked.run(wishes);
+            return evaluation.run(wishes);
         } catch (ParseException e) {
             throw PromException.parameter("query", String.valueOf(e.getMessage()));
         } catch (QueryException e) {

@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/// `POST /api/v1/read`: what another server asks for by remote read.
+/// `POST /api/v1/read`: remote read.
 @Path("/api/v1/read")
 public final class ReadResource {
     private static final String FRAMES =
@@ -29,7 +29,7 @@ public final class ReadResource {
         this.room = room;
     }
 
-    /// Answers a request.
+    /// Serves a request.
     @POST
     @Needs(Role.VIEWER)
     public Response read(InputStream body) throws IOException, InterruptedException {

@@ -3,31 +3,31 @@ package tocsin.server.api.prometheus;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/// What remote read asks of the storage.
+/// Serves remote read requests from the storage.
 @FunctionalInterface
 public interface RemoteRead {
-    /// Answers a message, already decompressed. Blocks.
+    /// Serves a decompressed request. Blocks.
     Outcome read(byte[] message) throws InterruptedException;
 
-    /// What to answer.
+    /// The result of a request.
     sealed interface Outcome {
         /// A message, to be compressed.
         record Samples(byte[] message) implements Outcome {}
 
-        /// Frames of chunks, made as they are written.
+        /// Chunk frames, produced as they are written.
         record Chunks(Body frames) implements Outcome {}
 
-        /// The asker is wrong.
+        /// The request is invalid.
         record Refused(String reason) implements Outcome {}
 
-        /// The storage is in trouble.
+        /// The storage failed.
         record Failed(String reason) implements Outcome {}
     }
 
-    /// Writes itself.
+    /// A streamed response body.
     @FunctionalInterface
     interface Body {
-        /// Writes everything.
+        /// Writes all frames.
         void writeTo(OutputStream out) throws IOException;
     }
 }

@@ -2,27 +2,27 @@ package tocsin.server.api.prometheus;
 
 import java.util.List;
 
-/// What remote write asks of the storage. Blocks until the samples are as durable as it promises.
+/// Stores remote write requests. Blocks until the samples are committed.
 @FunctionalInterface
 public interface RemoteWrite {
-    /// Takes a message, already decompressed.
+    /// Stores a decompressed request.
     Outcome write(Protocol protocol, byte[] message);
 
     /// The two versions of the message.
     enum Protocol {
-        /// `prometheus.WriteRequest`: all or nothing.
+        /// `prometheus.WriteRequest`.
         V1,
-        /// `io.prometheus.write.v2.Request`: what can be stored is.
+        /// `io.prometheus.write.v2.Request`.
         V2
     }
 
-    /// What became of it.
+    /// The result of a request.
     sealed interface Outcome {
-        /// Everything that could be written was.
+        /// The request was stored.
         record Written(long samples, long histograms, long exemplars) implements Outcome {}
 
-        /// The sender is wrong and must not send it again; the counts are of what was written all
-        /// the same.
+        /// Part of the request was rejected, and it must not be retried. The counts are of what
+/// was stored.
         record Refused(List<String> reasons, long samples, long histograms, long exemplars)
                 implements Outcome {
             /// Copies the reasons.
@@ -31,7 +31,7 @@ public interface RemoteWrite {
             }
         }
 
-        /// The storage is in trouble; the sender may try again.
+        /// The storage failed; the sender may retry.
         record Failed(String reason) implements Outcome {}
     }
 }

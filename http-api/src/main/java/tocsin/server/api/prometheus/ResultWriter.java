@@ -11,12 +11,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/// Writes the values of queries as Prometheus does.
+/// Writes query results in Prometheus's format.
 final class ResultWriter {
     private ResultWriter() {}
 
-    /// The first `limit` series of a value; the value itself when it has no more, or when the limit
-    /// is 0.
+    /// Returns the first `limit` series; 0 means no limit.
     static Result.Value limited(Result.Value value, int limit) {
         return switch (value) {
             case Result.Value.Vector(var samples) when limit > 0 && samples.size() > limit ->
@@ -148,7 +147,6 @@ final class ResultWriter {
         return bucket.upperInclusive() ? 0 : 2;
     }
 
-    /// What the query cost.
     static void stats(JsonGenerator json, Result.Stats stats, Duration took) throws IOException {
         json.writeObjectFieldStart("stats");
         json.writeObjectFieldStart("timings");

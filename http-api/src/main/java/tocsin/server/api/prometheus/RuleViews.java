@@ -4,9 +4,9 @@ import tocsin.rules.RuleGroupView;
 
 import java.util.List;
 
-/// What the API asks of the rules: all groups as they are now.
+/// Provides the current state of all rule groups.
 @FunctionalInterface
 public interface RuleViews {
-    /// The groups in order of file and name. Blocks until the rules' loop has answered.
+    /// The groups, by file and name. Blocks on the rules loop.
     List<RuleGroupView> groups() throws InterruptedException;
 }

@@ -116,7 +116,6 @@ final class RuleWriter {
         }
     }
 
-    /// A label set as an object.
     static void labels(JsonGenerator json, Labels labels) throws IOException {
         GoJson.PROMETHEUS_LABELS.applyTo(json);
         json.writeStartObject();

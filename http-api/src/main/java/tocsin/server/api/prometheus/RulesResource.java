@@ -25,9 +25,9 @@ public final class RulesResource {
     private final RuleViews rules;
     private final Function<String, List<Matcher>> selectors;
 
-    /// The rules.
-    ///
-    /// @param selectors reads a metric selector, and throws IllegalArgumentException
+    /// Creates the resource.
+///
+/// @param selectors parses a metric selector, or throws IllegalArgumentException
     public RulesResource(RuleViews rules, Function<String, List<Matcher>> selectors) {
         this.rules = rules;
         this.selectors = selectors;

@@ -33,7 +33,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// What series there are: `/series`, `/labels`, `/label/{name}/values`, `/metadata`.
+/// `/series`, `/labels`, `/label/{name}/values` and `/metadata`.
 @Path("/api/v1")
 public final class SeriesResource {
     private static final List<String> TRUNCATED = List.of("results truncated due to limit");
@@ -42,9 +42,9 @@ public final class SeriesResource {
     private final Function<String, List<Matcher>> selectors;
     private final MetadataSource metadata;
 
-    /// The series of a source.
-    ///
-    /// @param selectors reads a metric selector, and throws IllegalArgumentException
+    /// Creates the resource.
+///
+/// @param selectors parses a metric selector, or throws IllegalArgumentException
     public SeriesResource(
             SeriesSource source,
             Function<String, List<Matcher>> selectors,
@@ -61,7 +61,7 @@ public final class SeriesResource {
         return series(Parameters.of(uri));
     }
 
-    /// The same, with the parameters in a form.
+    /// Also accepts form parameters.
     @POST
     @Needs(Role.VIEWER)
     @Path("series")
@@ -94,7 +94,7 @@ public final class SeriesResource {
         return labels(Parameters.of(uri));
     }
 
-    /// The same, with the parameters in a form.
+    /// Also accepts form parameters.
     @POST
     @Needs(Role.VIEWER)
     @Path("labels")
@@ -124,15 +124,15 @@ public final class SeriesResource {
                 (labels, values) -> labels.find(name).ifPresent(values::add));
     }
 
-    /// What a source may know without a look at each series.
-    private interface Known {
+    /// Reads names or values from the index, if the source supports that.
+    private interface IndexLookup {
         Optional<Set<String>> in(long fromExclusive, long toInclusive) throws SourceException;
     }
 
-    /// Texts of the series that are asked for, sorted: those of all are asked for while people
-    /// type.
+    /// Lists sorted names or values. Autocompletion sends no matchers, and is served from
+/// the index.
     private Response listed(
-            Parameters parameters, Known known, BiConsumer<Labels, Set<String>> ofSeries) {
+            Parameters parameters, IndexLookup known, BiConsumer<Labels, Set<String>> ofSeries) {
         Set<String> texts = new TreeSet<>(Labels.BYTE_ORDER);
         if (parameters.all("match[]").isEmpty()) {
             try {
@@ -164,7 +164,7 @@ public final class SeriesResource {
         return new PromException(PromException.Kind.EXECUTION, String.valueOf(e.getMessage()));
     }
 
-    /// What senders said of metrics.
+    /// Metric metadata.
     @GET
     @Path("metadata")
     public Response metadata(@Context UriInfo uri) {
@@ -187,7 +187,7 @@ public final class SeriesResource {
         });
     }
 
-    /// A limit that may be left out; below zero for none.
+    /// An optional limit; negative for none.
     private static int count(Parameters parameters, String name) {
         String text = parameters.text(name);
         if (text.isEmpty()) {
@@ -214,9 +214,8 @@ public final class SeriesResource {
         json.writeEndArray();
     }
 
-    /// Series that have samples in the range, as far as the ends of their chunks tell. Upstream is
-    /// as exact for `/series`; names and values it also gives of others that stand in the same
-    /// block.
+    /// Visits the series that have a chunk overlapping the range. Prometheus does the same
+/// for `/series`, but lists the names and values of whole blocks.
     private void forEach(Parameters parameters, Consumer<Labels> each) {
         long after = after(parameters);
         long to = until(parameters);
@@ -243,7 +242,7 @@ public final class SeriesResource {
         }
     }
 
-    /// Whether no series at all is in a range, which spares a look at each of those elsewhere.
+    /// Avoids visiting every series for a range without data.
     private boolean nothingIn(long after, long to) {
         try {
             return source.names(after, to).filter(Set::isEmpty).isPresent();
@@ -266,7 +265,6 @@ public final class SeriesResource {
         return matchers;
     }
 
-    /// Writes all of a collection.
     private interface Writing<T> {
         void write(JsonGenerator json, Collection<T> all) throws IOException;
     }

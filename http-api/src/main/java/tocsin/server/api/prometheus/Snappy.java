@@ -8,11 +8,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 
-/// The compression of remote write and remote read: blocks, not frames.
+/// The Snappy block format of remote write and remote read.
 final class Snappy {
     private Snappy() {}
 
-    /// The message of a body; IllegalArgumentException when it is none.
+    /// Decompresses a body, or throws IllegalArgumentException.
     static byte[] read(InputStream body, MessageRoom.Lease room) throws IOException {
         byte[] packed = room.read(body);
         if (packed.length == 0) {

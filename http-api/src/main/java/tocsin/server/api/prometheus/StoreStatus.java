@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Which labels and metrics make the store large, counted from the label sets of its series.
+/// Computes cardinality statistics from label sets.
 final class StoreStatus {
     private static final Comparator<Map.Entry<String, Long>> LARGEST =
             Map.Entry.<String, Long>comparingByValue()
@@ -30,9 +30,9 @@ final class StoreStatus {
         });
     }
 
-    /// The answer of `/status/tsdb`.
-    ///
-    /// @param head what else is known of it: chunks and times
+    /// The response of `/status/tsdb`.
+///
+/// @param head additional head statistics
     Map<String, Object> tree(Map<String, Object> head, int limit) {
         var values = new HashMap<String, Long>();
         var bytes = new HashMap<String, Long>();

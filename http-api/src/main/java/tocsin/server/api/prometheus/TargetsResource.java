@@ -12,20 +12,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What concerns scraping, which is not done here: the answers are empty and of upstream's shape,
-/// so that tools which ask go on. And the Alertmanagers elsewhere that alerts of rules are sent to.
+/// Lists the external Alertmanagers. The scrape endpoints return empty results in
+/// Prometheus's format, so that clients keep working.
 @Path("/api/v1")
 public final class TargetsResource {
     private final Known alertmanagers;
 
-    /// Who knows the Alertmanagers.
+    /// Provides the external Alertmanagers.
     @FunctionalInterface
     public interface Known {
-        /// Those there are now.
+        /// The current Alertmanagers.
         Alertmanagers.View view() throws InterruptedException;
     }
 
-    /// A resource that asks who knows.
+    /// Creates the resource.
     public TargetsResource(Known alertmanagers) {
         this.alertmanagers = alertmanagers;
     }
@@ -49,14 +49,14 @@ public final class TargetsResource {
         });
     }
 
-    /// What targets said of their metrics.
+    /// Target metadata.
     @GET
     @Path("targets/metadata")
     public Response metadata() {
         return tree(List.of());
     }
 
-    /// How a target's labels came about.
+    /// The relabeling steps of a target.
     @GET
     @Path("targets/relabel_steps")
     public Response relabelSteps(@Context UriInfo uri) {
@@ -67,14 +67,14 @@ public final class TargetsResource {
         return unknown(pool);
     }
 
-    /// The pools.
+    /// The scrape pools.
     @GET
     @Path("scrape_pools")
     public Response pools() {
         return tree(Map.of("scrapePools", List.of()));
     }
 
-    /// How a pool is configured.
+    /// The configuration of a scrape pool.
     @GET
     @Path("scrape_pools/config")
     public Response poolConfig(@Context UriInfo uri) {

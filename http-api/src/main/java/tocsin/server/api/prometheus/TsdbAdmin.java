@@ -5,16 +5,16 @@ import tocsin.labels.Matcher;
 import java.io.IOException;
 import java.util.List;
 
-/// What administrators ask of the storage. Each call blocks until it is safe on disk.
+/// Administrative operations of the storage. Each blocks until its result is durable.
 public interface TsdbAdmin {
-    /// Deletes the samples of a range, both ends included, of the series that match.
+    /// Deletes an inclusive range from the matching series.
     void delete(List<Matcher> matchers, long from, long to) throws IOException;
 
-    /// Gives the room of what was deleted back.
+    /// Frees the disk space of deleted samples.
     void cleanTombstones() throws IOException;
 
-    /// Puts everything, or everything but the newest, into a folder of its own.
-    ///
-    /// @return the name of the folder
+    /// Creates a snapshot.
+///
+/// @return the name of its directory
     String snapshot(boolean withHead) throws IOException;
 }

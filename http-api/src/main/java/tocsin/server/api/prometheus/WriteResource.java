@@ -20,7 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// `POST /api/v1/write`: samples of a Prometheus, by remote write 1.0 or 2.0.
+/// `POST /api/v1/write`: remote write 1.0 and 2.0.
 @Path("/api/v1/write")
 public final class WriteResource {
     private final RemoteWrite storage;
@@ -32,7 +32,7 @@ public final class WriteResource {
         this.room = room;
     }
 
-    /// Takes a message.
+    /// Stores a request.
     @POST
     public Response write(
             @HeaderParam(HttpHeaders.CONTENT_ENCODING) @Nullable String encoding,
@@ -61,8 +61,8 @@ public final class WriteResource {
         }
     }
 
-    /// The message that a media type names; the older one when it names none. As upstream, no space
-    /// is trimmed around parameters.
+    /// The protocol of a media type; 1.0 by default. As in Prometheus, spaces around
+/// parameters are not trimmed.
     private static Optional<Protocol> protocol(String type) {
         List<String> parts = Arrays.asList(type.split(";", -1));
         if (type.isEmpty()) {

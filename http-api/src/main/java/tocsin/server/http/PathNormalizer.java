@@ -9,15 +9,15 @@ import org.eclipse.jetty.util.Callback;
 
 import java.nio.charset.StandardCharsets;
 
-/// What a request meets before the application: `/` leads to the prefix, paths outside of it to
-/// nothing, and a path with `//` to the clean one, as Go's servers do.
+/// Redirects `/` to the route prefix and paths with `//` to their clean form, as Go's
+/// servers do. Paths outside the prefix get 404.
 ///
-/// Nothing here has a path with a semicolon. Jersey would leave out what follows one, up to the
-/// next slash, when it looks for a page, and who guards a path would look at another one.
-final class FrontDoor extends Handler.Wrapper {
+/// So do paths with a semicolon: Jersey ignores matrix parameters, and would match a
+/// different path than access control saw.
+final class PathNormalizer extends Handler.Wrapper {
     private final String prefix;
 
-    FrontDoor(String prefix, Handler application) {
+    PathNormalizer(String prefix, Handler application) {
         super(application);
         this.prefix = prefix;
     }
