@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 
 /// A map that all members share. Confined to the loop of the one who opened it: every method is
 /// called there, and watchers are called there.
@@ -77,6 +78,10 @@ public interface ReplicatedMap<K, V> {
 
     /// Adds someone to be told of every change, of this member's and of others', after it was made.
     void watch(Watcher<K, V> watcher);
+
+    /// Sets a test that a peer's entry must pass if its key is new here. A rejected entry is not
+    /// acknowledged, and anti-entropy offers it again.
+    default void admitFromPeers(BiPredicate<K, V> test) {}
 
     /// Told of changes.
     ///

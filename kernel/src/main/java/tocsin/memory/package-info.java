@@ -1,0 +1,5 @@
+/// The memory budget, from which components reserve bytes before they allocate them.
+@NullMarked
+package tocsin.memory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,106 @@
+package tocsin.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.LinkedHashSet;
+import java.util.Map;
+
+final class MemoryBudgetTest {
+    private static final long TOTAL = 1_000_000;
+
+    private final MemoryBudget budget = new MemoryBudget(TOTAL, Map.of());
+    private final MemoryPool series = budget.pool(MemoryUse.SERIES);
+    private final MemoryPool alerts = budget.pool(MemoryUse.ALERTS);
+
+    private static void flood(MemoryPool pool, String owner) {
+        while (pool.fits(owner, 100, Admission.NEW)) {
+            pool.add(owner, 100);
+        }
+    }
+
+    @Test
+    void aFloodLeavesRoomForOtherOwnersAndForPeers() {
+        flood(series, "flood");
+
+        assertThat(series.used()).isBetween(series.limit() * 8 / 10, series.limit());
+        assertThat(series.fits("up", 10_000, Admission.NEW)).isTrue();
+        assertThat(series.fits("flood", 10_000, Admission.REPLICATED)).isTrue();
+    }
+
+    @Test
+    void usesAreShedInOrder() {
+        budget.pools().forEach(pool -> pool.add("base", budget.share(pool.use().guaranteed)));
+        series.add("base", TOTAL / 4);
+        var shed = new LinkedHashSet<MemoryUse>();
+        for (int i = 0; i < 1_000; i++) {
+            alerts.add("flood", 1_000);
+            budget.pools().reversed().stream()
+                    .filter(pool -> pool.available() == 0)
+                    .forEach(pool -> shed.add(pool.use()));
+        }
+
+        assertThat(shed).containsExactly(MemoryUse.values());
+    }
+
+    @Test
+    void floodsOfAllLastingDataLeaveSmallRequestsAndAlertsWorking() {
+        budget.pools().stream()
+                .filter(pool -> !pool.use().temporary)
+                .forEach(pool -> flood(pool, "flood"));
+
+        assertThat(budget.committed(true)).isLessThanOrEqualTo(TOTAL);
+        assertThat(alerts.fits("canary", 1_000, Admission.NEW)).isTrue();
+        assertThat(budget.pools())
+                .filteredOn(pool -> pool.use().temporary)
+                .allMatch(pool -> pool.lease().tryGrow(5_000));
+    }
+
+    @Test
+    void queriesDoNotCauseSeriesToBeRejected() {
+        long before = series.available();
+        budget.pool(MemoryUse.QUERIES).lease().grow(300_000);
+
+        assertThat(series.available()).isEqualTo(before);
+    }
+
+    @Test
+    void aLeaseKnowsWhetherWaitingHelps() {
+        MemoryPool queries = budget.pool(MemoryUse.QUERIES);
+        try (var first = queries.lease();
+                var second = queries.lease()) {
+            first.grow(200_000);
+            assertThatThrownBy(() -> second.grow(200_000))
+                    .isInstanceOfSatisfying(
+                            MemoryLimitException.class, e -> assertThat(e.isTemporary()).isTrue());
+            assertThatThrownBy(() -> first.grow(200_000))
+                    .isInstanceOfSatisfying(
+                            MemoryLimitException.class, e -> assertThat(e.isTemporary()).isFalse());
+        }
+        assertThat(queries.used()).isZero();
+    }
+
+    @Test
+    void aFullHeapShedsSeriesBeforeAlerts() {
+        series.add("up", 100_000);
+        alerts.add("Down", 100_000);
+        budget.setHeapFull(true);
+        assertThat(series.available()).isZero();
+        assertThat(alerts.fits("canary", 1_000, Admission.NEW)).isTrue();
+
+        budget.setHeapFull(false);
+        assertThat(series.available()).isPositive();
+    }
+
+    @Test
+    void theRecommendedHeapIsEnough() {
+        var larger =
+                new MemoryBudget(
+                        MemoryBudget.defaultFor(MemoryBudget.heapFor(MemoryUse.SERIES, 500 << 20)),
+                        Map.of());
+
+        assertThat(larger.pool(MemoryUse.SERIES).fits("one", 499 << 20, Admission.NEW)).isTrue();
+    }
+}
