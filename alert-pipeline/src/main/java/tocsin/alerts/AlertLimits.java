@@ -10,6 +10,11 @@ import org.slf4j.spi.LoggingEventBuilder;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
+import tocsin.memory.Admission;
+import tocsin.memory.Footprint;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryPool;
+import tocsin.memory.MemoryUse;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -19,10 +24,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/// Limits firing alerts in total and by name, and rejects new alerts while the heap is full.
-/// Rejections are counted, and logged once until there is room again. Known alerts are never
-/// rejected.
+/// Limits firing alerts in total, by name and by memory. Rejections are counted, and logged once
+/// until there is room again. Refreshes and resolutions of known alerts are never rejected.
 public final class AlertLimits {
+    /// The name of the built-in alert that reports overload. It may use the headroom above the
+    /// memory limit.
+    public static final String OVERLOAD_ALERT = "TocsinOverloaded";
+
+    /// An alert in the store, the replicated map, its group and the notification log, without its
+    /// text.
+    private static final int ALERT_BYTES = 1_000;
+
+    /// How much the annotations of a known alert may grow in one update when memory is short.
+    private static final int FREE_GROWTH = 2_048;
+
     private static final Logger LOG = LoggerFactory.getLogger(AlertLimits.class);
 
     /// The number of names with their own metric series. Further names share one.
@@ -55,7 +70,19 @@ public final class AlertLimits {
     /// @param perName alerts with one `alertname`
     /// @param byName whether the rejection metric has an `alertname` label
     /// @param heapIsFull checked for each new alert
-    public record Bounds(int total, int perName, boolean byName, BooleanSupplier heapIsFull) {}
+    /// @param memory the pool for stored alerts
+    public record Bounds(
+            int total, int perName, boolean byName, BooleanSupplier heapIsFull, MemoryPool memory) {
+        /// Limits without a memory budget.
+        public Bounds(int total, int perName, boolean byName, BooleanSupplier heapIsFull) {
+            this(
+                    total,
+                    perName,
+                    byName,
+                    heapIsFull,
+                    MemoryBudget.unlimited().pool(MemoryUse.ALERTS));
+        }
+    }
 
     /// Limits of the alerts of one member.
     public AlertLimits(Bounds bounds, PrometheusRegistry registry) {
@@ -82,6 +109,12 @@ public final class AlertLimits {
 
     /// Whether there is room for an alert that is not known yet.
     boolean admit(Alert alert, AlertStore store, Instant now) {
+        if (!fits(
+                alert,
+                size(alert),
+                alert.name().equals(OVERLOAD_ALERT) ? Admission.REPLICATED : Admission.NEW)) {
+            return false;
+        }
         boolean tooMany = bounds.total() > 0 && isFull(store, now);
         if (tooMany || bounds.heapIsFull().getAsBoolean()) {
             limited.inc();
@@ -106,6 +139,39 @@ public final class AlertLimits {
         }
         fullNames.remove(alert.name());
         return true;
+    }
+
+    boolean admitFromPeer(Alert alert) {
+        return fits(alert, size(alert), Admission.REPLICATED);
+    }
+
+    /// Whether there is memory for the new text of a known alert.
+    boolean admitText(Tracked known, Alert update) {
+        int growth = size(update) - known.reservedBytes;
+        return growth <= FREE_GROWTH || fits(update, growth, Admission.NEW);
+    }
+
+    private boolean fits(Alert alert, int bytes, Admission admission) {
+        boolean fits = bounds.memory().fits(alert.name(), bytes, admission);
+        if (!fits) {
+            limited.inc();
+            bounds.memory().reject(alert.name());
+        }
+        return fits;
+    }
+
+    private static int size(Alert alert) {
+        return ALERT_BYTES
+                + Footprint.of(alert.labels())
+                + Footprint.of(alert.annotations())
+                + 2 * alert.generatorUrl().length();
+    }
+
+    /// Updates the reservation of a new or changed alert.
+    void reserve(Tracked entry) {
+        int bytes = size(entry.alert());
+        bounds.memory().add(entry.alert().name(), (long) bytes - entry.reservedBytes);
+        entry.reservedBytes = bytes;
     }
 
     /// Resolved alerts do not count as firing, but use memory and have their own limit. Firing
@@ -163,7 +229,9 @@ public final class AlertLimits {
         }
     }
 
-    void removed(Alert alert) {
+    void removed(Tracked entry) {
+        Alert alert = entry.alert();
+        bounds.memory().add(alert.name(), -entry.reservedBytes);
         Set<Fingerprint> bucket = names.get(alert.name());
         if (bucket != null && bucket.remove(alert.fingerprint()) && bucket.isEmpty()) {
             names.remove(alert.name());

@@ -67,6 +67,34 @@ public final class AlertStore {
         this.deferredExpiry = new DeferredExpiryWriter(loop, this::persist);
         map.forEach((key, alert) -> set(key, alert));
         map.watch(this::changed);
+        map.admitFromPeers(this::admitFromPeer);
+    }
+
+    private boolean admitFromPeer(AlertKey key, Alert alert) {
+        boolean admitted = known.get(key.bits()) != null || limits.admitFromPeer(alert);
+        if (!admitted) {
+            pool.forget(key.bits());
+        }
+        return admitted;
+    }
+
+    /// An update whose text does not fit still refreshes or resolves the alert, with its previous
+    /// text.
+    private Alert withinMemory(Tracked before, Alert update) {
+        if (limits.admitText(before, update)) {
+            return update;
+        }
+        pool.forget(before.bits());
+        Alert old = before.alert();
+        return new Alert(
+                old.labels(),
+                old.annotations(),
+                update.startsAt(),
+                update.endsAt(),
+                update.updatedAt(),
+                old.generatorUrl(),
+                update.timedOut(),
+                update.offsets());
     }
 
     /// Adds a listener for future changes.
@@ -117,7 +145,10 @@ public final class AlertStore {
         }
         Alert old = before == null ? null : before.alert();
         listeners.forEach(listener -> listener.arrived(old, posted));
-        Alert merged = old == null ? posted : AlertMerge.onto(old, posted);
+        Alert merged =
+                before == null
+                        ? posted
+                        : AlertMerge.onto(before.alert(), withinMemory(before, posted));
         writes.put(new AlertKey(posted.labels().fingerprintBits(), self), merged);
         Tracked after = known.get(posted.labels().fingerprintBits());
         if (after != null) {
@@ -198,6 +229,7 @@ public final class AlertStore {
                 entry.alert().updatedAt().isAfter(fromWritten.updatedAt())
                         ? AlertMerge.of(List.of(fromWritten, entry.alert()), now)
                         : fromWritten);
+        limits.reserve(entry);
         return entry;
     }
 
@@ -210,7 +242,7 @@ public final class AlertStore {
         if (entry.isEmpty()) {
             known.remove(key.alert());
             pool.forget(key.bits());
-            limits.removed(entry.alert());
+            limits.removed(entry);
             listeners.forEach(listener -> listener.forgotten(entry));
         }
     }

@@ -12,6 +12,10 @@ public final class Tracked extends Registers {
     private Alert alert;
     private @Nullable CompletableFuture<Void> pendingWrite;
     private boolean unsafe;
+
+    /// The bytes that [AlertLimits] has reserved for it.
+    int reservedBytes;
+
     private boolean homeless;
     private boolean hasDeferredExpiry;
 

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 
 /// One member's copy of a map. Confined to the map's loop.
 ///
@@ -44,6 +45,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private final PeerDeltaQueues<K> queues;
     private final AntiEntropy<K, V> antiEntropy;
     private final ArrayDeque<Confirmation> waiting = new ArrayDeque<>();
+    private BiPredicate<K, V> admission = (_, _) -> true;
     private boolean pumping;
     private boolean closed;
     private final long openedNanos;
@@ -111,6 +113,11 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     @Override
     public void watch(Watcher<K, V> watcher) {
         store.watch(watcher);
+    }
+
+    @Override
+    public void admitFromPeers(BiPredicate<K, V> test) {
+        admission = test;
     }
 
     @Override
@@ -249,7 +256,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         pumpSoon();
     }
 
-    /// Merges a peer's entries and returns whether all were readable. In a contended map, adds the
+    /// Merges a peer's entries and returns whether all were accepted. In a contended map, adds the
     /// keys where the local entry won to `conflicts`.
     private boolean merge(String from, List<byte[]> entries, List<K> conflicts) {
         boolean whole = true;
@@ -312,6 +319,9 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
                 long wall = loop.now().toEpochMilli();
                 if (!with.clock().observe(value.stamp(), wall)) {
                     metrics.skewed.labelValues(schema.name()).inc();
+                }
+                if (store.get(key) == null && !admission.test(key, value.value())) {
+                    yield false;
                 }
                 if (store.merge(key, value)) {
                     queues.passOn(key, value.stamp().member());

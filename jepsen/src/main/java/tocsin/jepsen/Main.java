@@ -8,6 +8,7 @@ import tocsin.jepsen.check.Verdict;
 import tocsin.jepsen.fault.Fault;
 import tocsin.jepsen.history.History;
 import tocsin.jepsen.oracle.OracleCommand;
+import tocsin.jepsen.overload.OverloadCommand;
 import tocsin.jepsen.process.Cleanup;
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Namespaces;
@@ -34,7 +35,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "jepsen",
         mixinStandardHelpOptions = true,
-        subcommands = OracleCommand.class,
+        subcommands = {OracleCommand.class, OverloadCommand.class},
         description = "Breaks a real cluster by seed, judges what happened, and writes a report.")
 public final class Main implements Callable<Integer> {
     @Option(

@@ -21,11 +21,13 @@ import java.util.stream.Collectors;
 /// and `ALERTS_FOR_STATE`. Confined to the rules loop.
 final class AlertingRules {
     private final RuleStates states;
+    private final RuleMemory memory;
     private final ClockSkewGuard skewGuard = new ClockSkewGuard();
     private final RuleContext.CurrentSettings config;
     private Set<String> loadedKeys = Set.of();
 
-    AlertingRules(RuleStates states, RuleContext.CurrentSettings config) {
+    AlertingRules(RuleStates states, RuleContext.CurrentSettings config, RuleMemory memory) {
+        this.memory = memory;
         this.states = states;
         this.config = config;
     }
@@ -62,9 +64,15 @@ final class AlertingRules {
     /// Advances a rule's alerts, except those that have state from a later evaluation.
     ///
     /// @throws EvaluationException if the active alerts exceed the group's limit; as in Prometheus,
-    ///   all of the rule's state is then dropped
+    ///   all of the rule's state is then dropped. Also if new alerts exceed the memory budget,
+    ///   which leaves the state unchanged
     Outcome apply(Evaluation evaluation, List<AlertResult> results) throws EvaluationException {
         Map<Fingerprint, RuleAlert> known = states.of(evaluation.rule().key());
+        memory.admit(
+                evaluation.spec(),
+                results.stream()
+                        .filter(result -> !known.containsKey(result.labels().fingerprint()))
+                        .toList());
         Instant effective = evaluation.tick().isPast() ? states.now() : evaluation.slot();
         known.replaceAll((_, alert) -> alert.clampedTo(effective));
         var next = new LinkedHashMap<Fingerprint, RuleAlert>();

@@ -8,4 +8,9 @@ public final class EvaluationException extends Exception {
     public EvaluationException(String message) {
         super(message);
     }
+
+    /// Creates an exception with a cause.
+    public EvaluationException(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

@@ -1,6 +1,7 @@
 package tocsin.rules;
 
 import tocsin.loop.VirtualLoop;
+import tocsin.memory.MemoryBudget;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +24,11 @@ public final class RuleBench {
             RuleSettings settings,
             List<RuleGroupSpec> specs) {
         this.loop = loop;
-        this.context = around.context(settings, () -> SampleCoverage.ALL);
+        this.context =
+                around.context(
+                        settings,
+                        () -> SampleCoverage.ALL,
+                        new RuleMemory(MemoryBudget.unlimited()));
         for (RuleGroupSpec spec : specs) {
             List<Rule> rules = Rule.compile(spec, around.expressions());
             groups.add(new GroupEvaluator(new RuleGroup(spec, rules, context), context));

@@ -28,6 +28,7 @@ record RuleContext(
         GroupProgress progress,
         DependencyBarrier barrier,
         Permits permits,
+        RuleMemory memory,
         RuleMetrics metrics) {
 
     /// Keeps a rule's firing alerts from expiring while it has no new result.

@@ -5,6 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
+import tocsin.memory.MemoryBudget;
 import tocsin.replica.Replication;
 
 import java.time.Duration;
@@ -52,8 +53,10 @@ public final class RuleManager {
             TemplateExpander templates,
             GroupOwnership ownership,
             RuleMetrics metrics) {
-        RuleContext context(RuleSettings settings, SampleCoverage coverage) {
-            var states = new RuleStates(replication.open(new RuleStateSchema(), loop), loop::now);
+        RuleContext context(RuleSettings settings, SampleCoverage coverage, RuleMemory memory) {
+            var stateMap = replication.open(new RuleStateSchema(), loop);
+            memory.track(stateMap);
+            var states = new RuleStates(stateMap, loop::now);
             var progress =
                     new GroupProgress(
                             replication.open(new RuleGroupSchema(), loop),
@@ -80,17 +83,22 @@ public final class RuleManager {
                     templates,
                     members,
                     assignments,
-                    new AlertingRules(states, config),
+                    new AlertingRules(states, config, memory),
                     progress,
                     new DependencyBarrier(loop),
                     new RuleContext.Permits(config),
+                    memory,
                     metrics);
         }
     }
 
-    private RuleManager(Surroundings around, RuleSettings settings, SampleCoverage coverage) {
+    private RuleManager(
+            Surroundings around,
+            RuleSettings settings,
+            SampleCoverage coverage,
+            MemoryBudget budget) {
         this.expressions = around.expressions();
-        this.context = around.context(settings, coverage);
+        this.context = around.context(settings, coverage, new RuleMemory(budget));
         this.balancer = new Balancer(context);
         this.drift = new ConfigDrift(context);
         around.ownership().watch(() -> context.loop().surely(this::refreshSoon));
@@ -154,7 +162,16 @@ public final class RuleManager {
     /// Opens a manager that owns a group only while the embedded store has the samples it reads.
     public static CompletableFuture<RuleManager> open(
             Surroundings around, RuleSettings settings, SampleCoverage coverage) {
-        return around.loop().ask(() -> new RuleManager(around, settings, coverage));
+        return open(around, settings, coverage, MemoryBudget.unlimited());
+    }
+
+    /// Opens a manager that fails the rules whose results exceed a memory budget.
+    public static CompletableFuture<RuleManager> open(
+            Surroundings around,
+            RuleSettings settings,
+            SampleCoverage coverage,
+            MemoryBudget budget) {
+        return around.loop().ask(() -> new RuleManager(around, settings, coverage, budget));
     }
 
     /// Sets the hash of the routing configuration, which members compare with each other.

@@ -4,6 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryLease;
 import tocsin.rules.SampleSink.Sample;
 
 import java.time.Duration;
@@ -30,6 +31,7 @@ final class RuleQuery {
     private final Expression expression;
     private final GroupRun.Tick tick;
     private final RuleContext context;
+    private final MemoryLease memory;
     private final long sampleMillis;
     private final Watermarks previous;
     private final boolean resuming;
@@ -55,7 +57,13 @@ final class RuleQuery {
         record Failed(String error) implements Outcome {}
     }
 
-    RuleQuery(RuleGroup group, Rule rule, GroupRun.Tick tick, RuleContext context) {
+    RuleQuery(
+            RuleGroup group,
+            Rule rule,
+            GroupRun.Tick tick,
+            RuleContext context,
+            MemoryLease memory) {
+        this.memory = memory;
         this.group = group;
         this.spec = rule.spec();
         this.expression = rule.expression();
@@ -115,6 +123,7 @@ final class RuleQuery {
             throws EvaluationException {
         List<Sample> samples =
                 result.samples().stream().filter(sample -> scope.test(sample.labels())).toList();
+        context.memory().reserveResult(memory, spec, samples);
         return switch (spec) {
             case RuleSpec.Recording recording ->
                     new Step(

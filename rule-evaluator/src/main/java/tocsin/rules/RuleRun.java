@@ -5,6 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryLease;
 import tocsin.promql.value.StaleMarker;
 import tocsin.rules.SampleSink.Refused;
 import tocsin.rules.SampleSink.Sample;
@@ -32,6 +33,7 @@ final class RuleRun {
     private final RuleContext context;
     private final BooleanSupplier permitted;
     private final Runnable done;
+    private final MemoryLease memory;
     private final long sampleMillis;
     private final Instant started;
     private final long startedNanos;
@@ -50,7 +52,13 @@ final class RuleRun {
         this.rule = rule;
         this.tick = tick;
         this.context = context;
-        this.done = done;
+        MemoryLease lease = context.memory().lease();
+        this.memory = lease;
+        this.done =
+                () -> {
+                    lease.close();
+                    done.run();
+                };
         this.sampleMillis = tick.slot().minus(group.queryOffset()).toEpochMilli();
         this.started = context.loop().now();
         this.startedNanos = context.loop().monotonicNanos();
@@ -63,7 +71,7 @@ final class RuleRun {
         if (rule.hasUnknownSeries() && rule.isAlerting() && permitted.getAsBoolean()) {
             rule.inherit(context.alerting().series(rule, tick));
         }
-        var query = new RuleQuery(group, rule, tick, context);
+        var query = new RuleQuery(group, rule, tick, context, memory);
         context.io()
                 .execute(() -> {
                     RuleQuery.Outcome outcome = run(query);
@@ -75,6 +83,7 @@ final class RuleRun {
         try {
             return query.run();
         } catch (EvaluationException e) {
+            context.memory().failed(rule.spec(), e);
             return new RuleQuery.Outcome.Failed(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             return new RuleQuery.Outcome.Failed(unexpected(e));

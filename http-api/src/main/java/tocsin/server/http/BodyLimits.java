@@ -10,8 +10,8 @@ import java.io.InputStream;
 import java.lang.reflect.Parameter;
 import java.util.Arrays;
 
-/// Limits the body size for resource methods that take a string or a form. Those that
-/// read a stream apply their own limit.
+/// Limits the body size for resource methods that take a string or a form. Those that read a stream
+/// apply their own limit.
 final class BodyLimits implements DynamicFeature {
     private static final long MAX_BYTES = 10L << 20;
 

@@ -8,70 +8,74 @@ import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryUse;
+
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.concurrent.RejectedExecutionException;
 
-/// Limits the body bytes of all requests in progress to an eighth of the heap. Bytes are charged as
-/// they are read; a request that exceeds the budget gets 503.
-///
-/// Posted alerts draw on a reserve first, so that a flood of samples or queries cannot block them.
+/// Charges request bodies to the memory budget as they are read. Posted alerts have their own pool,
+/// so that a flood of samples or queries cannot block them.
 final class BodyMemoryBudget {
-    private static final long MIN_SHARED_BYTES = 32L << 20;
-    private static final long RESERVE_BYTES = 64L << 20;
-    private static final long MAX_RESERVE_BYTES_PER_REQUEST = 8L << 20;
+    /// Bodies up to this size, such as silences, come from the reserve and are never rejected.
+    static final int FREE_BYTES = 16 << 10;
 
-    private final SharedRoom shared;
-    private final SharedRoom reserve;
+    /// The size of a parsed body, relative to its bytes.
+    private static final int EXPANSION = 2;
+
+    private static final int ALERT_EXPANSION = 4;
+
+    private final MemoryBudget budget;
+    private final Gauge bodyBytes;
+    private final Gauge alertBytes;
     private final Gauge incomplete;
 
-    BodyMemoryBudget(PrometheusRegistry metrics) {
-        this(SharedRoom.ofHeap(MIN_SHARED_BYTES), new SharedRoom(RESERVE_BYTES), metrics);
-    }
-
-    BodyMemoryBudget(SharedRoom shared, SharedRoom reserve, PrometheusRegistry metrics) {
-        this.shared = shared;
-        this.reserve = reserve;
-        shared.register(
-                metrics,
-                "tocsin_http_body_bytes",
-                "Body bytes of requests in progress. At the limit, an eighth of the heap, requests"
-                        + " get 503.");
-        reserve.register(
-                metrics,
-                "tocsin_http_shortcut_body_bytes",
-                "Body bytes of alert posts in progress. Beyond their reserve of 64 MiB they count"
-                        + " in tocsin_http_body_bytes.");
+    BodyMemoryBudget(MemoryBudget budget, PrometheusRegistry metrics) {
+        this.budget = budget;
+        bodyBytes =
+                gauge(
+                        metrics,
+                        "tocsin_http_body_bytes",
+                        "Body bytes of requests in progress, except alert posts.");
+        alertBytes =
+                gauge(
+                        metrics,
+                        "tocsin_http_shortcut_body_bytes",
+                        "Body bytes of alert posts in progress.");
         incomplete =
-                Gauge.builder()
-                        .name("tocsin_http_unread_post_bytes")
-                        .help(
-                                "Bytes received of request bodies that have not been read to the"
-                                        + " end.")
-                        .withoutExemplars()
-                        .register(metrics);
+                gauge(
+                        metrics,
+                        "tocsin_http_unread_post_bytes",
+                        "Bytes received of request bodies that have not been read to the end.");
     }
 
-    /// An account that draws on the shared budget only.
+    private static Gauge gauge(PrometheusRegistry metrics, String name, String help) {
+        return Gauge.builder().name(name).help(help).withoutExemplars().register(metrics);
+    }
+
     Account account() {
-        return new Account(0);
+        return new Account(budget.pool(MemoryUse.REQUESTS).lease(), EXPANSION, bodyBytes);
     }
 
-    /// An account that draws on the reserve first.
+    /// An account for posted alerts.
     Account priorityAccount() {
-        return new Account(MAX_RESERVE_BYTES_PER_REQUEST);
+        return new Account(
+                budget.pool(MemoryUse.ALERT_REQUESTS).lease(), ALERT_EXPANSION, alertBytes);
     }
 
     /// The bytes charged for one request. Closing it releases them.
     final class Account implements AutoCloseable {
-        private final long maxReserveBytes;
-        private int sharedPieces;
-        private int reservePieces;
+        private final MemoryLease memory;
+        private final int expansion;
+        private final Gauge inProgress;
         private long read;
         private long incompleteBytes;
 
-        private Account(long maxReserveBytes) {
-            this.maxReserveBytes = maxReserveBytes;
+        private Account(MemoryLease memory, int expansion, Gauge inProgress) {
+            this.memory = memory;
+            this.expansion = expansion;
+            this.inProgress = inProgress;
         }
 
         /// Accounts for the result of a read, and returns it.
@@ -83,21 +87,11 @@ final class BodyMemoryBudget {
             read += length;
             incompleteBytes += length;
             incomplete.inc(length);
-            int needed = (int) (read / SharedRoom.PIECE) - sharedPieces - reservePieces;
-            if (needed > 0) {
-                charge(needed);
+            inProgress.inc(length);
+            if (read > FREE_BYTES) {
+                memory.grow(expansion * read - memory.size());
             }
             return length;
-        }
-
-        private void charge(int pieces) {
-            if (read <= maxReserveBytes && reserve.take(pieces)) {
-                reservePieces += pieces;
-            } else if (shared.take(pieces)) {
-                sharedPieces += pieces;
-            } else {
-                throw new RejectedExecutionException("too much is being received at once");
-            }
         }
 
         private void endOfBody() {
@@ -164,8 +158,8 @@ final class BodyMemoryBudget {
         @Override
         public void close() {
             endOfBody();
-            shared.giveBack(sharedPieces);
-            reserve.giveBack(reservePieces);
+            inProgress.dec((double) read);
+            memory.close();
         }
     }
 }

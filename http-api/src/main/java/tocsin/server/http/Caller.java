@@ -9,7 +9,7 @@ import tocsin.config.web.Role;
 
 /// The authenticated user of a request.
 ///
-/// @param name empty where nobody is asked for one
+/// @param name empty if authentication is off
 public record Caller(String name, Role role) {
     /// The request attribute in which [WebSecurity] stores the caller.
     public static final String ATTRIBUTE = "tocsin.caller";

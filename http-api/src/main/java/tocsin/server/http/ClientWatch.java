@@ -22,10 +22,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Detects clients that disconnect while their request is running. Jetty does not read
-/// an HTTP/1 connection until it has responded, so a separate selector watches the
-/// socket, through [WatchedTls] if it is encrypted. For HTTP/2, Jetty reports the
-/// failure itself.
+/// Detects clients that disconnect while their request is running. Jetty does not read an HTTP/1
+/// connection until it has responded, so a separate selector watches the socket, through
+/// [WatchedTls] if it is encrypted. For HTTP/2, Jetty reports the failure itself.
 public final class ClientWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientWatch.class);
 
@@ -76,8 +75,8 @@ public final class ClientWatch implements AutoCloseable {
     }
 
     /// Starts the watcher thread.
-///
-/// @throws IOException if no selector can be opened
+    ///
+    /// @throws IOException if no selector can be opened
     public static ClientWatch open() throws IOException {
         var watch = new ClientWatch(Selector.open());
         watch.thread.start();
@@ -85,8 +84,8 @@ public final class ClientWatch implements AutoCloseable {
     }
 
     /// Watches the client of a request whose body has been read.
-///
-/// @param gone called at most once; must not block
+    ///
+    /// @param gone called at most once; must not block
     public Watching watch(Request jetty, Runnable gone) {
         if (jetty.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2) {
             return watchHttp2(jetty, gone);
@@ -145,7 +144,11 @@ public final class ClientWatch implements AutoCloseable {
         try {
             probe();
         } catch (IOException | RuntimeException e) {
-            LOG.atWarn().addKeyValue("why", e).log("Watching connections failed; queries of disconnected clients may keep" + " running");
+            LOG.atWarn()
+                    .addKeyValue("why", e)
+                    .log(
+                            "Watching connections failed; queries of disconnected clients may keep"
+                                    + " running");
             LockSupport.parkNanos(POLL_NANOS);
         }
     }
@@ -166,8 +169,7 @@ public final class ClientWatch implements AutoCloseable {
         cancelFinished();
     }
 
-    /// Cancels the keys of finished requests, because a registered channel cannot close
-/// completely.
+    /// Cancels the keys of finished requests, because a registered channel cannot close completely.
     private void cancelFinished() throws IOException {
         for (SelectionKey key : selector.keys()) {
             if (!(key.attachment() instanceof Watched one) || !watched.contains(one)) {

@@ -35,8 +35,8 @@ public final class ControlPages {
     @FunctionalInterface
     public interface Reloading {
         /// Blocks until the new configuration is in use.
-///
-/// @throws ReloadException if it is invalid; the previous one stays in use
+        ///
+        /// @throws ReloadException if it is invalid; the previous one stays in use
         void reload() throws ReloadException;
     }
 

@@ -14,8 +14,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Interrupts a request's thread at the timeout, which ends waits for a loop or a
-/// storage. The response is 503 unless one has already begun.
+/// Interrupts a request's thread at the timeout, which ends waits for a loop or a storage. The
+/// response is 503 unless one has already begun.
 final class Deadlines {
     private final Duration timeout;
 

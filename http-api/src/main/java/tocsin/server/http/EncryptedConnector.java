@@ -2,8 +2,6 @@ package tocsin.server.http;
 
 import com.codahale.metrics.MetricRegistry;
 
-import io.dropwizard.jetty.HttpConnectorFactory;
-
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
@@ -19,18 +17,25 @@ import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 import org.eclipse.jetty.util.thread.ThreadPool;
 import org.jspecify.annotations.Nullable;
 
+import tocsin.memory.MemoryBudget;
+
 import java.util.ArrayList;
 import java.util.List;
 
 /// A TLS connector with optional HTTP/2. Dropwizard's own requires key store files.
-final class EncryptedConnector extends HttpConnectorFactory {
+final class EncryptedConnector extends MeteredConnector {
     private static final String HTTP2 = "h2";
     private static final int MAX_STREAMS = 250;
 
     private final SslContextFactory.Server tls;
     private final boolean http2;
 
-    EncryptedConnector(SslContextFactory.Server tls, boolean http2) {
+    /// HTTP/2 headers are not metered, so their limit follows from the budget.
+    private final int http2HeaderBytes;
+
+    EncryptedConnector(SslContextFactory.Server tls, boolean http2, MemoryBudget budget) {
+        super(budget);
+        this.http2HeaderBytes = Math.clamp(budget.total() / (8 * MAX_STREAMS), 64 << 10, 1 << 20);
         this.tls = tls;
         this.http2 = http2;
     }
@@ -49,7 +54,9 @@ final class EncryptedConnector extends HttpConnectorFactory {
             alpn.setDefaultProtocol(HttpVersion.HTTP_1_1.asString());
             factories.add(new WatchedTls.Factory(tls, alpn.getProtocol()));
             factories.add(alpn);
-            var second = new HTTP2ServerConnectionFactory(config, HTTP2);
+            var http2Config = new HttpConfiguration(config);
+            http2Config.setRequestHeaderSize(http2HeaderBytes);
+            var second = new HTTP2ServerConnectionFactory(http2Config, HTTP2);
             second.setMaxConcurrentStreams(MAX_STREAMS);
             factories.add(second);
         } else {

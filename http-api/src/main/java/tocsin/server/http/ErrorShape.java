@@ -57,6 +57,11 @@ public interface ErrorShape {
         return plain(403, message + "\n", List.of());
     }
 
+    /// The response to a request that does not fit into memory.
+    default Response overloaded(int status, String message) {
+        return plain(status, message + "\n", List.of());
+    }
+
     /// A plain-text response.
     static Response plain(int status, String text, List<String> allowed) {
         var response = Response.status(status).entity(text).type("text/plain; charset=utf-8");
@@ -67,9 +72,9 @@ public interface ErrorShape {
     }
 
     /// A failed request.
-///
-/// @param path relative to the route prefix, with a leading slash
-/// @param allowed the supported methods, for status 405
+    ///
+    /// @param path relative to the route prefix, with a leading slash
+    /// @param allowed the supported methods, for status 405
     record Problem(
             int status, String path, String method, String contentType, List<String> allowed) {
         /// Copies the methods.

@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.durable.NotDurableException;
+import tocsin.memory.MemoryLimitException;
 
 import java.io.EOFException;
 import java.util.Arrays;
@@ -25,8 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 
-/// Maps exceptions to responses in the error format of the requested API. Overload
-/// becomes 503.
+/// Maps exceptions to responses in the error format of the requested API. Overload becomes 503.
 public final class Errors implements ExceptionMapper<Throwable> {
     private static final Logger LOG = LoggerFactory.getLogger(Errors.class);
     private static final Set<String> IMPLIED = Set.of("HEAD", "OPTIONS");
@@ -63,6 +63,9 @@ public final class Errors implements ExceptionMapper<Throwable> {
         if (isCausedBy(thrown, BoundedInput.TooLong.class)) {
             return failed.answer(413, List.of());
         }
+        if (thrown instanceof MemoryLimitException full) {
+            return overloaded(full, failed);
+        }
         if (isCausedBy(thrown, RejectedExecutionException.class)) {
             return Response.fromResponse(failed.answer(503, List.of()))
                     .header(HttpHeaders.RETRY_AFTER, "1")
@@ -80,6 +83,16 @@ public final class Errors implements ExceptionMapper<Throwable> {
             LOG.atError().addKeyValue("path", failed.path()).log("HTTP request failed", thrown);
         }
         return failed.answer(500, List.of());
+    }
+
+    /// A body that can never fit gets 413, or its sender would retry it forever.
+    private static Response overloaded(MemoryLimitException full, FailedRequest failed) {
+        String message = String.valueOf(full.getMessage());
+        return full.isTooLarge() && !failed.method().equals("GET")
+                ? failed.shape().overloaded(413, message)
+                : Response.fromResponse(failed.shape().overloaded(503, message))
+                        .header(HttpHeaders.RETRY_AFTER, "1")
+                        .build();
     }
 
     /// What an error response needs to know about its request.

@@ -32,22 +32,22 @@ public final class HttpServer implements AutoCloseable {
         this.jetty = jetty;
     }
 
-    /// Starts to listen and to answer, without encryption and to everybody.
+    /// Starts a server without TLS or authentication.
     ///
     /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, and Jetty
     ///   wrappers around all requests
-    /// @throws Exception when an address cannot be had
+    /// @throws Exception if an address cannot be bound
     public static HttpServer start(
             HttpSettings settings, Collection<Object> resources, PrometheusRegistry metrics)
             throws Exception {
         return start(settings, WebSecurity.OPEN, resources, metrics);
     }
 
-    /// Starts to listen and to answer.
+    /// Starts a server.
     ///
     /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, and Jetty
     ///   wrappers around all requests
-    /// @throws Exception when an address cannot be had
+    /// @throws Exception if an address cannot be bound
     public static HttpServer start(
             HttpSettings settings,
             WebSecurity security,
@@ -65,11 +65,15 @@ public final class HttpServer implements AutoCloseable {
                         new Configuration());
         var roles = new Roles(metrics);
         var deadlines = new Deadlines(settings.timeout());
-        var bodies = new BodyMemoryBudget(metrics);
+        var bodies = new BodyMemoryBudget(settings.memory(), metrics);
         var limits = new RequestLimits(settings.getConcurrency(), deadlines, bodies, metrics);
         environment
                 .servlets()
                 .addFilter("limits", limits)
+                .addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST), false, "/*");
+        environment
+                .servlets()
+                .addFilter("listings", new ListingMemory(settings.memory()))
                 .addMappingForUrlPatterns(EnumSet.of(DispatcherType.REQUEST), false, "/*");
         var jersey = environment.jersey();
         jersey.property(ServerProperties.WADL_FEATURE_DISABLE, true);

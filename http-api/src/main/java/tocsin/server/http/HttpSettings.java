@@ -1,5 +1,7 @@
 package tocsin.server.http;
 
+import tocsin.memory.MemoryBudget;
+
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -10,8 +12,18 @@ import java.util.List;
 /// @param prefix the route prefix: empty, or `/x/y`
 /// @param getConcurrency the limit on concurrent GET requests
 /// @param timeout the request timeout; zero for none
+/// @param memory the budget for headers, bodies and listings
 public record HttpSettings(
-        List<InetSocketAddress> listen, String prefix, int getConcurrency, Duration timeout) {
+        List<InetSocketAddress> listen,
+        String prefix,
+        int getConcurrency,
+        Duration timeout,
+        MemoryBudget memory) {
+    /// Settings without a memory budget.
+    public HttpSettings(
+            List<InetSocketAddress> listen, String prefix, int getConcurrency, Duration timeout) {
+        this(listen, prefix, getConcurrency, timeout, MemoryBudget.unlimited());
+    }
 
     /// Copies the addresses.
     public HttpSettings {
@@ -27,5 +39,10 @@ public record HttpSettings(
     /// The limit for a flag value. The default is the number of processors, but at least 8.
     public static int getConcurrency(int flag) {
         return flag > 0 ? flag : Math.max(Runtime.getRuntime().availableProcessors(), 8);
+    }
+
+    /// Returns a copy with a memory budget.
+    public HttpSettings withMemory(MemoryBudget budget) {
+        return new HttpSettings(listen, prefix, getConcurrency, timeout, budget);
     }
 }

@@ -27,13 +27,13 @@ import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.Set;
 
-/// Builds Dropwizard's server with virtual threads, and without an admin port, access
-/// log or automatic compression.
+/// Builds Dropwizard's server with virtual threads, and without an admin port, access log or
+/// automatic compression.
 final class JettyFactory extends AbstractServerFactory {
     /// Holds a typical batch of alerts, which then takes one read instead of several.
     private static final DataSize INPUT_BUFFER = DataSize.kibibytes(32);
 
-    private static final DataSize HEADERS = DataSize.kibibytes(64);
+    private static final DataSize HEADERS = DataSize.mebibytes(1);
     private static final Duration IDLE = Duration.minutes(5);
     private static final Duration IDLE_AT_LIMIT = Duration.seconds(5);
     private static final int MIN_CONNECTIONS = 256;
@@ -105,9 +105,8 @@ final class JettyFactory extends AbstractServerFactory {
         return server;
     }
 
-    /// Removes Dropwizard's limit on virtual threads. With it, I/O callbacks would queue
-/// behind the requests that wait for them. [SlowClientLimiter] limits those requests
-/// instead.
+    /// Removes Dropwizard's limit on virtual threads. With it, I/O callbacks would queue behind the
+    /// requests that wait for them. [SlowClientLimiter] limits those requests instead.
     @Override
     protected ThreadPool createThreadPool(MetricRegistry metrics) {
         ThreadPool threads = super.createThreadPool(metrics);
@@ -118,8 +117,8 @@ final class JettyFactory extends AbstractServerFactory {
 
     /// One for each MiB of heap, because each has buffers outside the memory budget.
     private static int maxConnections() {
-        long most = Math.max(MIN_CONNECTIONS, Runtime.getRuntime().maxMemory() >> 20);
-        return (int) Math.min(Integer.MAX_VALUE, most);
+        long count = Math.max(MIN_CONNECTIONS, Runtime.getRuntime().maxMemory() >> 20);
+        return (int) Math.min(Integer.MAX_VALUE, count);
     }
 
     /// Some blocked requests hold one of Jetty's 1,024 platform threads.
@@ -137,9 +136,9 @@ final class JettyFactory extends AbstractServerFactory {
     private HttpConnectorFactory connector(InetSocketAddress address) {
         HttpConnectorFactory factory =
                 security.tls()
-                        .<HttpConnectorFactory>map(
-                                tls -> new EncryptedConnector(tls, security.http2()))
-                        .orElseGet(HttpConnectorFactory::new);
+                        .<HttpConnectorFactory>map(tls ->
+                                new EncryptedConnector(tls, security.http2(), settings.memory()))
+                        .orElseGet(() -> new MeteredConnector(settings.memory()));
         factory.setBindHost(address.getAddress().isAnyLocalAddress() ? null : host(address));
         factory.setPort(address.getPort());
         factory.setInheritChannel(isInherited(address));

@@ -7,8 +7,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// The role that a resource or method requires. The default is viewer for `GET`, and
-/// editor otherwise.
+/// The role that a resource or method requires. The default is viewer for `GET`, and editor
+/// otherwise.
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.TYPE})
 public @interface Needs {

@@ -9,11 +9,11 @@ import org.eclipse.jetty.util.Callback;
 
 import java.nio.charset.StandardCharsets;
 
-/// Redirects `/` to the route prefix and paths with `//` to their clean form, as Go's
-/// servers do. Paths outside the prefix get 404.
+/// Redirects `/` to the route prefix and paths with `//` to their clean form, as Go's servers do.
+/// Paths outside the prefix get 404.
 ///
-/// So do paths with a semicolon: Jersey ignores matrix parameters, and would match a
-/// different path than access control saw.
+/// So do paths with a semicolon: Jersey ignores matrix parameters, and would match a different path
+/// than access control saw.
 final class PathNormalizer extends Handler.Wrapper {
     private final String prefix;
 

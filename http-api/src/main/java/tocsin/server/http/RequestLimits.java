@@ -16,9 +16,8 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 
-/// Bounds what is served at once: GET requests beyond the limit are refused at once, without a
-/// queue, and so can never keep writes from getting through. A request that takes longer than the
-/// timeout is given up.
+/// Limits concurrent GET requests without queueing them, so that they cannot block writes, and
+/// applies the request timeout.
 ///
 /// The Prometheus API, whose requests may take minutes, has a separate limit. Queries have their
 /// own queue and do not pass this filter. Health checks and metrics are never refused.

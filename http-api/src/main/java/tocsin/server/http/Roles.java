@@ -16,8 +16,8 @@ import tocsin.config.web.Role;
 
 import java.lang.reflect.Method;
 
-/// Checks the caller's role for every resource method. It runs after path matching, so
-/// no spelling of a path bypasses it.
+/// Checks the caller's role for every resource method. It runs after path matching, so no spelling
+/// of a path bypasses it.
 public final class Roles implements DynamicFeature {
     private final Counter forbidden;
 

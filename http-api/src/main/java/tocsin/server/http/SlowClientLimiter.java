@@ -24,7 +24,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Limits the requests that are blocked on their client, either reading the body or writing the
 /// response. One HTTP/2 connection can hold hundreds of them. Over the limit, the request that has
 /// been blocked longest fails with 503, so responsive clients are not affected.
-final class SlowClientLimiter extends Handler.Wrapper {
+public final class SlowClientLimiter extends Handler.Wrapper {
     private static final Logger LOG = LoggerFactory.getLogger(SlowClientLimiter.class);
 
     private final int limit;
@@ -87,10 +87,11 @@ final class SlowClientLimiter extends Handler.Wrapper {
         }
     }
 
-    /// Uses another thread, because this one may hold locks of its own request.
-    private void abort(Request request) {
-        getServer()
-                .getThreadPool()
+    /// Fails a request. Uses another thread, because this one may hold locks of its own request.
+    public static void abort(Request request) {
+        request.getConnectionMetaData()
+                .getConnector()
+                .getExecutor()
                 .execute(() -> {
                     try {
                         request.fail(new SlowClientException());

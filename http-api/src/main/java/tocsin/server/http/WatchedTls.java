@@ -16,9 +16,9 @@ import java.util.concurrent.locks.ReentrantLock;
 
 import javax.net.ssl.SSLEngine;
 
-/// A TLS connection that can be probed while its request is running. A probe reads
-/// encrypted bytes ahead and keeps them for the connection, so it finds the end of the
-/// stream even behind a `close_notify`.
+/// A TLS connection that can be probed while its request is running. A probe reads encrypted bytes
+/// ahead and keeps them for the connection, so it finds the end of the stream even behind a
+/// `close_notify`.
 final class WatchedTls extends SslConnection {
     /// Only a pipelining client sends more before it has its response.
     private static final int MAX_READ_AHEAD = 4_096;
@@ -116,8 +116,7 @@ final class WatchedTls extends SslConnection {
         return new Watched();
     }
 
-    /// The decrypted end point, which must not wait for the socket while bytes are
-/// buffered.
+    /// The decrypted end point, which must not wait for the socket while bytes are buffered.
     private final class Watched extends SslEndPoint {
         @Override
         protected void needsFillInterest() {

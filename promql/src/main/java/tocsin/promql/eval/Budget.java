@@ -1,18 +1,38 @@
 package tocsin.promql.eval;
 
+import org.jspecify.annotations.Nullable;
+
+import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryLimitException;
+import tocsin.promql.source.Patience;
+import tocsin.promql.source.SeriesSource;
+import tocsin.promql.value.FloatHistogram;
+
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// What a query may use: series, samples held, and time; and what all queries may hold together.
 /// Samples are counted as they are loaded or computed and given back at the end, which is stricter
 /// than upstream for deep expressions.
-final class Budget implements AutoCloseable {
+final class Budget implements AutoCloseable, Patience {
     /// Work between two looks at the clock, in samples: well below a millisecond.
     static final int BETWEEN_CHECKS = 50_000;
 
+    private static final String TOO_MANY =
+            "query processing would load too many samples into memory in query execution";
     private static final long LABELS = 50;
     private static final int CELLS = 4_096;
     private static final long COMPARISON = 10;
+
+    /// A selected series in the arrays of the selector and the plan.
+    private static final long SERIES_BYTES = 32;
+
+    /// A derived label set and its hash table entry, without the label references.
+    private static final long LABEL_SET_BYTES = 128;
+
+    /// A sample in a buffer that grows by doubling.
+    private static final long BUFFERED_BYTES = 40;
 
     private final long maxSamples;
     private final AtomicLong all;
@@ -31,6 +51,11 @@ final class Budget implements AutoCloseable {
     private long looked;
     private int unchecked;
 
+    private final MemoryLease memory;
+    private long planBytes;
+    private int labelsPerSeries;
+    private int largestRead;
+
     /// @param deadlineNanos on the clock of `System.nanoTime`: a query's time is counted from when
     ///   it was asked, its wait for a slot included
     Budget(
@@ -42,6 +67,7 @@ final class Budget implements AutoCloseable {
         this.maxSamples = limits.maxSamples();
         this.maxSeries = limits.maxSeries();
         this.all = all;
+        this.memory = limits.evaluations().lease();
         this.maxOfAll = maxOfAll;
         this.deadlineNanos = deadlineNanos;
         this.cancellation = cancellation;
@@ -71,6 +97,7 @@ final class Budget implements AutoCloseable {
                     QueryException.Kind.BUSY,
                     "all queries together would hold too many samples in memory; try again later");
         }
+        allocate(count * Double.BYTES);
     }
 
     /// Samples of one series, read and done with before the next.
@@ -79,12 +106,16 @@ final class Budget implements AutoCloseable {
         if (samples + count > maxSamples) {
             throw tooMany();
         }
+        if (count > largestRead) {
+            allocate((count - largestRead) * BUFFERED_BYTES);
+            planBytes += (count - largestRead) * BUFFERED_BYTES;
+            largestRead = count;
+        }
         work(count + 1L);
     }
 
     static QueryException tooMany() {
-        return new QueryException(
-                "query processing would load too many samples into memory in query execution");
+        return new QueryException(TOO_MANY);
     }
 
     /// The room of a column, taken before there is one.
@@ -118,9 +149,69 @@ final class Budget implements AutoCloseable {
         work(count);
     }
 
-    /// Counts sets of labels that are made or compared, each of which is worth many samples.
+    /// Counts label sets that the plan creates and keeps.
     void labels(int count) {
+        compareLabels(count);
+        reserve(count * (LABEL_SET_BYTES + 8L * labelsPerSeries));
+    }
+
+    /// Counts label sets that are only looked up.
+    void compareLabels(int count) {
         work(LABELS * count);
+    }
+
+    /// Reserves memory for a changed selection, whose size also predicts that of derived label
+    /// sets.
+    void selected(List<SeriesSource.Series> selection) {
+        reserve(selection.size() * SERIES_BYTES);
+        long labels = 0;
+        for (SeriesSource.Series each : selection) {
+            labels += each.labels().size();
+        }
+        labelsPerSeries = Math.max(labelsPerSeries, (int) (labels / Math.max(1, selection.size())));
+    }
+
+    /// Reserves memory that the plan keeps after the evaluation.
+    @Override
+    public void reserve(long bytes) {
+        allocate(bytes);
+        planBytes += bytes;
+    }
+
+    /// Reserves memory until the evaluation ends.
+    void allocate(long bytes) {
+        try {
+            memory.grow(bytes);
+        } catch (MemoryLimitException e) {
+            throw new QueryException(
+                    e.isTemporary() ? QueryException.Kind.BUSY : QueryException.Kind.EXECUTION,
+                    TOO_MANY + " (" + e.getMessage() + ")",
+                    e);
+        }
+    }
+
+    /// Reserves memory for a row of histograms as soon as it is computed. [#hold] later adds the
+    /// other half of their size.
+    void histograms(@Nullable FloatHistogram @Nullable [] column, int row, int steps) {
+        for (int i = row * steps; column != null && i < (row + 1) * steps; i++) {
+            FloatHistogram histogram = column[i];
+            if (histogram != null) {
+                allocate((long) Weight.of(histogram) * Double.BYTES);
+            }
+        }
+    }
+
+    long planBytes() {
+        return planBytes;
+    }
+
+    long selectedSeries() {
+        return series;
+    }
+
+    @Override
+    public void spend(long work) {
+        work(work);
     }
 
     /// Counts the cell of a column at hand, in a loop over all of them.
@@ -166,5 +257,6 @@ final class Budget implements AutoCloseable {
     @Override
     public void close() {
         all.addAndGet(-taken);
+        memory.close();
     }
 }

@@ -20,6 +20,9 @@ final class CountValues {
     /// A value is looked up, which is worth some samples.
     private static final long WORK = 5;
 
+    /// The text of a value, its lookup entry and its result series.
+    private static final long VALUE_BYTES = 256;
+
     private final Vector input;
     private final Grouping grouping;
     private final Budget budget;
@@ -71,6 +74,7 @@ final class CountValues {
         private int named(int group, int index) {
             Labels labels = grouping.output().labels(group).with(label, text(index));
             budget.labels(1);
+            budget.allocate(VALUE_BYTES);
             Integer place = places.putIfAbsent(labels, places.size());
             if (place != null) {
                 return place;
@@ -83,6 +87,7 @@ final class CountValues {
         /// The row of each sample; -1 where there is none.
         private int[] ofSamples() {
             int steps = input.steps();
+            budget.allocate(2L * Integer.BYTES * input.values().length);
             int[] found = new int[input.values().length];
             for (int row = 0; row < input.rows(); row++) {
                 int group = grouping.of()[row];
@@ -102,6 +107,7 @@ final class CountValues {
         int[] starts = starts(places, rows.places.size());
         int size = starts[rows.places.size()];
         budget.hold(size);
+        budget.allocate((long) size * Long.BYTES);
         long[] times = new long[size];
         double[] counts = new double[size];
         int[] next = starts.clone();

@@ -25,6 +25,7 @@ final class Elementwise {
         var unnamed = new Relabel.Cache(Relabel.unnamed(delayed));
         return (run, grid) -> {
             Vector input = argument.vector(run, grid);
+            run.budget().room(input.rows(), input.steps());
             Of bound = function.of(run, grid);
             double[] values = input.values();
             double[] out = new double[values.length];
@@ -53,6 +54,7 @@ final class Elementwise {
         var unnamed = new Relabel.Cache(rule);
         return (run, grid) -> {
             Vector input = argument.vector(run, grid);
+            run.budget().room(input.rows(), input.steps());
             double[] out = Vector.none(input.values().length);
             for (int i = 0; i < out.length; i++) {
                 run.budget().cell(i);
@@ -71,6 +73,7 @@ final class Elementwise {
         var unnamed = new Relabel.Cache(Relabel.unnamed(delayed));
         return (run, grid) -> {
             Vector input = argument.vector(run, grid);
+            run.budget().room(input.rows(), input.steps());
             double[] out = Vector.none(input.values().length);
             for (int i = 0; i < out.length; i++) {
                 run.budget().cell(i);
@@ -88,6 +91,7 @@ final class Elementwise {
         var unnamed = new Relabel.Cache(Relabel.unnamed(delayed));
         return (run, grid) -> {
             Vector input = argument.vector(run, grid);
+            run.budget().room(input.rows(), input.steps());
             double[] out = new double[input.values().length];
             @Nullable FloatHistogram @Nullable [] histograms =
                     input.histograms() == null ? null : new FloatHistogram[out.length];

@@ -2,6 +2,10 @@ package tocsin.promql.eval;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryPool;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.ValueType;
 import tocsin.promql.parse.ParseException;
@@ -39,6 +43,8 @@ public final class Engine {
     /// Those of them that are answers on their way.
     private final AtomicLong written = new AtomicLong();
 
+    private final PendingResponses responses = new PendingResponses(System::nanoTime);
+
     /// An engine over a source.
     public Engine(
             SeriesSource source, EngineOptions options, Limits limits, EngineMetrics metrics) {
@@ -69,6 +75,11 @@ public final class Engine {
         return new Engine(other, options, limits, metrics);
     }
 
+    /// Another engine over other series, with other limits.
+    public Engine over(SeriesSource other, Limits otherLimits) {
+        return new Engine(other, options, otherLimits, metrics);
+    }
+
     /// How many samples queries have held so far, each of them when it held most.
     public long samplesHeld() {
         return metrics.held();
@@ -93,18 +104,56 @@ public final class Engine {
     /// @param timeout `--query.timeout`, the wait for a slot included
     /// @param maxConcurrency `--query.max-concurrency`
     /// @param maxWaiting `--query.max-waiting`: queries that may wait until they may run
+    /// @param evaluations the memory of running queries and of results being sent
+    /// @param plans the memory that prepared queries keep between evaluations
     public record Limits(
             long maxSeries,
             long maxSamples,
             long maxSamplesOfAll,
             Duration timeout,
             int maxConcurrency,
-            int maxWaiting) {
+            int maxWaiting,
+            MemoryPool evaluations,
+            MemoryPool plans) {
+        private static final MemoryPool UNLIMITED =
+                MemoryBudget.unlimited().pool(MemoryUse.QUERIES);
         private static final long OF_HEAP = 4;
 
         /// As a server without flags has it.
         public static final Limits SERVER =
                 new Limits(2_000_000, 50_000_000, 200_000_000, Duration.ofMinutes(2), 20, 1_000);
+
+        /// Limits without a memory budget.
+        public Limits(
+                long maxSeries,
+                long maxSamples,
+                long maxSamplesOfAll,
+                Duration timeout,
+                int maxConcurrency,
+                int maxWaiting) {
+            this(
+                    maxSeries,
+                    maxSamples,
+                    maxSamplesOfAll,
+                    timeout,
+                    maxConcurrency,
+                    maxWaiting,
+                    UNLIMITED,
+                    UNLIMITED);
+        }
+
+        /// Returns a copy that reserves memory from these pools.
+        public Limits withMemory(MemoryPool forEvaluations, MemoryPool forPlans) {
+            return new Limits(
+                    maxSeries,
+                    maxSamples,
+                    maxSamplesOfAll,
+                    timeout,
+                    maxConcurrency,
+                    maxWaiting,
+                    forEvaluations,
+                    forPlans);
+        }
 
         /// The same with no more samples than a quarter of the heap holds, for alerts need it too.
         public Limits withinHeap() {
@@ -115,7 +164,9 @@ public final class Engine {
                     Math.min(maxSamplesOfAll, room),
                     timeout,
                     maxConcurrency,
-                    maxWaiting);
+                    maxWaiting,
+                    evaluations,
+                    plans);
         }
 
         /// The same with a time limit that a caller asks for, which can only be shorter.
@@ -127,7 +178,9 @@ public final class Engine {
                             maxSamplesOfAll,
                             shorter,
                             maxConcurrency,
-                            maxWaiting)
+                            maxWaiting,
+                            evaluations,
+                            plans)
                     : this;
         }
     }
@@ -205,7 +258,10 @@ public final class Engine {
     }
 
     Plan plan(Expr expr, @Nullable Sharing sharing) {
-        return new Plan(expr, new Compiler(source, options, metrics, sharing, expr));
+        return new Plan(
+                expr,
+                new Compiler(source, options, metrics, sharing, expr),
+                limits.plans().lease());
     }
 
     /// One evaluation, on a grid.
@@ -264,12 +320,12 @@ public final class Engine {
         }
         large.take(deadlineNanos, cancellation);
         try {
-            long least = limits.maxSamplesOfAll() / 16;
-            for (long others = 8 * least; result.isEmpty(); others = Math.max(least, others / 2)) {
-                while (samples.get() > others
+            for (int divisor = 2; result.isEmpty(); divisor = Math.min(16, 2 * divisor)) {
+                while (othersHoldMoreThan(divisor)
                         && System.nanoTime() - deadlineNanos < 0
                         && !cancellation.isCancelled()
                         && !Thread.currentThread().isInterrupted()) {
+                    responses.abortSlow();
                     LockSupport.parkNanos(this, BETWEEN_LOOKS.toNanos());
                 }
                 result = ifThereIsRoom(query);
@@ -278,6 +334,13 @@ public final class Engine {
         } finally {
             large.giveBack();
         }
+    }
+
+    /// Whether more than `1 / divisor` of the samples or the memory is taken.
+    private boolean othersHoldMoreThan(int divisor) {
+        long capacity = limits.evaluations().capacity();
+        return samples.get() > limits.maxSamplesOfAll() / divisor
+                || capacity - limits.evaluations().available() > capacity / divisor;
     }
 
     private static Optional<Result> ifThereIsRoom(Supplier<Result> query) {
@@ -297,9 +360,23 @@ public final class Engine {
         long weight = Weight.of(value);
         samples.addAndGet(weight);
         written.addAndGet(weight);
+        MemoryLease memory = limits.evaluations().lease();
+        memory.add(Weight.bytes(value));
         return () -> {
+            memory.close();
             samples.addAndGet(-weight);
             written.addAndGet(-weight);
+        };
+    }
+
+    /// Like [#holding(Result.Value)], but calls `abort` if the client is slow and another query
+    /// needs the memory.
+    public Holding holding(Result.Value value, Runnable abort) {
+        Holding held = holding(value);
+        responses.add(abort);
+        return () -> {
+            responses.remove(abort);
+            held.close();
         };
     }
 
@@ -325,7 +402,7 @@ public final class Engine {
         Duration lookback = wishes.lookback();
         long millis = (lookback == null ? options.lookback() : lookback).toMillis();
         var run = new Run(time, millis, budget, notes, wishes.view());
-        Result.Value value = prepared.with(plan -> evaluation.of(plan, run));
+        Result.Value value = prepared.with(budget, plan -> evaluation.of(plan, run));
         return new Result(value, notes.warnings(), notes.infos(), budget.stats());
     }
 }

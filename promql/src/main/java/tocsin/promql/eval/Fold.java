@@ -16,6 +16,8 @@ import java.util.Arrays;
 
 /// Folds the rows of each group into one, each step by itself, rows in their order.
 final class Fold {
+    private static final long MEAN_BYTES = 64;
+
     private final Vector input;
     private final Grouping grouping;
     private final Annotations notes;
@@ -31,7 +33,7 @@ final class Fold {
         this.budget = run.budget();
         this.node = node;
         this.steps = input.steps();
-        this.cells = grouping.groups() * steps;
+        this.cells = budget.room(grouping.groups(), steps);
     }
 
     private Vector result(double[] values) {
@@ -43,6 +45,7 @@ final class Fold {
             return totals(false);
         }
         double[] sum = Vector.none(cells);
+        budget.allocate((long) cells * Double.BYTES);
         double[] lost = new double[cells];
         double[] values = input.values();
         for (int row = 0; row < input.rows(); row++) {
@@ -77,6 +80,7 @@ final class Fold {
         if (input.histograms() != null) {
             return totals(true);
         }
+        budget.allocate(cells * MEAN_BYTES);
         var means = new @Nullable Mean[cells];
         each((value, cell) -> {
             Mean mean = means[cell];
@@ -220,6 +224,7 @@ final class Fold {
     }
 
     Vector variance(boolean root) {
+        budget.allocate(3L * cells * Double.BYTES);
         double[] mean = new double[cells];
         double[] squares = new double[cells];
         double[] count = new double[cells];

@@ -23,7 +23,7 @@ record Grouping(Shape input, int[] of, Shape output) {
         var keys = new ArrayList<Labels>();
         int[] of = new int[input.size()];
         for (int row = 0; row < of.length; row++) {
-            budget.labels(1);
+            budget.compareLabels(1);
             Labels labels = input.labels(row);
             Labels key =
                     single
@@ -32,6 +32,7 @@ record Grouping(Shape input, int[] of, Shape output) {
             Integer group = groups.putIfAbsent(key, keys.size());
             if (group == null) {
                 of[row] = keys.size();
+                budget.labels(1);
                 keys.add(key);
             } else {
                 of[row] = group;

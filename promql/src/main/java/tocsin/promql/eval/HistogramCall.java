@@ -49,7 +49,7 @@ final class HistogramCall {
             groups = found;
         }
         int steps = input.steps();
-        double[] out = Vector.none(found.count() * steps);
+        double[] out = Vector.none(run.budget().room(found.count(), steps));
         var asking = new Asking(run, input, found, function, question);
         asking.checkBounds();
         for (int group = 0; group < found.count(); group++) {

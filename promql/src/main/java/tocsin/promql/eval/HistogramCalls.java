@@ -149,7 +149,7 @@ final class HistogramCalls {
     private static Vector concatenated(List<Vector> parts, int steps, Budget budget) {
         var rows = new Shape.Builder();
         int size = parts.stream().mapToInt(part -> part.values().length).sum();
-        double[] values = new double[size];
+        double[] values = new double[budget.room(size, 1)];
         int next = 0;
         for (Vector part : parts) {
             for (int row = 0; row < part.rows(); row++) {

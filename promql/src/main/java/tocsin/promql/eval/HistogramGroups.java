@@ -44,7 +44,7 @@ final class HistogramGroups {
         malformed = new boolean[size];
         var finding = new Finding();
         for (int row = 0; row < size; row++) {
-            budget.labels(2);
+            budget.labels(1);
             Labels labels = input.labels(row);
             Double bound = GoNumber.parse(labels.get(BUCKET));
             malformed[row] = bound == null;

@@ -114,7 +114,7 @@ final class InfoCall implements VectorNode {
         var columns = new ArrayList<double[]>();
         var histograms = new ArrayList<@Nullable FloatHistogram[]>();
         for (int step = 0; step < steps; step++) {
-            budget.labels(infos.values().rows());
+            budget.compareLabels(infos.values().rows());
             budget.work(input.rows());
             var filled = new BitSet();
             Map<Labels, Map<String, Integer>> found = byIdentity(infos, step);
@@ -123,7 +123,7 @@ final class InfoCall implements VectorNode {
                 if (!input.has(index)) {
                     continue;
                 }
-                budget.labels(2);
+                budget.compareLabels(2);
                 Labels labels = input.shape().labels(row);
                 Labels enriched =
                         ignored[row]
@@ -137,6 +137,8 @@ final class InfoCall implements VectorNode {
                         places.computeIfAbsent(
                                 named,
                                 each -> {
+                                    budget.labels(1);
+                                    budget.allocate(2L * Double.BYTES * steps);
                                     columns.add(Vector.none(steps));
                                     histograms.add(new FloatHistogram[steps]);
                                     return rows.add(each.labels(), each.drops());

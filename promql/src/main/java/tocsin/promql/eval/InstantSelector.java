@@ -89,6 +89,7 @@ final class InstantSelector implements VectorNode {
                     walk(run, new Grid(first, grid.step(), grid.steps()), row, column);
                 }
                 run.budget().read(samples.size());
+                run.budget().histograms(column.histograms, row, grid.steps());
                 run.budget().look(grid.steps());
             }
         } catch (SourceException e) {

@@ -71,6 +71,7 @@ final class Joins {
         public Vector vector(Run run, Grid grid) {
             Vector input = vector.vector(run, grid);
             double[] numbers = scalar.scalar(run, grid);
+            run.budget().room(input.rows(), input.steps());
             Vector result =
                     input.histograms() == null
                             ? floats(input, numbers, run)

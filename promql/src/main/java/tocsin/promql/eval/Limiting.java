@@ -70,7 +70,7 @@ final class Limiting {
         }
         var chosen = new Chosen();
         for (int row = 0; row < input.rows(); row++) {
-            budget.labels(1);
+            budget.compareLabels(1);
             budget.work(steps);
             double place = unsigned(SeriesHash.of(input.shape().labels(row))) / TWO_TO_64;
             for (int i = 0; i < steps; i++) {

@@ -1,6 +1,7 @@
 package tocsin.promql.eval;
 
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryLease;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.eval.Result.Point;
 import tocsin.promql.eval.Result.Sample;
@@ -17,6 +18,11 @@ import java.util.List;
 /// Compiled nodes of one expression, with what they have derived from labels. Serves one evaluation
 /// at a time.
 final class Plan implements AutoCloseable {
+    /// The objects of one series in a result.
+    private static final long RESULT_BYTES = 64;
+
+    private final MemoryLease retained;
+    private long peakSeries;
     private final Expr expr;
     private final Root root;
     private final List<Standing> selections;
@@ -35,7 +41,8 @@ final class Plan implements AutoCloseable {
         record OfText(String text) implements Root {}
     }
 
-    Plan(Expr expr, Compiler compiler) {
+    Plan(Expr expr, Compiler compiler, MemoryLease retained) {
+        this.retained = retained;
         this.expr = expr;
         this.root =
                 switch (expr.type()) {
@@ -49,6 +56,14 @@ final class Plan implements AutoCloseable {
                                             : "");
                 };
         this.selections = compiler.selections();
+    }
+
+    /// Reserves what an evaluation left in the plan, and returns whether to keep it. A plan whose
+    /// input has halved is rebuilt to release memory.
+    boolean retain(Budget budget) {
+        peakSeries = Math.max(peakSeries, budget.selectedSeries());
+        return 2 * budget.selectedSeries() >= peakSeries
+                && retained.tryGrow(Math.max(0, budget.planBytes() - retained.size()));
     }
 
     Value instant(Run run) {
@@ -93,6 +108,7 @@ final class Plan implements AutoCloseable {
             run.budget().cell(i);
             int row = order == null ? i : order[i];
             if (vector.has(row)) {
+                run.budget().allocate(RESULT_BYTES);
                 samples.add(
                         new Sample(
                                 vector.shape().labels(row),
@@ -113,6 +129,7 @@ final class Plan implements AutoCloseable {
         for (int row = 0; row < vector.rows(); row++) {
             run.budget().work(times.length);
             Points points = Points.row(vector, row, times);
+            run.budget().allocate(RESULT_BYTES + points.bytesBeside(vector.values()));
             if (!points.isEmpty()) {
                 all.add(new Series(vector.shape().labels(row), points));
             }
@@ -140,6 +157,11 @@ final class Plan implements AutoCloseable {
                         case SMOOTHED -> edges(samples, start, end, true);
                     };
             run.budget().hold(points.size());
+            run.budget()
+                    .allocate(
+                            RESULT_BYTES
+                                    + points.bytesBeside(samples.values())
+                                    - (long) points.size() * Double.BYTES);
             if (!points.isEmpty()) {
                 boolean drops = ranges.shape().drops(row);
                 Labels labels = ranges.shape().labels(row);
@@ -159,5 +181,6 @@ final class Plan implements AutoCloseable {
     @Override
     public void close() {
         selections.forEach(Standing::close);
+        retained.close();
     }
 }

@@ -164,4 +164,21 @@ public final class Points extends AbstractList<Result.Point> implements RandomAc
     public int sharedFrom() {
         return timesFrom;
     }
+
+    /// The bytes that these points take in addition to a column of values that they may share.
+    @SuppressWarnings("ReferenceEquality") // Sharing is a matter of identity.
+long bytesBeside(double[] column) {
+        long bytes = values == column ? 0 : (long) size * (Long.BYTES + Double.BYTES);
+        for (int i = 0; values != column && histograms != null && i < size; i++) {
+            FloatHistogram histogram = histogram(i);
+            bytes += histogram == null ? 0 : 2L * Double.BYTES * Weight.of(histogram);
+        }
+        return bytes;
+    }
+
+    /// The array elements that this series keeps alive: a row of a shared column, or its own
+    /// timestamps and values.
+    long cells() {
+        return values.length == times.length ? 2L * size : times.length;
+    }
 }

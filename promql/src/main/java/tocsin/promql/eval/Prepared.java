@@ -60,15 +60,18 @@ public final class Prepared implements AutoCloseable {
     }
 
     /// Lends the plan to one evaluation.
-    <T> T with(Function<Plan, T> evaluation) {
+    <T> T with(Budget budget, Function<Plan, T> evaluation) {
         Plan plan = idle.getAndSet(null);
         if (plan == null) {
             plan = engine.plan(expr, sharing);
         }
+        boolean keep = false;
         try {
-            return evaluation.apply(plan);
+            T result = evaluation.apply(plan);
+            keep = plan.retain(budget);
+            return result;
         } finally {
-            if (!idle.compareAndSet(null, plan)) {
+            if (!keep || !idle.compareAndSet(null, plan)) {
                 plan.close();
             } else if (closed.get()) {
                 closeIdle();

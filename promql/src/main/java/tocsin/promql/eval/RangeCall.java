@@ -55,6 +55,7 @@ final class RangeCall implements VectorNode {
             }
             var target = new Target(bound, row, values, histograms);
             slide(run, ranges.place(), samples, window, target);
+            run.budget().histograms(histograms, row, steps);
         }
         var vector = run.held(new Vector(shape, steps, values, histograms, null));
         if (counts) {

@@ -48,7 +48,7 @@ final class Ranking {
     }
 
     Vector rank(double[] parameter) {
-        double[] out = Vector.none(input.values().length);
+        double[] out = Vector.none(budget.room(input.rows(), input.steps()));
         int[][] members = grouping.members();
         int[] order = new int[input.rows()];
         int ordered = 0;

@@ -86,6 +86,7 @@ final class Relabel {
             budget.labels(1);
             Named named = rule.name(input.labels(row), input.drops(row));
             budget.hold(named.characters() / CHARACTERS);
+            budget.reserve(named.characters());
             Integer place = places.putIfAbsent(named.labels(), output.size());
             targets[row] = place == null ? output.add(named.labels(), named.drops()) : place;
             injective &= place == null;
@@ -102,6 +103,7 @@ final class Relabel {
 
     private Vector merged(Vector vector, int[] rows, boolean strict, Budget budget) {
         int steps = vector.steps();
+        budget.allocate((long) output.size() * steps * Double.BYTES);
         double[] values = Vector.none(output.size() * steps);
         @Nullable FloatHistogram @Nullable [] histograms =
                 vector.histograms() == null ? null : new FloatHistogram[values.length];

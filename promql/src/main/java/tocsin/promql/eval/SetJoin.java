@@ -77,6 +77,7 @@ final class SetJoin implements VectorNode {
         Vector a = left.vector(run, grid);
         Vector b = right.vector(run, grid);
         Budget budget = run.budget();
+        budget.room(a.rows() + (node.operator() == Operator.OR ? b.rows() : 0), a.steps());
         Table found = table;
         if (found == null || found.left != a.shape() || found.right != b.shape()) {
             found = new Table(node.matching(), a.shape(), b.shape(), budget);

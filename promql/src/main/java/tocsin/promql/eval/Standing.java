@@ -36,13 +36,14 @@ final class Standing implements AutoCloseable {
         last = run;
         Selection found;
         try {
-            found = selector.select(from, to, run.budget()::work);
+            found = selector.select(from, to, run.budget());
         } catch (SourceException e) {
             throw failure(e);
         }
         run.budget().select(found.series().size());
         found.warnings().forEach(run.notes()::warnPlain);
         if (found != selection) {
+            run.budget().selected(found.series());
             selection = found;
             series = found.series().toArray(Series[]::new);
             shape = Shape.of(found.series().stream().map(Series::labels).toList());

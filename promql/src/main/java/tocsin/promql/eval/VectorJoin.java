@@ -41,7 +41,7 @@ final class VectorJoin {
         this.swapped = node.matching().cardinality() == Cardinality.ONE_TO_MANY;
         this.oneToOne = node.matching().cardinality() == Cardinality.ONE_TO_ONE;
         this.steps = many.steps();
-        this.values = Vector.none(partners.outputs() * steps);
+        this.values = Vector.none(budget.room(partners.outputs(), steps));
         this.claims = new boolean[partners.count()][];
         this.matched = new boolean[partners.count()][];
     }
@@ -217,7 +217,8 @@ final class VectorJoin {
     private void grow(int outputs) {
         int before = values.length;
         if (outputs * steps > before) {
-            values = Arrays.copyOf(values, outputs * steps);
+            budget.labels(outputs - before / steps);
+            values = Arrays.copyOf(values, budget.room(outputs, steps));
             Arrays.fill(values, before, values.length, Vector.NONE);
             if (histograms != null) {
                 histograms = Arrays.copyOf(histograms, values.length);

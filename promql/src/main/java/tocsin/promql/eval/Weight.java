@@ -19,6 +19,17 @@ final class Weight {
         return FIELDS + (numbers + histogram.positiveSpans().lengths().length) / 2;
     }
 
+    /// The bytes of a result, whose label sets may be derived ones.
+    static long bytes(Result.Value value) {
+        long series =
+                switch (value) {
+                    case Result.Value.Scalar _, Result.Value.Text _ -> 0;
+                    case Result.Value.Vector(var samples) -> samples.size();
+                    case Result.Value.Matrix(var all) -> all.size();
+                };
+        return Double.BYTES * (of(value) + SERIES * series);
+    }
+
     static long of(Result.Value value) {
         return switch (value) {
             case Result.Value.Scalar _, Result.Value.Text _ -> 0;
@@ -36,7 +47,7 @@ final class Weight {
 
     /// Points keep the whole of the columns that they are part of.
     private static long of(Points points) {
-        long all = points.sharedTimes().length;
+        long all = points.cells();
         for (int i = 0; points.mayHoldHistograms() && i < points.size(); i++) {
             FloatHistogram histogram = points.histogram(i);
             all += histogram == null ? 0 : of(histogram);

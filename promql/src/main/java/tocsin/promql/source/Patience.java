@@ -16,4 +16,8 @@ public interface Patience {
     default void ask() {
         spend(Integer.MAX_VALUE);
     }
+
+    /// Reserves memory that the source allocates for a selection. Throws an unchecked exception if
+    /// it does not fit.
+    default void reserve(long bytes) {}
 }

@@ -10,11 +10,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.MemorySource;
 import tocsin.promql.eval.Engine.Wishes;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -231,5 +234,57 @@ final class LimitsTest {
             leave.countDown();
             assertThat(slow.get().warnings()).isEmpty();
         }
+    }
+
+    private Engine engine(MemoryBudget memory) {
+        return engine(
+                Engine.Limits.SERVER.withMemory(
+                        memory.pool(MemoryUse.QUERIES), memory.pool(MemoryUse.CACHES)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "count_values without () (\"v\", m + time())",
+                "avg by (i) (m)",
+                "m * m * m * m",
+                "stddev by (i) (m) or m",
+                "max_over_time(m[10m:1s])"
+            })
+    void intermediatesCountAgainstTheMemoryBudget(String query) {
+        var memory = new MemoryBudget(1 << 30, Map.of(MemoryUse.QUERIES, 400_000L));
+        Engine engine = engine(memory);
+
+        assertThatThrownBy(() -> engine.range(query, 0, 600_000, 15_000, none()))
+                .hasMessageContaining("not enough memory");
+        assertThat(engine.range("sum(m)", 0, 600_000, 15_000, none()).warnings()).isEmpty();
+        assertThat(memory.pools()).allMatch(pool -> pool.used() == 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_000, 1_000_000})
+    void aPlanIsKeptOnlyIfItFits(long limit) {
+        var memory = new MemoryBudget(1 << 30, Map.of(MemoryUse.CACHES, limit));
+        try (Prepared rule = engine(memory).prepare("m * m")) {
+            Result.Value first = rule.instant(END, none()).value();
+
+            assertThat(rule.instant(END, none()).value()).isEqualTo(first);
+            assertThat(memory.pool(MemoryUse.CACHES).used() > 0).isEqualTo(limit > 1_000);
+        }
+        assertThat(memory.pool(MemoryUse.CACHES).used()).isZero();
+    }
+
+    @Test
+    void onlySlowResponsesAreAbortedAndOnlyOnce() {
+        var nanos = new AtomicLong();
+        var aborted = new ArrayList<String>();
+        var responses = new PendingResponses(nanos::get);
+        responses.add(() -> aborted.add("slow"));
+        nanos.set(Duration.ofSeconds(5).toNanos());
+        responses.add(() -> aborted.add("new"));
+        responses.abortSlow();
+        responses.abortSlow();
+
+        assertThat(aborted).containsExactly("slow");
     }
 }

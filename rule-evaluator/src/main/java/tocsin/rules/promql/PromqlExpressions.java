@@ -126,7 +126,7 @@ public final class PromqlExpressions implements Expressions {
             try {
                 return of.instant(atMillis, wishes);
             } catch (QueryException e) {
-                throw new EvaluationException(String.valueOf(e.getMessage()));
+                throw new EvaluationException(String.valueOf(e.getMessage()), e);
             }
         }
 

@@ -2,6 +2,7 @@ package tocsin.server.flags;
 
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.labels.MatcherParser;
+import tocsin.memory.MemoryUse;
 import tocsin.server.log.LogFormat;
 import tocsin.server.log.LogLevel;
 import tocsin.storage.ha.HaSettings;
@@ -9,6 +10,7 @@ import tocsin.storage.ha.HaSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -34,6 +36,7 @@ public record Options(
         Cluster cluster,
         Alerts alerts,
         Query query,
+        Memory memory,
         Alertmanagers.Limits alertmanagers,
         Log log,
         MatcherParser.Mode matchers,
@@ -152,4 +155,7 @@ public record Options(
 
     /// Logging settings.
     public record Log(LogLevel level, LogFormat format) {}
+
+    /// The memory budget in bytes, and the limits that flags override.
+    public record Memory(long budget, Map<MemoryUse, Long> limits) {}
 }

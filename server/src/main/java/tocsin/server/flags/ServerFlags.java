@@ -109,6 +109,9 @@ public class ServerFlags {
     @ArgGroup(validate = false, heading = "%nHTTP%n")
     WebFlags web = new WebFlags();
 
+    @ArgGroup(validate = false, heading = "%nMemory%n")
+    MemoryFlags memory = new MemoryFlags();
+
     @ArgGroup(validate = false, heading = "%nRules%n")
     RuleFlags alerting = new RuleFlags();
 
@@ -147,6 +150,7 @@ public class ServerFlags {
                 cluster.options(),
                 storage.alerts(),
                 query(),
+                memory.options(),
                 alertmanagers.limits(),
                 new Options.Log(
                         choice("log.level", logLevel, LogLevel.class),

@@ -3,6 +3,8 @@ package tocsin.server.storages;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.config.TocsinFile;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
@@ -23,8 +25,14 @@ public final class QueryPart {
     private final ParserOptions syntax;
     private final EngineOptions settings;
     private final Engine.Limits limits;
+    private final Engine.Limits ruleLimits;
 
-    private QueryPart(ParserOptions syntax, EngineOptions settings, Engine.Limits limits) {
+    private QueryPart(
+            ParserOptions syntax,
+            EngineOptions settings,
+            Engine.Limits limits,
+            Engine.Limits ruleLimits) {
+        this.ruleLimits = ruleLimits;
         this.syntax = syntax;
         this.settings = settings;
         this.limits = limits;
@@ -43,7 +51,8 @@ public final class QueryPart {
     /// Reads the flags.
     ///
     /// @param own the current `tocsin.yml`
-    public static QueryPart of(Options options, Supplier<TocsinFile.Read> own) {
+    public static QueryPart of(
+            Options options, Supplier<TocsinFile.Read> own, MemoryBudget memory) {
         Options.Query query = options.query();
         Set<String> features = query.features();
         var settings =
@@ -62,8 +71,13 @@ public final class QueryPart {
                                 query.timeout(),
                                 query.maxConcurrency(),
                                 query.maxWaiting())
-                        .withinHeap();
-        return new QueryPart(syntax(query), settings, limits);
+                        .withMemory(memory.pool(MemoryUse.QUERIES), memory.pool(MemoryUse.CACHES));
+        return new QueryPart(
+                syntax(query),
+                settings,
+                limits,
+                limits.withMemory(
+                        memory.pool(MemoryUse.RULE_EVALUATION), memory.pool(MemoryUse.CACHES)));
     }
 
     /// An engine over a source.
@@ -79,5 +93,15 @@ public final class QueryPart {
     /// Parses an expression, or throws [IllegalArgumentException].
     public Expr parse(String text) {
         return Parser.parse(text, syntax);
+    }
+
+    /// The limits of ad-hoc queries and replays.
+    public Engine.Limits limits() {
+        return limits;
+    }
+
+    /// The limits of rules, which have their own memory.
+    public Engine.Limits ruleLimits() {
+        return ruleLimits;
     }
 }

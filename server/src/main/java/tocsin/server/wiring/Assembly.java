@@ -13,6 +13,7 @@ import tocsin.config.TocsinFile;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.loop.LoopThread;
+import tocsin.memory.MemoryBudget;
 import tocsin.server.api.alertmanager.AlertBounds;
 import tocsin.server.api.prometheus.ProcessView;
 import tocsin.server.flags.HostPort;
@@ -98,7 +99,8 @@ public final class Assembly {
         var config = new ConfigPart(options, external, network, process);
         ConfigPart.Loaded first = config.accept(config.read());
         TocsinFile.Read own = first.own();
-        StorePart store = StorePart.open(options, home, lifecycle, registry);
+        var budget = new MemoryBudget(options.memory().budget(), options.memory().limits());
+        StorePart store = StorePart.open(options, home, budget, lifecycle, registry);
         MeshPart mesh = MeshPart.open(options, home, lifecycle, registry);
         var ingestion = new SampleIngestion(options, store, mesh, lifecycle, registry);
         var storages =
@@ -111,11 +113,14 @@ public final class Assembly {
                         new Telemetry(
                                 options, first.routing(), Assembly::hostName, network, registry));
         PipelinePart pipeline =
-                PipelinePart.create(options, first.routing(), telemetry, mesh, lifecycle, registry);
+                PipelinePart.create(
+                        options, first.routing(), telemetry, mesh, budget, lifecycle, registry);
         var elsewhere = AlertmanagersPart.open(options, own, lifecycle, registry);
         var alerts = new AlertsOfRules(pipeline, elsewhere);
-        var joined = new RulesPart.Joined(storages.rules(), mesh, alerts, ingestion);
+        var joined = new RulesPart.Joined(storages.rules(), mesh, alerts, ingestion, budget);
         RulesPart rules = RulesPart.open(joined, own, external, lifecycle, registry);
+        var memory = new MemoryPart(budget, mesh.view().name(), alerts, lifecycle);
+        memory.start(store.store(), registry);
         LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
         Replays replays = lifecycle.opened("replays", new Replays());
         var reloading = new Reloading();
@@ -123,14 +128,20 @@ public final class Assembly {
         var routes =
                 new HttpRoutes(
                         registry, config, store, ingestion, storages, mesh, pipeline, rules,
-                        elsewhere, replays, settings);
+                        elsewhere, replays, memory, settings);
         var readiness = new HealthCheckRegistry();
         readiness.register("durability", new DurabilityCheck(mesh::trouble));
         List<Object> pages = pages(routes, external, new ControlPages(reloading, readiness));
         pages.add(new RequestMetrics(settings(options.web()).prefix(), registry));
         pages.add(telemetry.requestHandler());
         HttpServer http =
-                lifecycle.opened("http", listen(options.web(), security, pages, registry));
+                lifecycle.opened(
+                        "http",
+                        listen(
+                                settings(options.web()).withMemory(budget),
+                                security,
+                                pages,
+                                registry));
         SelfScraping scraping = scraping(store, registry, http, own.selfScrape());
         var assembly = new Assembly(scraping, config, storages, pipeline, rules, elsewhere, http);
         reloading.of = assembly;
@@ -286,9 +297,12 @@ public final class Assembly {
     }
 
     private static HttpServer listen(
-            Options.Web web, WebSecurity security, List<Object> pages, PrometheusRegistry metrics)
+            HttpSettings settings,
+            WebSecurity security,
+            List<Object> pages,
+            PrometheusRegistry metrics)
             throws StartException {
-        HttpSettings settings = settings(web);
+
         try {
             return HttpServer.start(settings, security, pages, metrics);
         } catch (Exception e) {

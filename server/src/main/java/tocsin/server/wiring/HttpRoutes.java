@@ -20,7 +20,7 @@ import tocsin.server.api.prometheus.AdminResource;
 import tocsin.server.api.prometheus.ExemplarsResource;
 import tocsin.server.api.prometheus.FeaturesResource;
 import tocsin.server.api.prometheus.FormatResource;
-import tocsin.server.api.prometheus.MessageRoom;
+import tocsin.server.api.prometheus.MessageMemory;
 import tocsin.server.api.prometheus.OtlpResource;
 import tocsin.server.api.prometheus.ParseResource;
 import tocsin.server.api.prometheus.ProcessView;
@@ -77,6 +77,7 @@ record HttpRoutes(
         RulesPart rules,
         AlertmanagersPart alertmanagers,
         Replays replays,
+        MemoryPart memory,
         Settings settings) {
 
     /// Settings from flags and configuration files.
@@ -112,7 +113,8 @@ record HttpRoutes(
         pages.add(forwarding);
         pages.addAll(prometheusApi(forwarding));
         pages.add(inbox);
-        var making = new ReplayMaking(config, store.store(), externalUrl);
+        var making =
+                new ReplayMaking(config, storages.queries().limits(), store.store(), externalUrl);
         pages.addAll(UserInterface.pages(shown(inbox, outgoing, making, URI.create(externalUrl))));
         pages.add(
                 new ClusterResource(
@@ -158,7 +160,7 @@ record HttpRoutes(
                         forwarding::forward,
                         settings.clients(),
                         InstantSource.system());
-        MessageRoom room = MessageRoom.ofHeap(registry);
+        var messages = new MessageMemory(memory.budget(), registry);
         return List.of(
                 queries.instantHandler(),
                 queries.rangeHandler(),
@@ -167,10 +169,10 @@ record HttpRoutes(
                 new SeriesResource(storages.source(), Parser::selector, store.metadata()),
                 new ExemplarsResource(store.exemplars(), storages.queries()::parse),
                 new RulesResource(rules::groups, Parser::selector),
-                new WriteResource(ingestion.remoteWrite(), room),
+                new WriteResource(ingestion.remoteWrite(), messages),
                 new OtlpResource(
-                        settings.otlp().map(rules -> ingestion.otlp(rules, registry)), room),
-                new ReadResource(store.remoteRead(() -> config.own().externalLabels()), room),
+                        settings.otlp().map(rules -> ingestion.otlp(rules, registry)), messages),
+                new ReadResource(store.remoteRead(() -> config.own().externalLabels()), messages),
                 new AdminResource(
                         settings.adminApi() ? Optional.of(ingestion.admin()) : Optional.empty(),
                         Parser::selector),
@@ -225,7 +227,8 @@ record HttpRoutes(
                 () -> inbox.letters().stream().map(HttpRoutes::received).toList(),
                 outgoing,
                 new MatcherParser(settings.matchers(), "ui")::list,
-                new Build(settings.process().started(), versions, config::refused),
+                new Build(
+                        settings.process().started(), versions, config::refused, memory::problems),
                 external.getScheme() + "://" + external.getRawAuthority());
     }
 

@@ -14,6 +14,7 @@ import tocsin.pipeline.Views;
 import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Parts;
+import tocsin.server.http.ListingMemory;
 import tocsin.silence.Silence;
 import tocsin.silence.SilenceRequest;
 import tocsin.silence.Silences;
@@ -37,6 +38,9 @@ import java.util.stream.Collectors;
 public final class PipelineAlerting implements Alerting {
     /// Alerts per loop task, which then takes a few milliseconds.
     private static final int BATCH_SIZE = 1_000;
+
+    /// An alert in the lists that are built for one response.
+    private static final long LISTED_BYTES = 64;
 
     private static final Comparator<Views.GroupStand> BY_LABELS =
             Comparator.<Views.GroupStand, Labels>comparing(
@@ -102,6 +106,7 @@ public final class PipelineAlerting implements Alerting {
                 found.add(alert);
             }
         }
+        ListingMemory.reserve(LISTED_BYTES * found.size());
         List<Alert> candidates = byFingerprint(receivedBy(found, filter.receivers()));
         StateFilter states = states(filter);
         return new AskedInParts<>(
@@ -214,6 +219,7 @@ public final class PipelineAlerting implements Alerting {
                 passing.add(alert);
             }
         }
+        ListingMemory.reserve(LISTED_BYTES * passing.size());
         return AlertOrder.sorted(passing);
     }
 

@@ -11,6 +11,8 @@ import tocsin.config.AlertmanagerFile;
 import tocsin.history.DiskHistory;
 import tocsin.loop.EventLoop;
 import tocsin.loop.LoopThread;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryUse;
 import tocsin.notify.Peers;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
@@ -63,6 +65,7 @@ public final class PipelinePart {
             AlertmanagerFile.Read config,
             Telemetry telemetry,
             MeshPart mesh,
+            MemoryBudget memory,
             Lifecycle lifecycle,
             PrometheusRegistry registry)
             throws StartException {
@@ -83,7 +86,7 @@ public final class PipelinePart {
                                                 telemetry.observing(history),
                                                 () -> UUID.randomUUID().toString(),
                                                 new Random()),
-                                        settings(options),
+                                        settings(options, memory),
                                         observed,
                                         registry))
                         .join();
@@ -121,7 +124,7 @@ public final class PipelinePart {
         }
     }
 
-    private static PipelineSettings settings(Options options) {
+    private static PipelineSettings settings(Options options, MemoryBudget memory) {
         PipelineSettings defaults = PipelineSettings.defaults();
         Options.Alerts alerts = options.alerts();
         return new PipelineSettings(
@@ -133,7 +136,8 @@ public final class PipelinePart {
                         alerts.limit(),
                         alerts.perAlertnameLimit(),
                         options.query().features().contains(NAMES_IN_METRICS),
-                        HeapRoom.ofThisProcess()),
+                        () -> false,
+                        memory.pool(MemoryUse.ALERTS)),
                 alerts.groupLimit(),
                 alerts.maxSilences(),
                 alerts.maxSilenceBytes(),

@@ -28,7 +28,8 @@ import java.util.Optional;
 ///
 /// @param history the samples
 /// @param externalUrl for links in alerts
-public record ReplayMaking(ConfigPart config, SeriesSource history, String externalUrl)
+public record ReplayMaking(
+        ConfigPart config, Engine.Limits limits, SeriesSource history, String externalUrl)
         implements ReplayResource.Making {
     @Override
     public Asked of(
@@ -55,7 +56,7 @@ public record ReplayMaking(ConfigPart config, SeriesSource history, String exter
                         stretch.to(),
                         stretch.night(),
                         options,
-                        Engine.Limits.SERVER.withinHeap(),
+                        limits,
                         System::nanoTime);
         return new Asked(
                 over,

@@ -9,6 +9,7 @@ import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
 import tocsin.config.TocsinFile;
 import tocsin.loop.LoopThread;
+import tocsin.memory.MemoryBudget;
 import tocsin.rules.AlertSink;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.RuleGroupView;
@@ -48,7 +49,11 @@ public final class RulesPart {
 
     /// The components that rules use.
     public record Joined(
-            RoutedStorages storages, MeshPart mesh, AlertSink alerts, SampleCoverage coverage) {}
+            RoutedStorages storages,
+            MeshPart mesh,
+            AlertSink alerts,
+            SampleCoverage coverage,
+            MemoryBudget memory) {}
 
     /// Opens the manager without rules; [#use(ConfigPart.Loaded)] starts them.
     public static RulesPart open(
@@ -77,7 +82,8 @@ public final class RulesPart {
                                         new ByRank(cluster),
                                         new RuleMetrics(registry)),
                                 settings(own, externalUrl),
-                                with.coverage())
+                                with.coverage(),
+                                with.memory())
                         .join();
         lifecycle.opened("rules", () -> drain(rules));
         return new RulesPart(rules, with.storages(), externalUrl);

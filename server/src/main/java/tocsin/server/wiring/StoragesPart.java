@@ -102,7 +102,7 @@ public final class StoragesPart {
         this.store = store;
         this.own = own;
         this.externalUrl = externalUrl;
-        this.queries = QueryPart.of(options, own);
+        this.queries = QueryPart.of(options, own, store.memory());
         this.localForApi = new CoverageWarnings(store.store(), coverage);
         this.source = localForApi;
         this.engine = queries.engine(new ReadByApi(), registry);
@@ -113,7 +113,7 @@ public final class StoragesPart {
                         this::external,
                         lifecycle,
                         registry);
-        this.local = embedded(engine.over(store.store()));
+        this.local = embedded(engine.over(store.store(), queries.ruleLimits()));
     }
 
     /// Delegates to the storage that the API currently reads.
@@ -271,7 +271,9 @@ public final class StoragesPart {
                         : new RecordedSeriesOverlay(
                                 external, store.store(), () -> rules.recordedNames(storage.name()));
         return new Side(
-                sink -> served(engine.over(from), sink), Optional.of(from), Optional.empty());
+                sink -> served(engine.over(from, queries.ruleLimits()), sink),
+                Optional.of(from),
+                Optional.empty());
     }
 
     private Side pushed(Source.Query query) throws StartException {

@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import tocsin.durable.NewerFormatException;
 import tocsin.labels.Labels;
 import tocsin.loop.LoopThread;
+import tocsin.memory.MemoryBudget;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleSink;
 import tocsin.server.api.prometheus.ExemplarSource;
@@ -41,9 +42,12 @@ public final class StorePart {
     private final LocalStore store;
     private final LoopThread loop;
     private final Executor io;
-    private final Metadata metadata = new Metadata();
+    private final Metadata metadata;
+    private final MemoryBudget memory;
 
-    private StorePart(LocalStore store, LoopThread loop, Executor io) {
+    private StorePart(LocalStore store, LoopThread loop, Executor io, MemoryBudget memory) {
+        this.memory = memory;
+        this.metadata = new Metadata(memory);
         this.store = store;
         this.loop = loop;
         this.io = io;
@@ -51,7 +55,11 @@ public final class StorePart {
 
     /// Opens the store of the storage folder, with what its log recovered.
     public static StorePart open(
-            Options options, Home home, Lifecycle lifecycle, PrometheusRegistry registry)
+            Options options,
+            Home home,
+            MemoryBudget memory,
+            Lifecycle lifecycle,
+            PrometheusRegistry registry)
             throws StartException {
         var folder = home.folder().resolve("samples");
         Options.Samples samples = options.storage().samples();
@@ -64,7 +72,8 @@ public final class StorePart {
         try {
             store =
                     lifecycle.opened(
-                            "store", LocalStore.open(settings, registry, new SecureRandom()));
+                            "store",
+                            LocalStore.openChecked(settings, registry, new SecureRandom(), memory));
         } catch (NewerFormatException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
@@ -77,7 +86,11 @@ public final class StorePart {
                         Executors.newThreadPerTaskExecutor(
                                 Thread.ofVirtual().name("store-", 0).factory()));
         lifecycle.opened("housekeeping", Housekeeping.start(store, loop, io));
-        return new StorePart(store, loop, io);
+        return new StorePart(store, loop, io, memory);
+    }
+
+    MemoryBudget memory() {
+        return memory;
     }
 
     Executor io() {

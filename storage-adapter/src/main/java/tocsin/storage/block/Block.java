@@ -134,7 +134,9 @@ public final class Block {
             var found = new ArrayList<BlockSeries>(ids.getCardinality());
             for (IntIterator each = ids.getIntIterator(); each.hasNext(); ) {
                 patience.spend(SERIES);
-                found.add(index.series(each.next(), this));
+                BlockSeries series = index.series(each.next(), this);
+                patience.reserve(series.heapBytes());
+                found.add(series);
             }
             return found;
         } catch (UncheckedIOException e) {

@@ -1,6 +1,7 @@
 package tocsin.storage.block;
 
 import tocsin.labels.Labels;
+import tocsin.memory.Footprint;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
@@ -32,6 +33,11 @@ public final class BlockSeries implements Series, ChunkedSeries {
     @Override
     public Labels labels() {
         return labels;
+    }
+
+    /// The series, its own copy of each label and its chunk references.
+    long heapBytes() {
+        return 128 + 40L * labels.size() + Footprint.of(labels) + 40L * chunks.size();
     }
 
     long id() {

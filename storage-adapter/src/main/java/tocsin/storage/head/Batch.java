@@ -2,6 +2,7 @@ package tocsin.storage.head;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.memory.Admission;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.storage.chunk.IntHistogram;
 import tocsin.storage.codec.ByteOut;
@@ -85,12 +86,16 @@ public final class Batch {
     /// @throws RefusedSeriesException if it is invalid or exceeds a limit
     /// @throws IOException if the WAL cannot be written
     public void on(LabelKey labels) throws RefusedSeriesException, IOException {
-        series = head.series(labels);
+        series = head.series(labels, admission());
     }
 
     /// Selects a series that [HeadReplica#series] returned.
     public void select(MemSeries known) {
         series = known;
+    }
+
+    private Admission admission() {
+        return fromPeer ? Admission.REPLICATED : Admission.NEW;
     }
 
     private MemSeries current() {
@@ -102,7 +107,7 @@ public final class Batch {
 
     /// Replaces the selected series after the head has dropped it.
     private MemSeries recreateSeries() throws RefusedSeriesException, IOException {
-        MemSeries fresh = head.recreateSeries(LabelKey.of(current().labels()));
+        MemSeries fresh = head.recreateSeries(LabelKey.of(current().labels()), admission());
         series = fresh;
         return fresh;
     }
@@ -137,6 +142,8 @@ public final class Batch {
             verdict = into.append(timestamp, histogram, window);
         }
         if (verdict.isNew()) {
+            head.reserveHistogram(
+                    into, histogram.positiveDeltas().length + histogram.negativeDeltas().length);
             log(verdict).histograms.add(new Logged(into.id(), timestamp, histogram, null));
         }
         return recordResult(into, verdict);
@@ -152,6 +159,8 @@ public final class Batch {
             verdict = into.append(timestamp, histogram, window);
         }
         if (verdict.isNew()) {
+            head.reserveHistogram(
+                    into, histogram.positiveBuckets().length + histogram.negativeBuckets().length);
             log(verdict).histograms.add(new Logged(into.id(), timestamp, null, histogram));
         }
         return recordResult(into, verdict);

@@ -1,6 +1,7 @@
 package tocsin.storage.head;
 
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryLease;
 import tocsin.storage.match.ValueTest;
 
 import java.util.ArrayDeque;
@@ -21,12 +22,16 @@ public final class Exemplars {
     /// The size in bytes above which labels exceed the character limit in any script.
     public static final int MOST_BYTES = 4 * MOST_CHARACTERS;
 
+    private static final long EXEMPLAR_BYTES = 320;
+
     private final int limit;
+    private final MemoryLease memory;
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<Labels> order = new ArrayDeque<>();
     private final Map<Labels, ArrayDeque<Exemplar>> bySeries = new HashMap<>();
 
-    Exemplars(int limit) {
+    Exemplars(int limit, MemoryLease memory) {
+        this.memory = memory;
         this.limit = limit;
     }
 
@@ -97,7 +102,7 @@ public final class Exemplars {
                         ? Outcome.SAME
                         : Outcome.OUT_OF_ORDER;
             }
-            if (order.size() >= limit) {
+            if (order.size() >= limit || (!order.isEmpty() && !memory.tryGrow(EXEMPLAR_BYTES))) {
                 dropOldest();
             }
             bySeries.computeIfAbsent(series, _ -> new ArrayDeque<>(2)).add(exemplar);
@@ -151,6 +156,7 @@ public final class Exemplars {
         lock.lock();
         try {
             order.clear();
+            memory.close();
             bySeries.clear();
         } finally {
             lock.unlock();

@@ -5,6 +5,9 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.memory.Admission;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.source.Patience;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.codec.ByteOut;
@@ -38,6 +41,7 @@ public final class Head {
     private final Exemplars exemplars;
     private final SealedChunks sealed;
     private final HeadMetrics metrics;
+    private final SeriesMemory memory;
     private final AtomicInteger count = new AtomicInteger();
     private volatile CommitListener listener = CommitListener.NONE;
 
@@ -61,10 +65,23 @@ public final class Head {
             int mostExemplars,
             SealedChunks sealed,
             HeadMetrics metrics) {
+        this(bounds, limits, logs, mostExemplars, sealed, metrics, MemoryBudget.unlimited());
+    }
+
+    /// Creates an empty head whose series and exemplars count against a memory budget.
+    public Head(
+            Bounds bounds,
+            SeriesLimits limits,
+            Logs logs,
+            int mostExemplars,
+            SealedChunks sealed,
+            HeadMetrics metrics,
+            MemoryBudget budget) {
+        this.memory = new SeriesMemory(budget.pool(MemoryUse.SERIES), index);
         this.bounds = bounds;
         this.limits = limits;
         this.logs = logs;
-        this.exemplars = new Exemplars(mostExemplars);
+        this.exemplars = new Exemplars(mostExemplars, budget.pool(MemoryUse.CACHES).lease());
         this.sealed = sealed;
         this.metrics = metrics;
         metrics.watch(this);
@@ -150,27 +167,32 @@ public final class Head {
     ///
     /// @throws RefusedSeriesException if it is invalid or exceeds a limit
     /// @throws IOException if the WAL cannot be written
-    MemSeries series(LabelKey key) throws RefusedSeriesException, IOException {
+    MemSeries series(LabelKey key, Admission admission) throws RefusedSeriesException, IOException {
         MemSeries existing = table.find(key);
-        return existing != null ? existing : make(key);
+        return existing != null ? existing : make(key, admission);
     }
 
     /// Like [#series], but skips a dropped series that is still in the table.
-    MemSeries recreateSeries(LabelKey key) throws RefusedSeriesException, IOException {
-        return make(key);
+    MemSeries recreateSeries(LabelKey key, Admission admission)
+            throws RefusedSeriesException, IOException {
+        return make(key, admission);
     }
 
-    private MemSeries make(LabelKey key) throws RefusedSeriesException, IOException {
+    private MemSeries make(LabelKey key, Admission admission)
+            throws RefusedSeriesException, IOException {
         Labels labels;
+        int bytes;
         try {
             labels = key.toLabels();
             limits.check(labels, count.get());
+            bytes = memory.admit(labels, admission);
         } catch (RefusedSeriesException e) {
             metrics.refusedSeries();
             throw e;
         }
         try {
-            return table.findOrAdd(key, () -> index.add(labels, key.hash(), this::created));
+            return table.findOrAdd(
+                    key, () -> memory.add(index.add(labels, key.hash(), this::created), bytes));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -196,16 +218,54 @@ public final class Head {
 
     MemSeries restore(long ref, Labels labels, LabelKey key) {
         int id = (int) ref;
+        int bytes = memory.estimate(labels);
         boolean usable = ref > 0 && ref == id && index.series(id) == null;
         MemSeries series =
                 table.findOrAdd(
                         key,
                         () ->
-                                usable
-                                        ? index.restore(id, labels, key.hash())
-                                        : index.add(labels, key.hash(), this::created));
+                                memory.add(
+                                        usable
+                                                ? index.restore(id, labels, key.hash())
+                                                : index.add(labels, key.hash(), this::created),
+                                        bytes));
         count.set(index.size());
         return series;
+    }
+
+    /// Whether a stored series fits into memory. If not, the caller skips it, and the head is
+    /// partial.
+    public boolean admitStored(long ref, Labels labels) {
+        boolean fits = has((int) ref) || memory.admitStored(labels);
+        if (!fits) {
+            index.skip((int) ref);
+        }
+        return fits;
+    }
+
+    void skipStored(int id) {
+        index.skip(id);
+        memory.skipStored();
+    }
+
+    /// The memory that the stored series which were not loaded would need; 0 if the head is
+    /// complete.
+    public long unloadedBytes() {
+        return memory.unloadedBytes();
+    }
+
+    /// Accounts for a series that holds histograms with this many buckets.
+    public void reserveHistogram(MemSeries series, int buckets) {
+        memory.addHistogram(series, buckets);
+    }
+
+    boolean hasRoomFor(Labels labels) {
+        try {
+            limits.check(labels, count.get());
+        } catch (RefusedSeriesException _) {
+            return false;
+        }
+        return memory.fits(labels, Admission.NEW);
     }
 
     /// Restores an exemplar from the WAL.
@@ -243,8 +303,10 @@ public final class Head {
         List<MemSeries> gone = table.all();
         table.drop(gone);
         index.drop(gone);
+        gone.forEach(memory::remove);
         count.set(0);
         exemplars.clear();
+        memory.forgetUnloaded();
         sealed.forgetBefore(Long.MAX_VALUE);
     }
 
@@ -304,6 +366,7 @@ public final class Head {
         }
         table.drop(gone);
         index.drop(gone);
+        gone.forEach(memory::remove);
         sealed.forgetBefore(timestamp);
         count.set(index.size());
         metrics.removed(gone.size());

@@ -1,6 +1,7 @@
 package tocsin.storage.head;
 
 import tocsin.labels.Labels;
+import tocsin.memory.Admission;
 import tocsin.promql.source.SourceException;
 import tocsin.storage.chunk.Chunk;
 
@@ -54,7 +55,17 @@ public final class HeadReplica {
 
     /// Finds or creates a series.
     public MemSeries series(Labels labels) throws RefusedSeriesException, IOException {
-        return head.series(LabelKey.of(labels));
+        return head.series(LabelKey.of(labels), Admission.REPLICATED);
+    }
+
+    /// Whether a series that was rejected would now be accepted with room to spare.
+    public boolean hasRoomFor(Labels labels) {
+        return head.hasRoomFor(labels);
+    }
+
+    /// Whether some stored series did not fit into memory at start-up.
+    public boolean isPartial() {
+        return head.unloadedBytes() > 0;
     }
 
     /// Begins a batch of a peer's samples, which is stored whatever the out-of-order window is.

@@ -5,6 +5,7 @@ import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
 import tocsin.labels.Labels;
+import tocsin.memory.Footprint;
 import tocsin.promql.source.Patience;
 import tocsin.storage.match.Search;
 import tocsin.storage.match.SearchableIndex;
@@ -27,6 +28,8 @@ import java.util.function.Consumer;
 /// higher ids.
 final class LabelIndex {
     private static final int PAGE = 4096;
+    private static final int NAME_BYTES = 320;
+    private static final int VALUE_BYTES = 88;
 
     /// The cost of comparing two label sets, in samples read.
     private static final long COMPARISON = 10;
@@ -107,6 +110,36 @@ final class LabelIndex {
             pages[number] = page;
         }
         return page;
+    }
+
+    /// The bytes that the names and values which are new to the index will take.
+    int newSymbolBytes(Labels labels) {
+        lock.readLock().lock();
+        try {
+            int bytes = 0;
+            for (int i = 0; i < labels.size(); i++) {
+                LabelValues of = names.get(labels.name(i));
+                if (of == null) {
+                    bytes += NAME_BYTES + Footprint.of(labels.name(i));
+                }
+                if (of == null || !of.values.containsKey(labels.value(i))) {
+                    bytes += VALUE_BYTES + Footprint.of(labels.value(i));
+                }
+            }
+            return bytes;
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /// Keeps the id of a series that was not loaded from being reused.
+    void skip(int id) {
+        lock.writeLock().lock();
+        try {
+            next = Math.max(next, id + 1);
+        } finally {
+            lock.writeLock().unlock();
+        }
     }
 
     private Labels intern(Labels labels) {

@@ -41,6 +41,12 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
     private long endsAt;
     private boolean gone;
 
+    /// The bytes reserved for this series, and the part of them that is for histograms. Guarded by
+    /// the lock.
+    int reservedBytes;
+
+    int histogramBytes;
+
     /// Whether the newest samples may come from a peer that evaluates the same rule.
     volatile boolean writtenByPeer;
 

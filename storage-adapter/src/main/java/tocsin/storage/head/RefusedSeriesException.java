@@ -6,6 +6,7 @@ public final class RefusedSeriesException extends Exception {
 
     /// Creates an exception with a message for the client.
     public RefusedSeriesException(String message) {
-        super(message);
+        // A flood throws one for each series, so it has no stack trace.
+        super(message, null, false, false);
     }
 }

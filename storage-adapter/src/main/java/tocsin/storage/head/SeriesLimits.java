@@ -10,8 +10,9 @@ import tocsin.labels.Labels;
 /// @param nameLength the characters of a label name
 /// @param valueLength the characters of a label value
 public record SeriesLimits(int series, int labels, int nameLength, int valueLength) {
-    /// The number of labels beyond which a series is not parsed further.
-    public static final int MOST_LABELS = 256;
+    /// The number of labels beyond which a series is not parsed further. It leaves room for the
+    /// labels of a rule, whose stored state may have 1,000.
+    public static final int MOST_LABELS = 900;
 
     /// The limit on the total characters of a series' labels.
     public static final int MOST_CHARACTERS = 64 * 1024;
@@ -19,8 +20,9 @@ public record SeriesLimits(int series, int labels, int nameLength, int valueLeng
     /// The length at which error messages truncate text.
     private static final int SHOWN = 256;
 
-    /// Ten million series, of 128 labels with names up to 1024 and values up to 16384 characters.
-    public static final SeriesLimits DEFAULT = new SeriesLimits(10_000_000, 128, 1024, 16 * 1024);
+    /// Ten million series, of 900 labels with names up to 1024 and values up to 16384 characters.
+    public static final SeriesLimits DEFAULT =
+            new SeriesLimits(10_000_000, MOST_LABELS, 1024, 16 * 1024);
 
     /// Checks `labels` against the parser's limit.
     public SeriesLimits {

@@ -13,6 +13,8 @@ import tocsin.storage.head.Exemplars.Exemplar;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +25,7 @@ final class SnapshotReader {
     private final HeadImage.Taker consumer;
     private final Window window;
     private final List<String> words = new ArrayList<>();
+    private final Set<String> usedWords = new HashSet<>();
     private final Set<Integer> files = new HashSet<>();
 
     SnapshotReader(Head head, HeadImage.Taker consumer) {
@@ -59,6 +62,8 @@ final class SnapshotReader {
     }
 
     private void series(ByteIn in) throws IOException {
+        int firstWord = words.size();
+        long unloaded = head.unloadedBytes();
         int newWords = in.number();
         int count = in.number();
         for (int i = 0; i < newWords; i++) {
@@ -66,6 +71,20 @@ final class SnapshotReader {
         }
         for (int i = 0; i < count; i++) {
             oneSeries(in);
+        }
+        if (head.unloadedBytes() > unloaded) {
+            dropUnusedSymbols(firstWord);
+        }
+        usedWords.clear();
+    }
+
+    /// The symbols of skipped series could fill the heap by themselves. A later series that uses
+    /// one is skipped too.
+    private void dropUnusedSymbols(int from) {
+        for (int i = from; i < words.size(); i++) {
+            if (!usedWords.contains(words.get(i))) {
+                words.set(i, "");
+            }
         }
     }
 
@@ -78,9 +97,20 @@ final class SnapshotReader {
         }
         long endsAt = in.varint();
         var state = new MemSeries.State(sealed(in), open(in), LateSamples.resume(in), endsAt);
+        if (head.unloadedBytes() > 0 && Arrays.asList(pairs).contains("")) {
+            head.skipStored(id);
+            return;
+        }
         Labels labels = Labels.ofSorted(pairs);
+        if (!head.admitStored(id, labels)) {
+            return;
+        }
         MemSeries series = head.restore(id, labels, LabelKey.of(labels, hash));
         series.resume(state);
+        Collections.addAll(usedWords, pairs);
+        if (state.open() != null && state.open().encoding() != Encoding.XOR) {
+            head.reserveHistogram(series, 0);
+        }
         consumer.take(series, took(state));
     }
 

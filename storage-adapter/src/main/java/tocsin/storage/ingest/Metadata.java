@@ -2,6 +2,10 @@ package tocsin.storage.ingest;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.memory.Admission;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryPool;
+import tocsin.memory.MemoryUse;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
 
@@ -19,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Metadata {
     private static final int MAX_METRICS = 100_000;
     private static final int MAX_DESCRIPTIONS = 5;
+    private static final String OWNER = "metadata";
     private static final long MAX_TOTAL_BYTES = 64_000_000;
 
     /// The memory overhead of one description.
@@ -40,6 +45,17 @@ public final class Metadata {
 
     private final Map<String, Set<Description>> byMetric = new ConcurrentHashMap<>();
     private final AtomicLong size = new AtomicLong();
+    private final MemoryPool memory;
+
+    /// Creates a store without a memory budget.
+    public Metadata() {
+        this(MemoryBudget.unlimited());
+    }
+
+    /// Creates a store that also drops what exceeds a memory budget.
+    public Metadata(MemoryBudget budget) {
+        memory = budget.pool(MemoryUse.CACHES);
+    }
 
     /// One description of a metric.
     public record Description(String type, String help, String unit) {
@@ -88,10 +104,11 @@ public final class Metadata {
         if (all.size() >= MAX_DESCRIPTIONS) {
             more -= all.removeFirst().size();
         }
-        if (size.addAndGet(more) > MAX_TOTAL_BYTES) {
+        if (size.addAndGet(more) > MAX_TOTAL_BYTES || !memory.fits(OWNER, more, Admission.NEW)) {
             size.addAndGet(-more);
             return known;
         }
+        memory.add(OWNER, more);
         all.add(description);
         return all;
     }

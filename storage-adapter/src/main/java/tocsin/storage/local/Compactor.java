@@ -45,6 +45,10 @@ import java.util.random.RandomGenerator;
 final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final Duration LARGEST_BLOCK = Duration.ofDays(31);
+
+    /// The block ranges that a partial head keeps readable. Older samples remain in the WAL.
+    private static final int PARTIAL_HEAD_RANGES = 2;
+
     private static final DateTimeFormatter SNAPSHOT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
@@ -95,6 +99,10 @@ final class Compactor {
         blocks.deleteObsolete();
         long oldest = now.minus(settings.retention()).toEpochMilli();
         blocks.retain(oldest, settings.retentionBytes());
+        if (isPartial()) {
+            trimPartialHead(now);
+            return;
+        }
         writeClosed(now);
         closing = complete(now.toEpochMilli());
         closing.ifPresent(end -> head.bounds().refuseBefore(end));
@@ -107,6 +115,27 @@ final class Compactor {
         snapshots.renewIfLong();
     }
 
+    /// A partial head writes no blocks or checkpoints, because they would replace the stored
+    /// samples that it lacks.
+    private boolean isPartial() {
+        return head.unloadedBytes() > 0;
+    }
+
+    private void trimPartialHead(Instant now) {
+        long range = settings.blockRange().toMillis();
+        long start = (now.toEpochMilli() / range - PARTIAL_HEAD_RANGES) * range;
+        if (head.bounds().oldest() < start) {
+            head.forgetBefore(start);
+        }
+    }
+
+    private void requireWholeHead() throws IOException {
+        if (isPartial()) {
+            throw new IOException(
+                    "not all stored series fit into memory; restart with a larger heap first");
+        }
+    }
+
     private void writeClosed(Instant now) throws IOException {
         if (closing.isPresent()) {
             write(closing.getAsLong(), now);
@@ -117,7 +146,7 @@ final class Compactor {
     /// Moves all samples before `end` to blocks now, including those that arrived out of order.
     void flushHead(long end, Instant now) throws IOException {
         Bounds bounds = head.bounds();
-        if (end <= bounds.notBefore() && end <= bounds.oldest()) {
+        if (isPartial() || (end <= bounds.notBefore() && end <= bounds.oldest())) {
             return;
         }
         maintenance.lock();
@@ -135,6 +164,7 @@ final class Compactor {
 
     /// Moves a complete block into the store.
     void install(Path downloaded) throws IOException {
+        requireWholeHead();
         maintenance.lock();
         try {
             blocks.add(BlockFolders.install(downloaded, settings.folder()));
@@ -165,6 +195,7 @@ final class Compactor {
     }
 
     int delete(List<Matcher> matchers, Deletion range) throws IOException {
+        requireWholeHead();
         List<ValueTest> tests = ValueTest.of(matchers);
         maintenance.lock();
         try {
@@ -185,6 +216,9 @@ final class Compactor {
     }
 
     String snapshot(boolean withHead, Instant now) throws IOException {
+        if (withHead) {
+            requireWholeHead();
+        }
         String name = SNAPSHOT.format(now) + "-" + HexFormat.of().toHexDigits(random.nextLong());
         Path all = settings.folder().resolve("snapshots");
         Path draft = Files.createDirectories(all.resolve(name + BlockWriter.DRAFT));

@@ -83,6 +83,9 @@ final class HeadSnapshots {
 
     /// Writes a snapshot, and returns whether that succeeded.
     boolean renew() {
+        if (head.unloadedBytes() > 0) {
+            return false; // It would lack the series that were not loaded.
+        }
         try {
             long requiredBytes = 2 * Math.max(FIRST_IMAGE, image.size());
             if (Files.getFileStore(folder).getUsableSpace() < requiredBytes) {

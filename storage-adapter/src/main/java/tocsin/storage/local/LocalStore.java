@@ -7,6 +7,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryBudget;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleSink;
@@ -72,6 +73,19 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
             StoreSettings settings, PrometheusRegistry registry, RandomGenerator random)
             throws IOException {
         checkFormat(settings.folder());
+        return openChecked(settings, registry, random, MemoryBudget.unlimited());
+    }
+
+    /// Opens a store whose directory has passed [#checkFormat]. Stored series that exceed the
+    /// memory budget stay on disk; see [#unloadedBytes].
+    ///
+    /// @throws IOException if the directory cannot be read or written
+    public static LocalStore openChecked(
+            StoreSettings settings,
+            PrometheusRegistry registry,
+            RandomGenerator random,
+            MemoryBudget memory)
+            throws IOException {
         Logs logs = Logs.open(settings, registry);
         var bounds = new Bounds(settings.blockRange().toMillis(), settings.lateWindow().toMillis());
         var metrics = new HeadMetrics(registry);
@@ -82,7 +96,8 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
                         logs.sinks(),
                         settings.mostExemplars(),
                         MappedChunks.open(settings.folder().resolve("head_chunks"), registry),
-                        metrics);
+                        metrics,
+                        memory);
         var blocks = new Blocks(settings.folder(), registry);
         BlockFolders.sweep(settings.folder());
         blocks.load();
@@ -158,6 +173,12 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
             throw new SourceException("a block cannot be read: " + e.getMessage(), e);
         }
         return Optional.of(values);
+    }
+
+    /// The additional memory needed to load all stored series. Unless it is 0, the store writes no
+    /// blocks and keeps its whole WAL.
+    public long unloadedBytes() {
+        return head.unloadedBytes();
     }
 
     /// The number of series in the head.

@@ -45,7 +45,9 @@ final class Replay implements WalVisitor {
     @Override
     public void series(long ref, Labels labels) {
         seriesRead++;
-        know(ref, head.restore(ref, labels));
+        if (head.admitStored(ref, labels)) {
+            know(ref, head.restore(ref, labels));
+        }
     }
 
     /// Registers a series from the snapshot, so that its samples in the WAL are not added twice.
@@ -102,6 +104,8 @@ final class Replay implements WalVisitor {
     public void histogram(long ref, long timestamp, IntHistogram histogram) {
         MemSeries series = lacking(ref, timestamp);
         if (series != null) {
+            head.reserveHistogram(
+                    series, histogram.positiveDeltas().length + histogram.negativeDeltas().length);
             series.append(timestamp, histogram, window);
             head.moveMany(window);
         }
@@ -111,6 +115,9 @@ final class Replay implements WalVisitor {
     public void histogram(long ref, long timestamp, FloatHistogram histogram) {
         MemSeries series = lacking(ref, timestamp);
         if (series != null) {
+            head.reserveHistogram(
+                    series,
+                    histogram.positiveBuckets().length + histogram.negativeBuckets().length);
             series.append(timestamp, histogram, window);
             head.moveMany(window);
         }

@@ -29,6 +29,8 @@ final class StoreSelector implements Selector {
     /// The cost of one selected series, in samples read.
     private static final long SERIES = 30;
 
+    private static final long MERGED_BYTES = 160;
+
     private final ReentrantLock lock = new ReentrantLock();
     private final HeadSelector head;
     private final Blocks blocks;
@@ -86,6 +88,7 @@ final class StoreSelector implements Selector {
             places.add(of);
         }
         places.add(live);
+        patience.reserve(MERGED_BYTES * places.stream().mapToLong(List::size).max().orElse(0));
         List<SeriesJoin.Joined> joined = SeriesJoin.join(places, patience);
         var series = new ArrayList<MergedSeries>(joined.size());
         Map<Labels, MergedSeries> next = HashMap.newHashMap(joined.size());

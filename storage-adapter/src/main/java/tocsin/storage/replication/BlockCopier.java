@@ -145,6 +145,9 @@ final class BlockCopier {
 
     /// Copies all wanted blocks. One thread at a time.
     void copyAll() throws IOException, InterruptedException {
+        if (local.head().isPartial()) {
+            return;
+        }
         for (List<Wanted> left = wanted; !left.isEmpty(); left = wanted) {
             Wanted next = left.getFirst();
             try {

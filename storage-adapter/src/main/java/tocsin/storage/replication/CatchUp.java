@@ -93,7 +93,9 @@ final class CatchUp {
         } finally {
             pendingSeries = 0;
         }
-        copy.plan.cursors().forEach(local.progress()::advance);
+        if (!local.rejected().exist()) {
+            copy.plan.cursors().forEach(local.progress()::advance);
+        }
         stream.close(copy.gap);
         LOG.atLevel(level(copy))
                 .addKeyValue("peer", stream.peer())

@@ -16,6 +16,7 @@ record LocalReplica(
         ArrivalIndex arrivals,
         DeletionLog deletions,
         CopyProgress progress,
+        RejectedSeries rejected,
         InstantSource clock) {
     private static final String DIRECTORY = "replication";
 
@@ -30,6 +31,7 @@ record LocalReplica(
                         new StateFile(directory.resolve("arrivals")), clock.instant(), random),
                 new DeletionLog(new StateFile(directory.resolve("deletions")), store, clock),
                 new CopyProgress(new StateFile(directory.resolve("progress")), store),
+                new RejectedSeries(store.replica().head()),
                 clock);
     }
 

@@ -22,6 +22,7 @@ final class PeerSeries {
     private final String peer;
     private final long streamId;
     private final HeadReplica head;
+    private final RejectedSeries rejected;
     private final ReplicationClient client;
     private final ReplicationMetrics metrics;
     private final AtomicReference<Table> current = new AtomicReference<>(new Table(-1));
@@ -51,12 +52,13 @@ final class PeerSeries {
     PeerSeries(
             String peer,
             long streamId,
-            HeadReplica head,
+            LocalReplica local,
             ReplicationClient client,
             ReplicationMetrics metrics) {
         this.peer = peer;
         this.streamId = streamId;
-        this.head = head;
+        this.head = local.head();
+        this.rejected = local.rejected();
         this.client = client;
         this.metrics = metrics;
     }
@@ -90,6 +92,7 @@ final class PeerSeries {
             table.put(id, head.series(labels));
         } catch (RefusedSeriesException e) {
             metrics.rejectedSeries.inc();
+            rejected.add(labels);
         }
     }
 }

@@ -104,7 +104,7 @@ final class PeerStream {
             require(missedWrites(response.cursor()) ? Need.CATCH_UP : Need.REPAIR);
         }
         if (known == null || known.streamId() != response.streamId()) {
-            known = new PeerSeries(peer, response.streamId(), local.head(), client, metrics);
+            known = new PeerSeries(peer, response.streamId(), local, client, metrics);
             series = known;
         }
         apply(response.changes(), known);

@@ -18,6 +18,7 @@ import tocsin.storage.wal.WalRecords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,8 @@ final class ReplicationServer {
 
     private CopyPlan plan(CopyRequest request) throws IOException {
         local.deletions().merge(request.deletions());
-        Map<String, Cursor> cursors = local.progress().cursors();
+        Map<String, Cursor> cursors =
+                local.head().isPartial() ? new HashMap<>() : local.progress().cursors();
         cursors.put(local.name(), local.arrivals().cursor());
         long from = local.arrivals().oldestSince(request.since(), settings.copyOverlap());
         if (from < Math.max(request.headStart(), local.head().start())) {

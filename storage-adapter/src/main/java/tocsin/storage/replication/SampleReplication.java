@@ -168,13 +168,20 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         // Read first: a stream reports a gap before it moves its cursor past it.
         var cursors = new HashMap<String, Cursor>();
         streams.forEach((peer, stream) -> cursors.put(peer, stream.cursor()));
-        if (streams.values().stream()
-                .allMatch(stream -> stream.isCurrent() && stream.gap().need() == Need.NOTHING)) {
+        if (!local.rejected().exist()
+                && streams.values().stream()
+                        .allMatch(stream ->
+                                stream.isCurrent() && stream.gap().need() == Need.NOTHING)) {
             cursors.forEach(local.progress()::advance);
         }
     }
 
     private void fillGaps() throws IOException, InterruptedException {
+        if (!streams.isEmpty()) {
+            local.rejected()
+                    .retryIfRoom(() ->
+                            streams.values().forEach(stream -> stream.require(Need.CATCH_UP)));
+        }
         for (var next = catchUp.next(streams.values());
                 next.isPresent();
                 next = catchUp.next(streams.values())) {
@@ -196,12 +203,14 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         if (!settled) {
             return NONE;
         }
+        // Read first: a retry opens its gaps before it clears this.
+        boolean overCapacity = local.rejected().exist();
         for (PeerStream stream : streams.values()) {
             if (!stream.isCurrent() || stream.gap().need() == Need.CATCH_UP) {
                 return NONE;
             }
         }
-        return Math.max(strandedAt, blocks.completeSince());
+        return overCapacity ? OVER_CAPACITY : Math.max(strandedAt, blocks.completeSince());
     }
 
     /// Returns the progress of catching up.

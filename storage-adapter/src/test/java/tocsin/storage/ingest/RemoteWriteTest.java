@@ -167,7 +167,7 @@ class RemoteWriteTest {
         }
         byte[] message = new Proto().message(1, series(labels.toArray(new String[0]))).done();
         assertThat(((Refused) receiver.writeV1(message)).reasons().getFirst())
-                .contains("labels, at most 128");
+                .contains("labels, at most 900");
     }
 
     /// A message of version 2 whose symbols are the metric `m`, the text, and names for it.

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.cluster.PeerChannel;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryPool;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.source.SourceException;
 import tocsin.storage.block.BlockFolders;
 import tocsin.storage.local.Contents;
@@ -50,7 +53,7 @@ final class ReplicaCluster implements AutoCloseable {
 
     record Request(String from, String to, int type) {}
 
-    record Member(LocalStore store, SampleReplication replication) {}
+    record Member(LocalStore store, SampleReplication replication, MemoryPool series) {}
 
     ReplicaCluster(Path folder) {
         this.folder = folder;
@@ -63,7 +66,10 @@ final class ReplicaCluster implements AutoCloseable {
     void start(String... names) throws IOException {
         for (String name : names) {
             var registry = new PrometheusRegistry();
-            var store = LocalStore.open(StoreSettings.of(folder.resolve(name)), registry, random);
+            var budget = new MemoryBudget(10 << 20, Map.of());
+            var store =
+                    LocalStore.openChecked(
+                            StoreSettings.of(folder.resolve(name)), registry, random, budget);
             var channel = new Channel(name);
             var replication =
                     SampleReplication.start(
@@ -73,7 +79,7 @@ final class ReplicaCluster implements AutoCloseable {
                             () -> NOW,
                             random,
                             registry);
-            members.put(name, new Member(store, replication));
+            members.put(name, new Member(store, replication, budget.pool(MemoryUse.SERIES)));
             replication.membershipSettled();
         }
     }

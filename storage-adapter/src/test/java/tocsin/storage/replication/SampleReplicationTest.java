@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryPool;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.FloatHistogram.CounterResetHint;
 import tocsin.promql.value.FloatHistogram.Spans;
@@ -294,5 +295,41 @@ final class SampleReplicationTest {
             }
             awaitEqual();
         }
+    }
+
+    @Test
+    void aMemberWithoutRoomForAPeersSeriesIsIncompleteUntilItHasCopiedThem() throws Exception {
+        MemoryPool small = cluster.get("c").series();
+        small.add("other", 2 * small.limit());
+        write("a", 900, 600);
+        eventually(() -> assertThat(completeSince("c")).isEqualTo(SampleCoverage.OVER_CAPACITY));
+        assertThat(completeSince("a")).isEqualTo(SampleCoverage.ALL);
+
+        small.add("other", -2 * small.limit());
+        awaitEqual();
+    }
+
+    @Test
+    void aFloodThatAllMembersRejectLeavesThemComplete() throws Exception {
+        for (int batch = 0; batch < 90; batch++) {
+            var samples = new ArrayList<Sample>();
+            for (int i = 0; i < 100; i++) {
+                samples.add(
+                        new Sample(
+                                Labels.of("__name__", "flood", "id", batch + "-" + i), at(0), 1));
+            }
+            var rejected =
+                    cluster.get(List.of("a", "b", "c").get(batch % 3)).store().append(samples);
+            rejected.forEach(each -> samples.remove(each.sample()));
+            reference.append(samples);
+            for (String member : List.of("a", "b", "c")) {
+                eventually(() ->
+                        assertThat(cluster.get(member).store().seriesCount())
+                                .isGreaterThan(reference.seriesCount() - 300));
+            }
+        }
+
+        assertThat(reference.seriesCount()).isLessThan(7_000);
+        awaitEqual();
     }
 }

@@ -89,7 +89,8 @@ public final class Site implements AutoCloseable {
                                 new Build(
                                         FakeAlerting.NOW,
                                         new LinkedHashMap<>(Map.of("Tocsin", "9.9")),
-                                        () -> refused),
+                                        () -> refused,
+                                        List::of),
                                 "https://alerts.example")));
         server = serving(pages);
     }

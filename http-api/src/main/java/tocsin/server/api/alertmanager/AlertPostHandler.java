@@ -63,8 +63,8 @@ public final class AlertPostHandler implements FastPathHandler {
         Conventions.addHeaders(request.contains(HttpHeader.ORIGIN), response::put);
     }
 
-    /// Stores the valid alerts and reports the others. Exceeding an alert limit is also a 400,
-    /// because generated clients such as amtool show no message for other statuses.
+    /// Stores the valid alerts and reports the others. Lack of capacity is a 503, so that the
+    /// client retries.
     @Override
     public Response handle(Request request, InputStream body)
             throws IOException, InterruptedException {
@@ -77,10 +77,10 @@ public final class AlertPostHandler implements FastPathHandler {
         int leftOut = alerts.isEmpty() ? 0 : alerting.put(alerts);
         List<String> problems = posted.refusals().lines();
         if (leftOut > 0) {
-            problems.add(Refusals.noRoom(leftOut, alerts.size()));
+            problems.add(Refusals.noRoom(leftOut, alerts));
         }
         if (!problems.isEmpty()) {
-            throw ApiException.handler(400, String.join("\n", problems));
+            throw ApiException.handler(leftOut > 0 ? 503 : 400, String.join("\n", problems));
         }
         return Response.ok().build();
     }

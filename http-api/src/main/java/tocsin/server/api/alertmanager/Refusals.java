@@ -5,9 +5,11 @@ import tocsin.server.api.alertmanager.AlertBounds.Bound;
 import tocsin.server.api.alertmanager.AlertBounds.Excess;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /// Why alerts of one post were not taken, in order of the post. What is told of them has an end: a
 /// sender that does everything wrong needs the first lines of it.
@@ -55,8 +57,11 @@ final class Refusals {
     }
 
     /// What is said to the sender of alerts for which there was no room.
-    static String noRoom(int leftOut, int sent) {
-        return "%d of %d alerts left out: there are too many (--alerts.limit, --alerts.per-alertname-limit), or the heap is full; those known already are kept"
-                .formatted(leftOut, sent);
+    static String noRoom(int rejected, List<Alert> posted) {
+        var counts = new TreeMap<String, Integer>();
+        posted.forEach(alert -> counts.merge(alert.name(), 1, Integer::sum));
+        String name = Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+        return "%d of %d alerts rejected by --alerts.limit, --alerts.per-alertname-limit or the memory budget; try again later. Known alerts were updated. The most frequent name in the request is %s"
+                .formatted(rejected, posted.size(), Shown.cut(name, CHARS));
     }
 }

@@ -28,9 +28,9 @@ public final class AdminResource {
     private final Function<String, List<Matcher>> selectors;
 
     /// Creates the resource.
-///
-/// @param storage empty if the flag is not set
-/// @param selectors parses a metric selector, or throws IllegalArgumentException
+    ///
+    /// @param storage empty if the flag is not set
+    /// @param selectors parses a metric selector, or throws IllegalArgumentException
     public AdminResource(Optional<TsdbAdmin> storage, Function<String, List<Matcher>> selectors) {
         this.storage = storage;
         this.selectors = selectors;

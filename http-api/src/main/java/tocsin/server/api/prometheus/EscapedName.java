@@ -1,7 +1,7 @@
 package tocsin.server.api.prometheus;
 
-/// Decodes a label name in a URL path. After the prefix `U__`, `__` is an underscore
-/// and `_3a_` is the character with that code point.
+/// Decodes a label name in a URL path. After the prefix `U__`, `__` is an underscore and `_3a_` is
+/// the character with that code point.
 final class EscapedName {
     private static final String PREFIX = "U__";
 

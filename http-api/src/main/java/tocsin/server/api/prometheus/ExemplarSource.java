@@ -8,8 +8,8 @@ import java.util.List;
 /// Provides exemplars.
 @FunctionalInterface
 public interface ExemplarSource {
-    /// Finds the exemplars in an inclusive range for the series that match any selector, in
-/// label order.
+    /// Finds the exemplars in an inclusive range for the series that match any selector, in label
+    /// order.
     List<OfSeries> find(List<List<Matcher>> selections, long from, long to);
 
     /// The exemplars of a series, the oldest first.

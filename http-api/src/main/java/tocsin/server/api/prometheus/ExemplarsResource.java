@@ -31,8 +31,8 @@ public final class ExemplarsResource {
     private final Function<String, Expr> parser;
 
     /// Creates the resource.
-///
-/// @param parser parses an expression, or throws [ParseException]
+    ///
+    /// @param parser parses an expression, or throws [ParseException]
     public ExemplarsResource(ExemplarSource source, Function<String, Expr> parser) {
         this.source = source;
         this.parser = parser;

@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Converts an expression to the tree that the Prometheus UI draws. Keys are sorted, as
-/// in Go's JSON.
+/// Converts an expression to the tree that the Prometheus UI draws. Keys are sorted, as in Go's
+/// JSON.
 final class ExprTree {
     private ExprTree() {}
 
@@ -101,8 +101,8 @@ final class ExprTree {
                 });
     }
 
-    /// A constant duration is written in milliseconds under `name`, and an expression under
-/// `name` plus `Expr`.
+    /// A constant duration is written in milliseconds under `name`, and an expression under `name`
+    /// plus `Expr`.
     private static void duration(
             Map<String, @Nullable Object> tree, String name, @Nullable Durations value) {
         boolean known = value == null || value.isLiteral() || value instanceof Durations.Signed;

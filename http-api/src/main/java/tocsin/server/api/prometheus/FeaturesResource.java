@@ -35,9 +35,9 @@ public final class FeaturesResource {
     private final Map<String, Map<String, Boolean>> features = new TreeMap<>();
 
     /// Creates the resource.
-///
-/// @param adminApi whether samples may be deleted
-/// @param otlp whether the OTLP receiver is enabled
+    ///
+    /// @param adminApi whether samples may be deleted
+    /// @param otlp whether the OTLP receiver is enabled
     public FeaturesResource(ParserOptions options, boolean adminApi, boolean otlp) {
         language(options);
         all("api", API);

@@ -8,8 +8,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/// A page of rule groups. The token is a hash of the next page's first group, which
-/// reveals a reload between pages.
+/// A page of rule groups. The token is a hash of the next page's first group, which reveals a
+/// reload between pages.
 ///
 /// @param nextToken empty on the last page
 record GroupPage(List<RuleGroupView> groups, String nextToken) {

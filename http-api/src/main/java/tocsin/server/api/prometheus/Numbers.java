@@ -6,8 +6,8 @@ import java.math.BigDecimal;
 public final class Numbers {
     private Numbers() {}
 
-    /// Formats a sample value with the fewest digits. Values below 1e-6, or from 1e21 on,
-/// have an exponent.
+    /// Formats a sample value with the fewest digits. Values below 1e-6, or from 1e21 on, have an
+    /// exponent.
     public static String sample(double value) {
         double size = Math.abs(value);
         if (size < 1e15 && value == Math.rint(value) && (value != 0 || 1 / value > 0)) {

@@ -18,19 +18,19 @@ import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/// `POST /api/v1/otlp/v1/metrics`: OpenTelemetry metrics in protobuf. Rejected points
-/// are reported as a partial success.
+/// `POST /api/v1/otlp/v1/metrics`: OpenTelemetry metrics in protobuf. Rejected points are reported
+/// as a partial success.
 @Path("/api/v1/otlp/v1/metrics")
 public final class OtlpResource {
     private static final String PROTOBUF = "application/x-protobuf";
 
     private final Optional<OtlpWrite> storage;
-    private final MessageRoom room;
+    private final MessageMemory memory;
 
     /// Creates the resource; `storage` is empty if the receiver is disabled.
-    public OtlpResource(Optional<OtlpWrite> storage, MessageRoom room) {
+    public OtlpResource(Optional<OtlpWrite> storage, MessageMemory memory) {
         this.storage = storage;
-        this.room = room;
+        this.memory = memory;
     }
 
     /// Stores a request.
@@ -49,13 +49,11 @@ public final class OtlpResource {
         if (!problem.isEmpty()) {
             return plain(400, problem);
         }
-        try (MessageRoom.Lease lease = room.lease()) {
+        try (MessageMemory.Lease lease = memory.lease()) {
             byte[] message = lease.read(sent.isEmpty() ? body : new GZIPInputStream(body));
             return answer(storage.get().write(message));
         } catch (BoundedInput.TooLong e) {
             return plain(413, String.valueOf(e.getMessage()));
-        } catch (MessageRoom.FullException e) {
-            return plain(503, String.valueOf(e.getMessage()));
         } catch (ZipException e) {
             return plain(400, "gzip: " + e.getMessage());
         }

@@ -27,12 +27,11 @@ final class Parameters {
     private static final BigDecimal MAX_SECONDS =
             BigDecimal.valueOf(Long.MAX_VALUE / 1_000_000_000);
 
-    /// Limits digits and scale, because parsing `1e999999999` would take minutes and
-/// gigabytes.
+    /// Limits digits and scale, because parsing `1e999999999` would take minutes and gigabytes.
     private static final int LONGEST_NUMBER = 100;
 
-    /// The maximum time as Prometheus writes it, without the sign that ISO 8601 requires
-/// for such a year.
+    /// The maximum time as Prometheus writes it, without the sign that ISO 8601 requires for such a
+    /// year.
     private static final String LAST = "292277025-08-18T07:12:54.999999999Z";
 
     private final Map<String, List<String>> values = new LinkedHashMap<>();

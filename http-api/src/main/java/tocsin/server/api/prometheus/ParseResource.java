@@ -22,8 +22,8 @@ public final class ParseResource {
     private final Function<String, Expr> parser;
 
     /// Creates the resource.
-///
-/// @param parser parses an expression, or throws [ParseException]
+    ///
+    /// @param parser parses an expression, or throws [ParseException]
     public ParseResource(Function<String, Expr> parser) {
         this.parser = parser;
     }

@@ -60,6 +60,11 @@ public final class PromConventions
     }
 
     @Override
+    public Response overloaded(int status, String message) {
+        return Envelope.error(status, "unavailable", message);
+    }
+
+    @Override
     public void filter(ContainerRequestContext request) {
         if (isFor("/" + request.getUriInfo().getPath()) && request.getMethod().equals("OPTIONS")) {
             request.abortWith(Response.status(204).build());

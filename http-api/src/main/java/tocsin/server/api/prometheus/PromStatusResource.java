@@ -114,7 +114,7 @@ public final class PromStatusResource {
         int limit = limit(Parameters.of(uri).text("limit"));
         var status = new StoreStatus();
         try (var selector = series.prepare(List.of())) {
-            for (Series each : selector.select(Long.MIN_VALUE, Long.MAX_VALUE).series()) {
+            for (Series each : ListedSeries.select(selector, Long.MIN_VALUE, Long.MAX_VALUE)) {
                 status.add(each.labels());
             }
         } catch (SourceException e) {

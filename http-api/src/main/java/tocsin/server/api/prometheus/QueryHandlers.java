@@ -18,6 +18,7 @@ import tocsin.promql.parse.ParseException;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ClientWatch.Watching;
 import tocsin.server.http.FastPathHandler;
+import tocsin.server.http.SlowClientLimiter;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -179,7 +180,8 @@ public final class QueryHandlers {
         Result run(Wishes wishes);
     }
 
-    private Response respond(Parameters parameters, int limit, Request client, Evaluation evaluation) {
+    private Response respond(
+            Parameters parameters, int limit, Request client, Evaluation evaluation) {
         long began = System.nanoTime();
         var cancellation = new Cancellation();
         Wishes wishes = wishes(parameters, cancellation);
@@ -202,7 +204,8 @@ public final class QueryHandlers {
         return Envelope.data(
                 json -> {
                     json.writeStartObject();
-                    try (Engine.Holding _ = engine.holding(value)) {
+                    try (Engine.Holding _ =
+                            engine.holding(value, () -> SlowClientLimiter.abort(client))) {
                         ResultWriter.result(json, value);
                     }
                     if (stats) {

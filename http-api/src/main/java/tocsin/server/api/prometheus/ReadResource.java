@@ -21,12 +21,12 @@ public final class ReadResource {
             "application/x-streamed-protobuf; proto=prometheus.ChunkedReadResponse";
 
     private final RemoteRead storage;
-    private final MessageRoom room;
+    private final MessageMemory memory;
 
     /// Reads from this storage.
-    public ReadResource(RemoteRead storage, MessageRoom room) {
+    public ReadResource(RemoteRead storage, MessageMemory memory) {
         this.storage = storage;
-        this.room = room;
+        this.memory = memory;
     }
 
     /// Serves a request.
@@ -34,12 +34,10 @@ public final class ReadResource {
     @Needs(Role.VIEWER)
     public Response read(InputStream body) throws IOException, InterruptedException {
         byte[] message;
-        try (MessageRoom.Lease lease = room.lease()) {
+        try (MessageMemory.Lease lease = memory.lease()) {
             message = Snappy.read(body, lease);
         } catch (BoundedInput.TooLong | IllegalArgumentException e) {
             return plain(400, String.valueOf(e.getMessage()));
-        } catch (MessageRoom.FullException e) {
-            return plain(503, String.valueOf(e.getMessage()));
         }
         return switch (storage.read(message)) {
             case RemoteRead.Outcome.Samples(byte[] samples) ->

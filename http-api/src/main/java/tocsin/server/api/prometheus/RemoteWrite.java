@@ -21,8 +21,8 @@ public interface RemoteWrite {
         /// The request was stored.
         record Written(long samples, long histograms, long exemplars) implements Outcome {}
 
-        /// Part of the request was rejected, and it must not be retried. The counts are of what
-/// was stored.
+        /// Part of the request was rejected, and it must not be retried. The counts are of what was
+        /// stored.
         record Refused(List<String> reasons, long samples, long histograms, long exemplars)
                 implements Outcome {
             /// Copies the reasons.

@@ -26,8 +26,8 @@ public final class RulesResource {
     private final Function<String, List<Matcher>> selectors;
 
     /// Creates the resource.
-///
-/// @param selectors parses a metric selector, or throws IllegalArgumentException
+    ///
+    /// @param selectors parses a metric selector, or throws IllegalArgumentException
     public RulesResource(RuleViews rules, Function<String, List<Matcher>> selectors) {
         this.rules = rules;
         this.selectors = selectors;

@@ -18,6 +18,7 @@ import tocsin.labels.Quoting;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
+import tocsin.server.http.ListingMemory;
 import tocsin.server.http.Needs;
 
 import java.io.IOException;
@@ -38,13 +39,15 @@ import java.util.function.Function;
 public final class SeriesResource {
     private static final List<String> TRUNCATED = List.of("results truncated due to limit");
 
+    private static final long TEXT_BYTES = 96;
+
     private final SeriesSource source;
     private final Function<String, List<Matcher>> selectors;
     private final MetadataSource metadata;
 
     /// Creates the resource.
-///
-/// @param selectors parses a metric selector, or throws IllegalArgumentException
+    ///
+    /// @param selectors parses a metric selector, or throws IllegalArgumentException
     public SeriesResource(
             SeriesSource source,
             Function<String, List<Matcher>> selectors,
@@ -129,8 +132,8 @@ public final class SeriesResource {
         Optional<Set<String>> in(long fromExclusive, long toInclusive) throws SourceException;
     }
 
-    /// Lists sorted names or values. Autocompletion sends no matchers, and is served from
-/// the index.
+    /// Lists sorted names or values. Autocompletion sends no matchers, and is served from the
+    /// index.
     private Response listed(
             Parameters parameters, IndexLookup known, BiConsumer<Labels, Set<String>> ofSeries) {
         Set<String> texts = new TreeSet<>(Labels.BYTE_ORDER);
@@ -138,6 +141,7 @@ public final class SeriesResource {
             try {
                 Optional<Set<String>> all = known.in(after(parameters), until(parameters));
                 if (all.isPresent()) {
+                    ListingMemory.reserve(TEXT_BYTES * all.get().size());
                     texts.addAll(all.get());
                     return limited(texts, parameters.limit(), Envelope::texts);
                 }
@@ -214,8 +218,8 @@ public final class SeriesResource {
         json.writeEndArray();
     }
 
-    /// Visits the series that have a chunk overlapping the range. Prometheus does the same
-/// for `/series`, but lists the names and values of whole blocks.
+    /// Visits the series that have a chunk overlapping the range. Prometheus does the same for
+    /// `/series`, but lists the names and values of whole blocks.
     private void forEach(Parameters parameters, Consumer<Labels> each) {
         long after = after(parameters);
         long to = until(parameters);
@@ -231,7 +235,7 @@ public final class SeriesResource {
         }
         for (List<Matcher> matchers : all) {
             try (var selector = source.prepare(matchers)) {
-                for (Series series : selector.select(after, to).series()) {
+                for (Series series : ListedSeries.select(selector, after, to)) {
                     if (series.mayHold(after, to)) {
                         each.accept(series.labels());
                     }

@@ -13,27 +13,26 @@ final class Snappy {
     private Snappy() {}
 
     /// Decompresses a body, or throws IllegalArgumentException.
-    static byte[] read(InputStream body, MessageRoom.Lease room) throws IOException {
-        byte[] packed = room.read(body);
+    static byte[] read(InputStream body, MessageMemory.Lease memory) throws IOException {
+        byte[] packed = memory.read(body);
         if (packed.length == 0) {
             throw new IllegalArgumentException("snappy: corrupt input");
         }
         try {
-            return unpacked(packed, room);
+            return unpacked(packed, memory);
         } catch (MalformedInputException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException("snappy: corrupt input", e);
         }
     }
 
-    private static byte[] unpacked(byte[] packed, MessageRoom.Lease room)
-            throws MessageRoom.FullException {
+    private static byte[] unpacked(byte[] packed, MessageMemory.Lease memory) {
         var snappy = new SnappyJavaDecompressor();
         int length = snappy.getUncompressedLength(packed, 0);
-        if (length < 0 || length > MessageRoom.MAX_BYTES) {
+        if (length < 0 || length > MessageMemory.MAX_BYTES) {
             throw new IllegalArgumentException(
-                    "decoded size exceeds the " + MessageRoom.MAX_BYTES + " bytes limit");
+                    "decoded size exceeds the " + MessageMemory.MAX_BYTES + " bytes limit");
         }
-        room.take(length);
+        memory.take(length);
         byte[] message = new byte[length];
         int written = snappy.decompress(packed, 0, packed.length, message, 0, length);
         if (written != length) {

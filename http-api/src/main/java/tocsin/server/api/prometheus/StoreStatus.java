@@ -31,8 +31,8 @@ final class StoreStatus {
     }
 
     /// The response of `/status/tsdb`.
-///
-/// @param head additional head statistics
+    ///
+    /// @param head additional head statistics
     Map<String, Object> tree(Map<String, Object> head, int limit) {
         var values = new HashMap<String, Long>();
         var bytes = new HashMap<String, Long>();
@@ -40,11 +40,15 @@ final class StoreStatus {
         byLabel.forEach((name, counts) -> {
             values.put(name, (long) counts.size());
             bytes.put(name, counts.keySet().stream().mapToLong(StoreStatus::bytes).sum());
-            counts.forEach((value, count) -> pairs.put(name + "=" + value, count));
+            // Only the largest pairs of each label can be among the largest of all.
+            counts.entrySet().stream()
+                    .sorted(LARGEST)
+                    .limit(limit)
+                    .forEach(pair -> pairs.put(name + "=" + pair.getKey(), pair.getValue()));
         });
         var stats = new LinkedHashMap<String, Object>();
         stats.put("numSeries", series);
-        stats.put("numLabelPairs", pairs.size());
+        stats.put("numLabelPairs", byLabel.values().stream().mapToInt(Map::size).sum());
         stats.putAll(head);
         var tree = new LinkedHashMap<String, Object>();
         tree.put("headStats", stats);

@@ -12,8 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Lists the external Alertmanagers. The scrape endpoints return empty results in
-/// Prometheus's format, so that clients keep working.
+/// Lists the external Alertmanagers. The scrape endpoints return empty results in Prometheus's
+/// format, so that clients keep working.
 @Path("/api/v1")
 public final class TargetsResource {
     private final Known alertmanagers;

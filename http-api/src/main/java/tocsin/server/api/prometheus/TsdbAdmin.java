@@ -14,7 +14,7 @@ public interface TsdbAdmin {
     void cleanTombstones() throws IOException;
 
     /// Creates a snapshot.
-///
-/// @return the name of its directory
+    ///
+    /// @return the name of its directory
     String snapshot(boolean withHead) throws IOException;
 }

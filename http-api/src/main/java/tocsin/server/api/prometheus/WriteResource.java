@@ -24,12 +24,12 @@ import java.util.Optional;
 @Path("/api/v1/write")
 public final class WriteResource {
     private final RemoteWrite storage;
-    private final MessageRoom room;
+    private final MessageMemory memory;
 
     /// Writes into this storage.
-    public WriteResource(RemoteWrite storage, MessageRoom room) {
+    public WriteResource(RemoteWrite storage, MessageMemory memory) {
         this.storage = storage;
-        this.room = room;
+        this.memory = memory;
     }
 
     /// Stores a request.
@@ -50,19 +50,17 @@ public final class WriteResource {
         if (protocol.isEmpty()) {
             return plain(415, type + " media type is not accepted by this server");
         }
-        try (MessageRoom.Lease lease = room.lease()) {
+        try (MessageMemory.Lease lease = memory.lease()) {
             return answer(protocol.get(), storage.write(protocol.get(), Snappy.read(body, lease)));
         } catch (BoundedInput.TooLong e) {
             return plain(413, String.valueOf(e.getMessage()));
-        } catch (MessageRoom.FullException e) {
-            return plain(503, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
             return plain(400, String.valueOf(e.getMessage()));
         }
     }
 
-    /// The protocol of a media type; 1.0 by default. As in Prometheus, spaces around
-/// parameters are not trimmed.
+    /// The protocol of a media type; 1.0 by default. As in Prometheus, spaces around parameters are
+    /// not trimmed.
     private static Optional<Protocol> protocol(String type) {
         List<String> parts = Arrays.asList(type.split(";", -1));
         if (type.isEmpty()) {

@@ -158,8 +158,8 @@ class ApiV2Test {
         alerting.room = 1;
         HttpResponse<String> answer =
                 post("/alerts", body.formatted(alert("A", ""), alert("B", "")));
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("1 of 2 alerts left out: there are too many");
+        assertThat(answer.statusCode()).isEqualTo(503);
+        assertThat(answer.body()).contains("1 of 2 alerts rejected");
         assertThat(answer.headers().firstValue("Content-Type").orElseThrow())
                 .startsWith("application/json");
         assertThat(alerting.alerts).hasSize(1);

@@ -3,14 +3,19 @@ package tocsin.server.api.prometheus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
 import org.junit.jupiter.api.Test;
 
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryLimitException;
 import tocsin.server.http.BoundedInput;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Random;
 
 /// Bodies that were damaged are unpacked to something or refused, and never claim more memory than
@@ -19,30 +24,32 @@ class SnappyTest {
     private static final int MUTANTS = Integer.getInteger("tocsin.fuzz", 20_000);
 
     private static byte[] read(byte[] body) throws IOException {
-        try (MessageRoom.Lease lease = MessageRoom.ofOne().lease()) {
+        try (MessageMemory.Lease lease =
+                new MessageMemory(MemoryBudget.unlimited(), new PrometheusRegistry()).lease()) {
             return Snappy.read(new ByteArrayInputStream(body), lease);
         }
     }
 
     @Test
     void whatIsReceivedAtOnceHasALimit() throws IOException {
-        var room = MessageRoom.ofOne();
-        byte[] body = Snappy.packed(new byte[MessageRoom.MAX_BYTES]);
-        try (MessageRoom.Lease first = room.lease();
-                MessageRoom.Lease second = room.lease()) {
+        var memory =
+                new MessageMemory(new MemoryBudget(384 << 20, Map.of()), new PrometheusRegistry());
+        byte[] body = Snappy.packed(new byte[MessageMemory.MAX_BYTES]);
+        try (MessageMemory.Lease first = memory.lease();
+                MessageMemory.Lease second = memory.lease()) {
             assertThat(Snappy.read(new ByteArrayInputStream(body), first)).hasSize(32 << 20);
             assertThat(Snappy.read(new ByteArrayInputStream(body), second)).hasSize(32 << 20);
-            try (MessageRoom.Lease third = room.lease()) {
+            try (MessageMemory.Lease third = memory.lease()) {
                 assertThatThrownBy(() -> Snappy.read(new ByteArrayInputStream(body), third))
-                        .isInstanceOf(MessageRoom.FullException.class);
+                        .isInstanceOf(MemoryLimitException.class);
             }
         }
-        byte[] plain = new byte[MessageRoom.MAX_BYTES];
+        byte[] plain = new byte[MessageMemory.MAX_BYTES];
         new Random(1).nextBytes(plain);
-        try (MessageRoom.Lease again = room.lease()) {
+        try (MessageMemory.Lease again = memory.lease()) {
             assertThat(again.read(new ByteArrayInputStream(plain))).isEqualTo(plain);
         }
-        try (MessageRoom.Lease again = room.lease()) {
+        try (MessageMemory.Lease again = memory.lease()) {
             byte[] more = Arrays.copyOf(plain, plain.length + 1);
             assertThatThrownBy(() -> again.read(new ByteArrayInputStream(more)))
                     .isInstanceOf(BoundedInput.TooLong.class);

@@ -2,6 +2,8 @@ package tocsin.server.api.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
 import jakarta.ws.rs.core.Response;
 
 import org.jspecify.annotations.Nullable;
@@ -9,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.memory.MemoryBudget;
 import tocsin.server.api.prometheus.RemoteWrite.Outcome;
 import tocsin.server.api.prometheus.RemoteWrite.Protocol;
 
@@ -34,7 +37,9 @@ class WriteResourceTest {
                     asked.add(protocol);
                     return outcome;
                 };
-        return new WriteResource(storage, MessageRoom.ofOne())
+        return new WriteResource(
+                        storage,
+                        new MessageMemory(MemoryBudget.unlimited(), new PrometheusRegistry()))
                 .write(encoding, type, new ByteArrayInputStream(body));
     }
 

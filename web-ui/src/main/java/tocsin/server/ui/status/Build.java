@@ -1,6 +1,7 @@
 package tocsin.server.ui.status;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
@@ -9,7 +10,9 @@ import java.util.function.Supplier;
 ///
 /// @param versions names and versions, in display order
 /// @param refused when the last reload failed; empty if it succeeded
+/// @param overload what is being rejected for lack of memory
 public record Build(
         Instant started,
         SequencedMap<String, String> versions,
-        Supplier<Optional<Instant>> refused) {}
+        Supplier<Optional<Instant>> refused,
+        Supplier<List<String>> overload) {}

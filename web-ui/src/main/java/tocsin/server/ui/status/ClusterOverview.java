@@ -78,6 +78,9 @@ public record ClusterOverview(
         if (completeSince == SampleCoverage.ALL) {
             return "complete";
         }
+        if (completeSince == SampleCoverage.OVER_CAPACITY) {
+            return "incomplete: not enough memory";
+        }
         return completeSince == SampleCoverage.NONE
                 ? "catching up"
                 : "complete since "

@@ -87,7 +87,12 @@ public final class StatusPages {
     /// How this member runs.
     ///
     /// @param refused when the last reload was refused, if it was
-    record Status(Ago started, List<Fact> versions, Optional<Ago> refused, String configuration) {}
+    record Status(
+            Ago started,
+            List<Fact> versions,
+            Optional<Ago> refused,
+            List<String> overload,
+            String configuration) {}
 
     /// One of the pages.
     @GET
@@ -166,6 +171,7 @@ public final class StatusPages {
                 Ago.of(build.started(), now),
                 versions,
                 build.refused().get().map(at -> Ago.of(at, now)),
+                build.overload().get(),
                 alerting.configuration());
     }
 }

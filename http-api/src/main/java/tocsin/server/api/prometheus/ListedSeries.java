@@ -1,0 +1,34 @@
+package tocsin.server.api.prometheus;
+
+import tocsin.promql.source.Patience;
+import tocsin.promql.source.SeriesSource;
+import tocsin.promql.source.SourceException;
+import tocsin.server.http.ListingMemory;
+
+import java.util.List;
+
+/// Selects series for a listing, within the request's memory.
+
+final class ListedSeries implements Patience {
+    /// A series in the selection and in the sorted result.
+    private static final long SERIES_BYTES = 64;
+
+    private ListedSeries() {}
+
+    static List<SeriesSource.Series> select(
+            SeriesSource.Selector selector, long fromExclusive, long toInclusive)
+            throws SourceException {
+        List<SeriesSource.Series> series =
+                selector.select(fromExclusive, toInclusive, new ListedSeries()).series();
+        ListingMemory.reserve(SERIES_BYTES * series.size());
+        return series;
+    }
+
+    @Override
+    public void spend(long work) {}
+
+    @Override
+    public void reserve(long bytes) {
+        ListingMemory.reserve(bytes);
+    }
+}

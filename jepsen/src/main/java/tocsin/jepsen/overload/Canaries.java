@@ -1,0 +1,62 @@
+package tocsin.jepsen.overload;
+
+import tocsin.jepsen.process.Http;
+import tocsin.jepsen.process.Member;
+import tocsin.jepsen.process.Waiting;
+import tocsin.jepsen.process.WebhookSink;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Posts alerts with unique names, and measures how late they are delivered.
+final class Canaries {
+    static final Duration GROUP_WAIT = Duration.ofSeconds(1);
+
+    private final List<Member> members;
+    private final WebhookSink sink;
+    private final Map<String, Instant> due = new LinkedHashMap<>();
+
+    Canaries(List<Member> members, WebhookSink sink) {
+        this.members = members;
+        this.sink = sink;
+    }
+
+    /// Posts one canary, without retrying.
+    void post() {
+        String name = "Canary" + due.size();
+        due.put(name, Instant.now().plus(GROUP_WAIT));
+        Http.post(
+                        members.get(due.size() % members.size()).uri("/api/v2/alerts"),
+                        "[{\"labels\":{\"alertname\":\"" + name + "\"}}]")
+                .required();
+    }
+
+    long count() {
+        return due.size();
+    }
+
+    /// Waits for all canaries, and returns the longest delay after `group_wait`.
+    Duration awaitWorstDelay(Duration timeout) {
+        Waiting.until(
+                "all canaries are delivered",
+                timeout,
+                () -> due.keySet().stream().allMatch(name -> deliveredAt(name).isPresent()));
+        return due.entrySet().stream()
+                .map(each ->
+                        Duration.between(each.getValue(), deliveredAt(each.getKey()).orElseThrow()))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    Optional<Instant> deliveredAt(String name) {
+        return sink.pages().stream()
+                .filter(page -> page.alerts().getFirst().name().equals(name))
+                .map(WebhookSink.Page::at)
+                .findFirst();
+    }
+}

@@ -1,0 +1,127 @@
+package tocsin.rules;
+
+import tocsin.labels.Labels;
+import tocsin.memory.Admission;
+import tocsin.memory.Footprint;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryLimitException;
+import tocsin.memory.MemoryPool;
+import tocsin.memory.MemoryUse;
+import tocsin.replica.ReplicatedMap;
+
+/// Accounts for rule state and results in the memory budget. State belongs to its alert name.
+// Thread-safe.
+
+import java.util.List;
+
+final class RuleMemory {
+    /// An alert in the replicated map and its index, and the label sets of its two series.
+    private static final int STATE_BYTES = 600;
+
+    /// A recorded sample with its label set, in the result and the write batch.
+    private static final int SAMPLE_BYTES = 250;
+
+    private final MemoryPool state;
+    private final MemoryPool evaluations;
+
+    RuleMemory(MemoryBudget budget) {
+        state = budget.pool(MemoryUse.RULE_STATE);
+        evaluations = budget.pool(MemoryUse.RULE_EVALUATION);
+    }
+
+    /// Accounts for the current and future entries of the state map.
+    void track(ReplicatedMap<RuleAlertKey, RuleAlert> map) {
+        map.forEach((_, alert) -> added(alert));
+        map.watch((_, before, after) -> {
+            before.ifPresent(this::removed);
+            after.ifPresent(this::added);
+        });
+        map.admitFromPeers((_, alert) -> admitFromPeer(alert));
+    }
+
+    MemoryLease lease() {
+        return evaluations.lease();
+    }
+
+    /// Reserves memory for turning a query result into samples or alerts, before any template is
+    /// expanded.
+    void reserveResult(MemoryLease lease, RuleSpec rule, List<SampleSink.Sample> result)
+            throws EvaluationException {
+        long each =
+                rule instanceof RuleSpec.Alerting alerting
+                        ? STATE_BYTES
+                                + alerting.annotations().values().stream()
+                                        .mapToLong(Footprint::of)
+                                        .sum()
+                        : SAMPLE_BYTES;
+        long bytes = 0;
+        for (SampleSink.Sample sample : result) {
+            bytes += each + 8L * sample.labels().size();
+        }
+        try {
+            lease.grow(bytes);
+        } catch (MemoryLimitException e) {
+            throw new EvaluationException(
+                    "rule "
+                            + rule.name()
+                            + " returned "
+                            + result.size()
+                            + " series: "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+
+    /// Names the rule as an offender if it failed for lack of memory.
+    void failed(RuleSpec rule, EvaluationException failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof MemoryLimitException) {
+                evaluations.blame(rule.name());
+            }
+        }
+    }
+
+    /// Throws unless the state of all these new alerts fits.
+    void admit(RuleSpec rule, List<AlertResult> added) throws EvaluationException {
+        long bytes =
+                added.stream().mapToLong(alert -> size(alert.labels(), alert.annotations())).sum();
+        if (!state.fits(rule.name(), bytes, Admission.NEW)) {
+            state.reject(rule.name());
+            throw new EvaluationException(
+                    added.size()
+                            + " new alerts need "
+                            + MemoryPool.size(bytes)
+                            + ": "
+                            + state.explain(rule.name()));
+        }
+    }
+
+    private boolean admitFromPeer(RuleAlert alert) {
+        boolean fits =
+                state.fits(
+                        name(alert),
+                        size(alert.labels(), alert.annotations()),
+                        Admission.REPLICATED);
+        if (!fits) {
+            state.reject(name(alert));
+        }
+        return fits;
+    }
+
+    private void added(RuleAlert alert) {
+        state.add(name(alert), size(alert.labels(), alert.annotations()));
+    }
+
+    private void removed(RuleAlert alert) {
+        state.add(name(alert), -size(alert.labels(), alert.annotations()));
+    }
+
+    private static String name(RuleAlert alert) {
+        return alert.labels().get(Labels.ALERT_NAME);
+    }
+
+    private static long size(Labels labels, Labels annotations) {
+        return (long) STATE_BYTES + Footprint.of(labels) + Footprint.of(annotations);
+    }
+}

@@ -1,0 +1,109 @@
+package tocsin.storage.head;
+
+import tocsin.labels.Labels;
+import tocsin.memory.Admission;
+import tocsin.memory.MemoryPool;
+
+/// Accounts for head series in the memory budget, by metric name. A series reserves its eventual
+// size when it is created, so its samples are never rejected. Thread-safe.
+
+import java.util.concurrent.atomic.AtomicLong;
+
+final class SeriesMemory {
+    /// A series with a full open chunk and three hours of mapped ones.
+    private static final int SERIES_BYTES = 750;
+
+    private static final int LABEL_BYTES = 12;
+    private static final int HISTOGRAM_BYTES = 2048;
+    private static final int BUCKET_BYTES = 32;
+
+    private final MemoryPool pool;
+    private final LabelIndex index;
+    private final AtomicLong unloadedBytes = new AtomicLong();
+
+    SeriesMemory(MemoryPool pool, LabelIndex index) {
+        this.pool = pool;
+        this.index = index;
+    }
+
+    int estimate(Labels labels) {
+        return SERIES_BYTES + LABEL_BYTES * labels.size() + index.newSymbolBytes(labels);
+    }
+
+    boolean fits(Labels labels, Admission admission) {
+        return pool.fits(metric(labels), estimate(labels), admission);
+    }
+
+    /// Returns the size of a new series, or throws if it does not fit.
+    int admit(Labels labels, Admission admission) throws RefusedSeriesException {
+        int bytes = estimate(labels);
+        if (!pool.fits(metric(labels), bytes, admission)) {
+            pool.reject(metric(labels));
+            throw new RefusedSeriesException(
+                    "new series rejected: " + pool.explain(metric(labels)));
+        }
+        return bytes;
+    }
+
+    /// Whether a stored series fits. If not, it counts as unloaded.
+    boolean admitStored(Labels labels) {
+        boolean fits = fits(labels, Admission.STORED);
+        if (!fits) {
+            pool.reject(metric(labels));
+            unloadedBytes.addAndGet(estimate(labels));
+        }
+        return fits;
+    }
+
+    /// Counts a stored series whose labels are unknown as unloaded.
+    void skipStored() {
+        unloadedBytes.addAndGet(SERIES_BYTES);
+    }
+
+    long unloadedBytes() {
+        return unloadedBytes.get();
+    }
+
+    void forgetUnloaded() {
+        unloadedBytes.set(0);
+    }
+
+    MemSeries add(MemSeries series, int bytes) {
+        series.reservedBytes = bytes;
+        pool.add(metric(series.labels()), bytes);
+        return series;
+    }
+
+    /// Grows a series' reservation to hold histograms with this many buckets.
+    void addHistogram(MemSeries series, int buckets) {
+        int growth =
+                series.readLocked(() -> {
+                    int more =
+                            series.reservedBytes == 0
+                                    ? 0
+                                    : Math.max(
+                                            0,
+                                            HISTOGRAM_BYTES
+                                                    + BUCKET_BYTES * buckets
+                                                    - series.histogramBytes);
+                    series.histogramBytes += more;
+                    series.reservedBytes += more;
+                    return more;
+                });
+        pool.add(metric(series.labels()), growth);
+    }
+
+    void remove(MemSeries series) {
+        int bytes =
+                series.readLocked(() -> {
+                    int held = series.reservedBytes;
+                    series.reservedBytes = 0;
+                    return held;
+                });
+        pool.add(metric(series.labels()), -bytes);
+    }
+
+    private static String metric(Labels labels) {
+        return labels.get(Labels.METRIC_NAME);
+    }
+}

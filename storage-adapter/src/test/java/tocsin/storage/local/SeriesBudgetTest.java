@@ -1,0 +1,106 @@
+package tocsin.storage.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.labels.Labels;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryUse;
+import tocsin.rules.SampleSink.Sample;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+final class SeriesBudgetTest {
+    private static final Instant NOW = Instant.parse("2026-01-10T00:50:00Z");
+    private static final long SMALL = 200_000;
+    private static final long LARGE = 1 << 30;
+
+    @TempDir Path folder;
+
+    private LocalStore open(MemoryBudget budget) throws IOException {
+        return LocalStore.openChecked(
+                StoreSettings.of(folder), new PrometheusRegistry(), new Random(1), budget);
+    }
+
+    private LocalStore open(long budget) throws IOException {
+        return open(new MemoryBudget(budget, Map.of()));
+    }
+
+    private static List<Sample> samples(String metric, int count, Instant at) {
+        return IntStream.range(0, count)
+                .mapToObj(i ->
+                        new Sample(
+                                Labels.of("__name__", metric, "id", metric + i),
+                                at.toEpochMilli(),
+                                i))
+                .toList();
+    }
+
+    @Test
+    void aFloodIsRejectedWhileOtherSeriesAreStoredAndAllReload() throws Exception {
+        try (var store = open(SMALL)) {
+            assertThat(store.append(samples("flood", 1_000, NOW)))
+                    .hasSizeBetween(850, 950)
+                    .allMatch(each -> each.message().contains("\"flood\""));
+            assertThat(store.append(samples("flood", 50, NOW.plusSeconds(15)))).isEmpty();
+            assertThat(store.append(samples("up", 5, NOW))).isEmpty();
+        }
+        try (var store = open(SMALL)) {
+            assertThat(store.unloadedBytes()).isZero();
+        }
+    }
+
+    @Test
+    void truncationReleasesMemory() throws Exception {
+        var budget = new MemoryBudget(SMALL, Map.of());
+        try (var store = open(budget)) {
+            store.append(samples("flood", 1_000, NOW));
+            store.replica().flushHead(NOW.plusSeconds(4_200).toEpochMilli(), NOW);
+
+            assertThat(budget.pool(MemoryUse.SERIES).used()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStoreThatNoLongerFitsStartsAndLosesNothing(boolean withSnapshot) throws Exception {
+        Map<String, String> before;
+        try (var store = open(LARGE)) {
+            store.append(samples("up", 2, NOW));
+            store.append(samples("flood", 1_000, NOW));
+            before = Contents.of(store);
+        }
+        if (!withSnapshot) {
+            Files.delete(folder.resolve("head_image"));
+        }
+        Instant later = NOW.plus(Duration.ofHours(9));
+        try (var store = open(SMALL)) {
+            assertThat(store.unloadedBytes()).isGreaterThan(3 * SMALL);
+            assertThatThrownBy(() -> store.delete(List.of(), 0, 1))
+                    .hasMessageContaining("larger heap");
+            store.maintain(later);
+            assertThat(store.append(samples("new", 3, later))).isEmpty();
+            store.maintain(later);
+            store.maintain(later);
+            store.replica().flushHead(later.toEpochMilli(), later);
+        }
+        try (var store = open(LARGE)) {
+            assertThat(Contents.of(store)).containsAllEntriesOf(before).hasSize(before.size() + 3);
+        }
+    }
+}
