@@ -76,7 +76,9 @@ public final class MemoryBudget {
         if (!full) {
             unaccounted = 0;
         } else if (unaccounted == 0) {
-            unaccounted = Math.max(1, share(FULL_HEAP) - committed(false));
+            unaccounted =
+                    Math.max(
+                            1, share(FULL_HEAP) - committed(false) + pool(MemoryUse.CACHES).used());
         }
     }
 

@@ -22,6 +22,11 @@ public final class MemoryLease implements AutoCloseable {
         return size;
     }
 
+    /// Whether other uses need the memory, so that a cache should release it.
+    public boolean shouldYield() {
+        return pool.available() == 0;
+    }
+
     /// Reserves more bytes, and returns whether they fit.
     public boolean tryGrow(long bytes) {
         long held = reserved.get();

@@ -4,16 +4,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-
-/// The part of the budget for one use. Thread-safe.
-///
-/// Memory belongs to an owner (a metric, a rule or an alert name) or to a [MemoryLease]. Each may
-// hold only a multiple of what remains free, so a flood stops before the pool is full and small
-// owners can still grow.
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
+/// The part of the budget for one use. Thread-safe.
+///
+/// Memory belongs to an owner (a metric, a rule or an alert name) or to a [MemoryLease]. Each may
 public final class MemoryPool {
     private static final int MAX_OFFENDERS = 100;
     private static final int MAX_NAME_LENGTH = 200;
@@ -62,12 +59,13 @@ public final class MemoryPool {
         return available(Admission.NEW);
     }
 
-    /// Lasting data ignores temporary use, so that a burst of queries cannot cause samples to be
+    /// Lasting data ignores temporary use and caches, which give way, so that a burst of queries cannot cause samples to be
     /// dropped.
     private long available(Admission admission) {
         long own = used();
         long shared =
                 budget.share(use.shedAt + admission.headroom) - budget.committed(use.temporary);
+if (!use.temporary && use != MemoryUse.CACHES) { shared += budget.pool(MemoryUse.CACHES).used(); }
         long guaranteed = budget.share(use.guaranteed) * admission.percentOfLimit / 100 - own;
         return Math.max(
                 0,

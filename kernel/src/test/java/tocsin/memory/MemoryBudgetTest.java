@@ -48,7 +48,7 @@ final class MemoryBudgetTest {
     @Test
     void floodsOfAllLastingDataLeaveSmallRequestsAndAlertsWorking() {
         budget.pools().stream()
-                .filter(pool -> !pool.use().temporary)
+                .filter(pool -> !pool.use().temporary && pool.use() != MemoryUse.CACHES)
                 .forEach(pool -> flood(pool, "flood"));
 
         assertThat(budget.committed(true)).isLessThanOrEqualTo(TOTAL);
@@ -59,9 +59,10 @@ final class MemoryBudgetTest {
     }
 
     @Test
-    void queriesDoNotCauseSeriesToBeRejected() {
+    void queriesAndCachesDoNotCauseSeriesToBeRejected() {
         long before = series.available();
         budget.pool(MemoryUse.QUERIES).lease().grow(300_000);
+        budget.pool(MemoryUse.CACHES).lease().grow(200_000);
 
         assertThat(series.available()).isEqualTo(before);
     }

@@ -9,12 +9,9 @@ import tocsin.memory.MemoryLimitException;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.replica.ReplicatedMap;
-
-/// Accounts for rule state and results in the memory budget. State belongs to its alert name.
-// Thread-safe.
-
 import java.util.List;
 
+/// Accounts for rule state and results in the memory budget. State belongs to its alert name.
 final class RuleMemory {
     /// An alert in the replicated map and its index, and the label sets of its two series.
     private static final int STATE_BYTES = 600;

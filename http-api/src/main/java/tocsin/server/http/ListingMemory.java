@@ -5,15 +5,13 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
-
-/// Memory for the lists that a request builds. It is released when the response has been sent.
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
-
 import java.io.IOException;
 
+/// Memory for the lists that a request builds. It is released when the response has been sent.
 public final class ListingMemory implements Filter {
     private static final ScopedValue<MemoryLease> LEASE = ScopedValue.newInstance();
 

@@ -37,11 +37,15 @@ class MeteredConnector extends HttpConnectorFactory {
 
     @Override
     protected HttpConnectionFactory buildHttpConnectionFactory(HttpConfiguration config) {
-        HttpConnectionFactory defaults = super.buildHttpConnectionFactory(config); var factory =
+        HttpConnectionFactory defaults = super.buildHttpConnectionFactory(config);
+        var factory =
                 new HttpConnectionFactory(defaults.getHttpConfiguration()) {
                     @Override
                     public Connection newConnection(Connector connector, EndPoint endPoint) {
-                        return configure(metered(config, connector, endPoint), connector, endPoint);
+                        return configure(
+                                metered(getHttpConfiguration(), connector, endPoint),
+                                connector,
+                                endPoint);
                     }
                 };
         factory.setInputBufferSize(defaults.getInputBufferSize());

@@ -1,7 +1,6 @@
 package tocsin.jepsen.process;
 
 import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
-
 import tocsin.storage.codec.ProtoOut;
 import java.util.Arrays;
 

@@ -63,6 +63,7 @@ final class Plan implements AutoCloseable {
     boolean retain(Budget budget) {
         peakSeries = Math.max(peakSeries, budget.selectedSeries());
         return 2 * budget.selectedSeries() >= peakSeries
+                && !retained.shouldYield()
                 && retained.tryGrow(Math.max(0, budget.planBytes() - retained.size()));
     }
 

@@ -167,7 +167,7 @@ public final class Points extends AbstractList<Result.Point> implements RandomAc
 
     /// The bytes that these points take in addition to a column of values that they may share.
     @SuppressWarnings("ReferenceEquality") // Sharing is a matter of identity.
-long bytesBeside(double[] column) {
+    long bytesBeside(double[] column) {
         long bytes = values == column ? 0 : (long) size * (Long.BYTES + Double.BYTES);
         for (int i = 0; values != column && histograms != null && i < size; i++) {
             FloatHistogram histogram = histogram(i);

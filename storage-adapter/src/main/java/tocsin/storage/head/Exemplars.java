@@ -1,7 +1,8 @@
 package tocsin.storage.head;
 
 import tocsin.labels.Labels;
-import tocsin.memory.MemoryLease;
+import tocsin.memory.Admission;
+import tocsin.memory.MemoryPool;
 import tocsin.storage.match.ValueTest;
 
 import java.util.ArrayDeque;
@@ -23,14 +24,15 @@ public final class Exemplars {
     public static final int MOST_BYTES = 4 * MOST_CHARACTERS;
 
     private static final long EXEMPLAR_BYTES = 320;
+    private static final String OWNER = "exemplars";
 
     private final int limit;
-    private final MemoryLease memory;
+    private final MemoryPool memory;
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<Labels> order = new ArrayDeque<>();
     private final Map<Labels, ArrayDeque<Exemplar>> bySeries = new HashMap<>();
 
-    Exemplars(int limit, MemoryLease memory) {
+    Exemplars(int limit, MemoryPool memory) {
         this.memory = memory;
         this.limit = limit;
     }
@@ -102,9 +104,14 @@ public final class Exemplars {
                         ? Outcome.SAME
                         : Outcome.OUT_OF_ORDER;
             }
-            if (order.size() >= limit || (!order.isEmpty() && !memory.tryGrow(EXEMPLAR_BYTES))) {
+            if (order.size() >= limit
+                    || (!order.isEmpty() && !memory.fits(OWNER, EXEMPLAR_BYTES, Admission.NEW))) {
                 dropOldest();
             }
+            if (!order.isEmpty() && memory.available() == 0) {
+                dropOldest(); // Shrinks while other uses need the memory.
+            }
+            memory.add(OWNER, EXEMPLAR_BYTES);
             bySeries.computeIfAbsent(series, _ -> new ArrayDeque<>(2)).add(exemplar);
             order.add(series);
             return Outcome.KEPT;
@@ -126,6 +133,7 @@ public final class Exemplars {
 
     private void dropOldest() {
         Labels series = order.remove();
+        memory.add(OWNER, -EXEMPLAR_BYTES);
         ArrayDeque<Exemplar> own = bySeries.get(series);
         if (own != null) {
             own.remove();
@@ -155,8 +163,8 @@ public final class Exemplars {
     void clear() {
         lock.lock();
         try {
+            memory.add(OWNER, -EXEMPLAR_BYTES * order.size());
             order.clear();
-            memory.close();
             bySeries.clear();
         } finally {
             lock.unlock();

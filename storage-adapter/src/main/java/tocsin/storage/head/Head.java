@@ -81,7 +81,7 @@ public final class Head {
         this.bounds = bounds;
         this.limits = limits;
         this.logs = logs;
-        this.exemplars = new Exemplars(mostExemplars, budget.pool(MemoryUse.CACHES).lease());
+        this.exemplars = new Exemplars(mostExemplars, budget.pool(MemoryUse.CACHES));
         this.sealed = sealed;
         this.metrics = metrics;
         metrics.watch(this);

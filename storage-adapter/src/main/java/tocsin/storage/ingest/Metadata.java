@@ -2,7 +2,6 @@ package tocsin.storage.ingest;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.memory.Admission;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
@@ -52,7 +51,7 @@ public final class Metadata {
         this(MemoryBudget.unlimited());
     }
 
-    /// Creates a store that also drops what exceeds a memory budget.
+    /// Creates a store that also drops what exceeds a quarter of the budget for caches.
     public Metadata(MemoryBudget budget) {
         memory = budget.pool(MemoryUse.CACHES);
     }
@@ -104,7 +103,7 @@ public final class Metadata {
         if (all.size() >= MAX_DESCRIPTIONS) {
             more -= all.removeFirst().size();
         }
-        if (size.addAndGet(more) > MAX_TOTAL_BYTES || !memory.fits(OWNER, more, Admission.NEW)) {
+        if (size.addAndGet(more) > Math.min(MAX_TOTAL_BYTES, memory.limit() / 4)) {
             size.addAndGet(-more);
             return known;
         }
