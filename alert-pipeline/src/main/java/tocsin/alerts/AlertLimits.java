@@ -112,7 +112,7 @@ public final class AlertLimits {
         if (!fits(
                 alert,
                 size(alert),
-                alert.name().equals(OVERLOAD_ALERT) ? Admission.REPLICATED : Admission.NEW)) {
+                Admission.NEW)) {
             return false;
         }
         boolean tooMany = bounds.total() > 0 && isFull(store, now);
@@ -152,7 +152,7 @@ public final class AlertLimits {
     }
 
     private boolean fits(Alert alert, int bytes, Admission admission) {
-        boolean fits = bounds.memory().fits(alert.name(), bytes, admission);
+        boolean fits = bounds.memory().fits(alert.name(), bytes, alert.name().equals(OVERLOAD_ALERT) ? Admission.ESSENTIAL : admission);
         if (!fits) {
             limited.inc();
             bounds.memory().reject(alert.name());

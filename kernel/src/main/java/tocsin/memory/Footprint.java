@@ -3,7 +3,6 @@ package tocsin.memory;
 import tocsin.labels.Labels;
 
 /// Estimates of heap sizes, in bytes.
-
 public final class Footprint {
     private static final int STRING = 40;
 

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Divides a member's heap among the [MemoryUse]s. The rest of the heap is the reserve for
-/// silences, delivery, membership and garbage collection. Thread-safe.
-
+/// Divides a member's heap among the [MemoryUse]s. The rest of the heap is the reserve for silences, delivery, membership and garbage collection. Thread-safe.
 public final class MemoryBudget {
     private static final long FIXED_RESERVE = 40L << 20;
     private static final int PERCENT_OF_HEAP = 85;

@@ -3,7 +3,6 @@ package tocsin.memory;
 import java.util.concurrent.RejectedExecutionException;
 
 /// A reservation does not fit into the memory budget.
-
 public final class MemoryLimitException extends RejectedExecutionException {
     private static final long serialVersionUID = 1L;
 

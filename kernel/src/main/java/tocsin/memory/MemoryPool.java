@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// The part of the budget for one use. Thread-safe.
 ///
-/// Memory belongs to an owner (a metric, a rule or an alert name) or to a [MemoryLease]. Each may
+/// Memory belongs to an owner (a metric, a rule or an alert name) or to a [MemoryLease]. Each may hold only a multiple of what remains free, so a flood stops before the pool is full and small owners can still grow.
 public final class MemoryPool {
     private static final int MAX_OFFENDERS = 100;
     private static final int MAX_NAME_LENGTH = 200;

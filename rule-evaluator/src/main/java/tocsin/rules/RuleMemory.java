@@ -11,13 +11,16 @@ import tocsin.memory.MemoryUse;
 import tocsin.replica.ReplicatedMap;
 import java.util.List;
 
-/// Accounts for rule state and results in the memory budget. State belongs to its alert name.
+/// Accounts for rule state and results in the memory budget. State belongs to its alert name. Thread-safe.
 final class RuleMemory {
     /// An alert in the replicated map and its index, and the label sets of its two series.
     private static final int STATE_BYTES = 600;
 
     /// A recorded sample with its label set, in the result and the write batch.
     private static final int SAMPLE_BYTES = 250;
+
+/// A rule with less than this fraction of the limit is not shed when others fill the budget.
+private static final int SMALL_RULE_DIVISOR = 100;
 
     private final MemoryPool state;
     private final MemoryPool evaluations;
@@ -83,7 +86,7 @@ final class RuleMemory {
     void admit(RuleSpec rule, List<AlertResult> added) throws EvaluationException {
         long bytes =
                 added.stream().mapToLong(alert -> size(alert.labels(), alert.annotations())).sum();
-        if (!state.fits(rule.name(), bytes, Admission.NEW)) {
+        if (!fits(rule.name(), bytes, Admission.NEW)) {
             state.reject(rule.name());
             throw new EvaluationException(
                     added.size()
@@ -96,7 +99,7 @@ final class RuleMemory {
 
     private boolean admitFromPeer(RuleAlert alert) {
         boolean fits =
-                state.fits(
+                fits(
                         name(alert),
                         size(alert.labels(), alert.annotations()),
                         Admission.REPLICATED);
@@ -106,7 +109,12 @@ final class RuleMemory {
         return fits;
     }
 
-    private void added(RuleAlert alert) {
+    private boolean fits(String rule, long bytes, Admission admission) {
+boolean small = state.usedBy(rule) + bytes <= state.limit() / SMALL_RULE_DIVISOR;
+return state.fits(rule, bytes, small ? Admission.ESSENTIAL : admission);
+}
+
+private void added(RuleAlert alert) {
         state.add(name(alert), size(alert.labels(), alert.annotations()));
     }
 

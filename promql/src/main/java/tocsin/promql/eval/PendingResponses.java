@@ -6,7 +6,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /// The query results that are being sent to clients. Thread-safe.
-
 final class PendingResponses {
     /// A client that takes longer loses its response when another query needs the memory.
     private static final Duration SLOW = Duration.ofSeconds(5);

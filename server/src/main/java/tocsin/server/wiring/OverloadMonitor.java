@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 
-/// Reports what the memory budget sheds: in metrics, the log, the status page and the alert
+/// Reports what the memory budget sheds: in metrics, the log, the status page and the alert `TocsinOverloaded`. One thread calls [#check].
 final class OverloadMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(OverloadMonitor.class);
 

@@ -4,11 +4,9 @@ import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.server.http.ListingMemory;
-
 import java.util.List;
 
 /// Selects series for a listing, within the request's memory.
-
 final class ListedSeries implements Patience {
     /// A series in the selection and in the sorted result.
     private static final long SERIES_BYTES = 64;
