@@ -109,10 +109,7 @@ public final class AlertLimits {
 
     /// Whether there is room for an alert that is not known yet.
     boolean admit(Alert alert, AlertStore store, Instant now) {
-        if (!fits(
-                alert,
-                size(alert),
-                Admission.NEW)) {
+        if (!fits(alert, size(alert), Admission.NEW)) {
             return false;
         }
         boolean tooMany = bounds.total() > 0 && isFull(store, now);
@@ -152,7 +149,14 @@ public final class AlertLimits {
     }
 
     private boolean fits(Alert alert, int bytes, Admission admission) {
-        boolean fits = bounds.memory().fits(alert.name(), bytes, alert.name().equals(OVERLOAD_ALERT) ? Admission.ESSENTIAL : admission);
+        boolean fits =
+                bounds.memory()
+                        .fits(
+                                alert.name(),
+                                bytes,
+                                alert.name().equals(OVERLOAD_ALERT)
+                                        ? Admission.ESSENTIAL
+                                        : admission);
         if (!fits) {
             limited.inc();
             bounds.memory().reject(alert.name());

@@ -1,11 +1,14 @@
 package tocsin.memory;
 
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Divides a member's heap among the [MemoryUse]s. The rest of the heap is the reserve for silences, delivery, membership and garbage collection. Thread-safe.
+/// Divides a member's heap among the [MemoryUse]s. The rest of the heap is the reserve for
+/// silences, delivery, membership and garbage collection. Thread-safe.
 public final class MemoryBudget {
     private static final long FIXED_RESERVE = 40L << 20;
     private static final int PERCENT_OF_HEAP = 85;
@@ -19,6 +22,7 @@ public final class MemoryBudget {
 
     private final long total;
     private final List<MemoryPool> pools;
+    private final Map<MemoryUse, MemoryPool> byUse = new EnumMap<>(MemoryUse.class);
     private volatile long unaccounted;
 
     /// Creates a budget of `total` bytes.
@@ -35,6 +39,7 @@ public final class MemoryBudget {
                                         Math.min(
                                                 total, limits.getOrDefault(use, share(use.limit)))))
                         .toList();
+        pools.forEach(pool -> byUse.put(pool.use(), pool));
     }
 
     /// Creates a budget that rejects nothing.
@@ -60,7 +65,7 @@ public final class MemoryBudget {
 
     /// The pool of one use.
     public MemoryPool pool(MemoryUse use) {
-        return pools.get(use.ordinal());
+        return Objects.requireNonNull(byUse.get(use));
     }
 
     /// All pools, in shedding order.

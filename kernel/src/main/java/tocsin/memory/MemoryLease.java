@@ -2,7 +2,8 @@ package tocsin.memory;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The memory of one request, evaluation or cache. One thread at a time may grow it, and any may close it.
+/// The memory of one request, evaluation or cache. One thread at a time may grow it, and any may
+/// close it.
 public final class MemoryLease implements AutoCloseable {
     /// Growing by at least this fraction keeps loops of small reservations off the budget's lock.
     private static final int GROWTH_DIVISOR = 16;

@@ -10,7 +10,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// The part of the budget for one use. Thread-safe.
 ///
-/// Memory belongs to an owner (a metric, a rule or an alert name) or to a [MemoryLease]. Each may hold only a multiple of what remains free, so a flood stops before the pool is full and small owners can still grow.
+/// Memory belongs to an owner (a metric, a rule or an alert name) or to a [MemoryLease]. Each may
+/// hold only a multiple of what remains free, so a flood stops before the pool is full and small
+/// owners can still grow.
 public final class MemoryPool {
     private static final int MAX_OFFENDERS = 100;
     private static final int MAX_NAME_LENGTH = 200;
@@ -59,13 +61,15 @@ public final class MemoryPool {
         return available(Admission.NEW);
     }
 
-    /// Lasting data ignores temporary use and caches, which give way, so that a burst of queries cannot cause samples to be
-    /// dropped.
+    /// Lasting data ignores temporary use and caches, which give way, so that a burst of queries
+    /// cannot cause samples to be dropped.
     private long available(Admission admission) {
         long own = used();
         long shared =
                 budget.share(use.shedAt + admission.headroom) - budget.committed(use.temporary);
-if (!use.temporary && use != MemoryUse.CACHES) { shared += budget.pool(MemoryUse.CACHES).used(); }
+        if (!use.temporary && use != MemoryUse.CACHES) {
+            shared += budget.pool(MemoryUse.CACHES).used();
+        }
         long guaranteed = budget.share(use.guaranteed) * admission.percentOfLimit / 100 - own;
         return Math.max(
                 0,

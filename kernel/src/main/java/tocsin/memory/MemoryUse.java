@@ -2,7 +2,8 @@ package tocsin.memory;
 
 import java.util.Locale;
 
-/// What memory is used for, in the order in which it is shed. All shares are percentages of the budget.
+/// What memory is used for, in the order in which it is shed. All shares are percentages of the
+/// budget.
 public enum MemoryUse {
     /// Prepared rule plans, exemplars and metric metadata. Paging works without them.
     CACHES(0, 25, 85, false),

@@ -9,9 +9,11 @@ import tocsin.memory.MemoryLimitException;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.replica.ReplicatedMap;
+
 import java.util.List;
 
-/// Accounts for rule state and results in the memory budget. State belongs to its alert name. Thread-safe.
+/// Accounts for rule state and results in the memory budget. State belongs to its alert name.
+/// Thread-safe.
 final class RuleMemory {
     /// An alert in the replicated map and its index, and the label sets of its two series.
     private static final int STATE_BYTES = 600;
@@ -19,8 +21,8 @@ final class RuleMemory {
     /// A recorded sample with its label set, in the result and the write batch.
     private static final int SAMPLE_BYTES = 250;
 
-/// A rule with less than this fraction of the limit is not shed when others fill the budget.
-private static final int SMALL_RULE_DIVISOR = 100;
+    /// A rule with less than this fraction of the limit is not shed when others fill the budget.
+    private static final int SMALL_RULE_DIVISOR = 100;
 
     private final MemoryPool state;
     private final MemoryPool evaluations;
@@ -99,10 +101,7 @@ private static final int SMALL_RULE_DIVISOR = 100;
 
     private boolean admitFromPeer(RuleAlert alert) {
         boolean fits =
-                fits(
-                        name(alert),
-                        size(alert.labels(), alert.annotations()),
-                        Admission.REPLICATED);
+                fits(name(alert), size(alert.labels(), alert.annotations()), Admission.REPLICATED);
         if (!fits) {
             state.reject(name(alert));
         }
@@ -110,11 +109,11 @@ private static final int SMALL_RULE_DIVISOR = 100;
     }
 
     private boolean fits(String rule, long bytes, Admission admission) {
-boolean small = state.usedBy(rule) + bytes <= state.limit() / SMALL_RULE_DIVISOR;
-return state.fits(rule, bytes, small ? Admission.ESSENTIAL : admission);
-}
+        boolean small = state.usedBy(rule) + bytes <= state.limit() / SMALL_RULE_DIVISOR;
+        return state.fits(rule, bytes, small ? Admission.ESSENTIAL : admission);
+    }
 
-private void added(RuleAlert alert) {
+    private void added(RuleAlert alert) {
         state.add(name(alert), size(alert.labels(), alert.annotations()));
     }
 

@@ -1,7 +1,9 @@
 package tocsin.jepsen.process;
 
 import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
+
 import tocsin.storage.codec.ProtoOut;
+
 import java.util.Arrays;
 
 /// Builds a remote write 1.0 request.

@@ -1,12 +1,14 @@
 package tocsin.server.wiring;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
 import tocsin.loop.EventLoop;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
 import tocsin.rules.AlertSink;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.storage.local.LocalStore;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;

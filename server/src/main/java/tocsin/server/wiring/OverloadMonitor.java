@@ -3,8 +3,10 @@ package tocsin.server.wiring;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertLimits;
 import tocsin.labels.Labels;
@@ -13,6 +15,7 @@ import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.rules.AlertSink;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongFunction;
 
-/// Reports what the memory budget sheds: in metrics, the log, the status page and the alert `TocsinOverloaded`. One thread calls [#check].
+/// Reports what the memory budget sheds: in metrics, the log, the status page and the alert
+/// `TocsinOverloaded`. One thread calls [#check].
 final class OverloadMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(OverloadMonitor.class);
 

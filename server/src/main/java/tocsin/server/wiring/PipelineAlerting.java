@@ -99,10 +99,12 @@ public final class PipelineAlerting implements Alerting {
 
     @Override
     public Parts<AlertView> alerts(AlertFilter filter) throws InterruptedException {
-        List<Alert> firing = ask(pipeline -> pipeline.views().firing());
+        // The scan is bound by cache misses, so each alert is read once, and off the loop.
+        List<Alert> all = ask(pipeline -> pipeline.views().all());
+        Instant now = now();
         List<Alert> found = new ArrayList<>();
-        for (Alert alert : firing) {
-            if (filter.labels().test(alert.labels())) {
+        for (Alert alert : all) {
+            if (filter.labels().test(alert.labels()) && !alert.isResolved(now)) {
                 found.add(alert);
             }
         }
@@ -215,7 +217,7 @@ public final class PipelineAlerting implements Alerting {
     private static List<Alert> passing(Views.GroupStand stand, AlertFilter filter, Instant now) {
         var passing = new ArrayList<Alert>();
         for (Alert alert : stand.group().alerts()) {
-            if (!alert.isResolved(now) && filter.labels().test(alert.labels())) {
+            if (filter.labels().test(alert.labels()) && !alert.isResolved(now)) {
                 passing.add(alert);
             }
         }

@@ -3,9 +3,11 @@ package tocsin.storage.head;
 import tocsin.labels.Labels;
 import tocsin.memory.Admission;
 import tocsin.memory.MemoryPool;
+
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Accounts for head series in the memory budget, by metric name. A series reserves its eventual size when it is created, so its samples are never rejected. Thread-safe.
+/// Accounts for head series in the memory budget, by metric name. A series reserves its eventual
+/// size when it is created, so its samples are never rejected. Thread-safe.
 final class SeriesMemory {
     /// A series with a full open chunk and three hours of mapped ones.
     private static final int SERIES_BYTES = 750;

@@ -105,7 +105,9 @@ final class ReplicaCluster implements AutoCloseable {
         for (String name : members.keySet()) {
             eventually(() -> {
                 assertThat(contents(name)).as(name).isEqualTo(expected);
-                assertThat(get(name).replication().status().isComplete()).as("%s: %s", name, get(name).replication().status()).isTrue();
+                assertThat(get(name).replication().status().isComplete())
+                        .as("%s: %s", name, get(name).replication().status())
+                        .isTrue();
             });
         }
     }

@@ -4,6 +4,7 @@ import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.server.http.ListingMemory;
+
 import java.util.List;
 
 /// Selects series for a listing, within the request's memory.
