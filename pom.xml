@@ -51,6 +51,9 @@
     <micrometer.version>1.15.7</micrometer.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <mustache.version>0.9.14</mustache.version>
+    <commonmark.version>0.33.0</commonmark.version>
+    <autolink.version>0.12.0</autolink.version>
+    <uplot.version>1.6.30</uplot.version>
     <angus.mail.version>2.0.5</angus.mail.version>
     <aws.version>2.59.7</aws.version>
     <jakarta.mail.version>2.1.5</jakarta.mail.version>
@@ -88,7 +91,7 @@
     <quick>false</quick>
 
     <!-- Test tiers are JUnit tags: see CONTRIBUTING.md. -->
-    <extended.tags>peers,release,containers,namespaces,long</extended.tags>
+    <extended.tags>peers,release,containers,namespaces,long,browser</extended.tags>
     <excludedGroups>${extended.tags},soak</excludedGroups>
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
@@ -145,6 +148,10 @@
       <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>${kryo.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>com.github.spullara.mustache.java</groupId><artifactId>compiler</artifactId><version>${mustache.version}</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-autolink</artifactId><version>${commonmark.version}</version></dependency>
+      <dependency><groupId>org.nibor.autolink</groupId><artifactId>autolink</artifactId><version>${autolink.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
       <dependency><groupId>jakarta.mail</groupId><artifactId>jakarta.mail-api</artifactId><version>${jakarta.mail.version}</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus.mail.version}</version></dependency>
       <!-- The AWS SDK sends through http-client, so its own HTTP clients are excluded. -->
@@ -210,6 +217,7 @@
         <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>

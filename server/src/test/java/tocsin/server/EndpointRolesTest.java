@@ -53,11 +53,18 @@ class EndpointRolesTest {
             POST /api/v1/series viewer
             POST /api/v1/write editor
             POST /api/v2/silences editor
+            POST /notebooks/text viewer
+            POST /notebooks/{id: [0-9a-f-]{36}} editor
+            POST /notebooks/{id: [0-9a-f-]{36}}/delete editor
             POST /receiver editor
             POST /rules/replay editor
             POST /silences/new editor
+            POST /silences/preview viewer
+            POST /silences/selection editor
             POST /silences/{id}/edit editor
             POST /silences/{id}/expire editor
+            POST /silences/{id}/extend editor
+            POST /{page: graph|query} viewer
             PUT /api/v1/admin/tsdb/clean_tombstones admin
             PUT /api/v1/admin/tsdb/delete_series admin
             PUT /api/v1/admin/tsdb/snapshot admin

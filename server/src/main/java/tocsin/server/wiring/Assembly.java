@@ -121,6 +121,7 @@ public final class Assembly {
         RulesPart rules = RulesPart.open(joined, own, external, lifecycle, registry);
         var memory = new MemoryPart(budget, mesh.view().name(), alerts, lifecycle);
         memory.start(store.store(), registry);
+        ConsolePart console = ConsolePart.open(mesh, lifecycle);
         LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
         Replays replays = lifecycle.opened("replays", new Replays());
         var reloading = new Reloading();
@@ -128,7 +129,7 @@ public final class Assembly {
         var routes =
                 new HttpRoutes(
                         registry, config, store, ingestion, storages, mesh, pipeline, rules,
-                        elsewhere, replays, memory, settings);
+                        elsewhere, replays, console, memory, settings);
         var readiness = new HealthCheckRegistry();
         readiness.register("durability", new DurabilityCheck(mesh::trouble));
         List<Object> pages = pages(routes, external, new ControlPages(reloading, readiness));

@@ -18,6 +18,7 @@ import tocsin.outbox.PauseSchema;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
 import tocsin.server.lifecycle.StartException;
+import tocsin.server.notebooks.NotebookSchema;
 import tocsin.silence.SilenceSchema;
 import tocsin.storage.ha.ElectionSchema;
 import tocsin.storage.local.LocalStore;
@@ -56,6 +57,7 @@ public final class DataFormat {
                         new GroupSchema(),
                         new IncidentSchema(Duration.ZERO),
                         new LogSchema(),
+                        new NotebookSchema(),
                         new OutboxSchema(),
                         new PauseSchema(),
                         new SilenceSchema(Duration.ZERO)));

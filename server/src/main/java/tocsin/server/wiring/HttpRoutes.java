@@ -77,6 +77,7 @@ record HttpRoutes(
         RulesPart rules,
         AlertmanagersPart alertmanagers,
         Replays replays,
+        ConsolePart console,
         MemoryPart memory,
         Settings settings) {
 
@@ -220,7 +221,7 @@ record HttpRoutes(
                 mesh::view,
                 stand(),
                 new ReplayPage.Replaying(replays, making),
-                storages.typed(),
+                storages.consoleQueries(),
                 new PipelineExplaining(pipeline),
                 new PipelineResponding(pipeline),
                 () -> pipeline.config().pipeline().route(),
@@ -229,6 +230,8 @@ record HttpRoutes(
                 new MatcherParser(settings.matchers(), "ui")::list,
                 new Build(
                         settings.process().started(), versions, config::refused, memory::problems),
+                console.notebooks(),
+                console.checks(),
                 external.getScheme() + "://" + external.getRawAuthority());
     }
 

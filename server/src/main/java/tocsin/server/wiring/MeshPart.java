@@ -330,6 +330,11 @@ public final class MeshPart {
         return mesh.view();
     }
 
+    /// Members that failed, or that were configured and never joined.
+    int unreachablePeers() {
+        return Math.max(links.failed(), links.named() - links.peers().size());
+    }
+
     /// The cluster as the API shows it.
     public ClusterStatus view() {
         if (options.listen().isEmpty()) {

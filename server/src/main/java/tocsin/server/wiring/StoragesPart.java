@@ -27,11 +27,15 @@ import tocsin.rules.promql.PromqlExpressions;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
+import tocsin.server.storages.ConsoleQueries;
+import tocsin.server.storages.EngineQueries;
 import tocsin.server.storages.Forwarding;
 import tocsin.server.storages.QueryPart;
+import tocsin.server.storages.RemoteQueries;
 import tocsin.server.storages.RoutedStorages;
 import tocsin.server.storages.RoutedStorages.Served;
 import tocsin.server.storages.SenderTransport;
+import tocsin.server.ui.graph.Queries;
 import tocsin.storage.local.DataFolder;
 import tocsin.storage.read.RecordedSeriesOverlay;
 import tocsin.storage.read.RemoteReadSource;
@@ -71,6 +75,7 @@ public final class StoragesPart {
     private final OutgoingResults outgoing;
     private final RoutedStorages rules = new RoutedStorages();
     private final Served local;
+    private final ConsoleQueries console = new ConsoleQueries();
 
     /// Serialises reloads.
     private final ReentrantLock loading = new ReentrantLock();
@@ -203,6 +208,23 @@ public final class StoragesPart {
         Optional<Side> asked = Optional.ofNullable(open.get(storages.api())).map(Open::side);
         source = asked.flatMap(Side::source).orElse(localForApi);
         forwarding = asked.flatMap(Side::target);
+        routeConsole(storages);
+    }
+
+    private void routeConsole(Storages storages) {
+        Map<String, Queries.Storage> byName = new LinkedHashMap<>();
+        byName.put(Storages.LOCAL, new EngineQueries(engine.over(localForApi)));
+        open.forEach((name, each) -> {
+            each.side()
+                    .source()
+                    .ifPresent(from -> byName.put(name, new EngineQueries(engine.over(from))));
+            each.side().target().ifPresent(target -> byName.put(name, new RemoteQueries(target)));
+        });
+        if (forwarding.isEmpty()) {
+            // Queries of the default storage share the API's concurrency limit.
+            byName.put(storages.api(), new EngineQueries(engine));
+        }
+        console.use(storages, byName);
     }
 
     /// Rules have their own concurrency and memory limits, so that ad-hoc queries cannot delay
@@ -326,7 +348,7 @@ public final class StoragesPart {
     }
 
     /// Runs the web UI's queries.
-    public tocsin.server.ui.graph.Queries typed() {
-        return new TypedQueries(engine);
+    public Queries consoleQueries() {
+        return console;
     }
 }

@@ -4,18 +4,23 @@ import tocsin.labels.Matcher;
 import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.ClusterStatus;
-import tocsin.server.api.prometheus.Numbers;
 import tocsin.server.api.tocsin.Explaining;
 import tocsin.server.api.tocsin.Outgoing;
 import tocsin.server.api.tocsin.Responding;
 import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.ui.alerts.AcksPage;
+import tocsin.server.ui.alerts.AlertFinder;
+import tocsin.server.ui.alerts.AlertPage;
+import tocsin.server.ui.alerts.AlertRules;
 import tocsin.server.ui.alerts.AlertsPage;
+import tocsin.server.ui.alerts.CompletionsResource;
 import tocsin.server.ui.alerts.Snapshots;
 import tocsin.server.ui.explain.HistoryPage;
 import tocsin.server.ui.explain.WhyPage;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
+import tocsin.server.ui.notebooks.NotebooksPage;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.BannerPage;
@@ -26,7 +31,6 @@ import tocsin.server.ui.page.TypedMatchers;
 import tocsin.server.ui.rules.LedgerPage;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.rules.RulesPage;
-import tocsin.server.ui.silences.SilenceForms;
 import tocsin.server.ui.silences.SilencesPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.ClusterOverview;
@@ -45,18 +49,12 @@ import java.util.function.Supplier;
 public final class UserInterface {
     private UserInterface() {}
 
-    /// What the pages show, each behind the narrowest port.
+    /// What the pages read and change.
     ///
-    /// @param matchers reads a list of matchers, and throws IllegalArgumentException
-    /// @param queries of the expression browser
-    /// @param explaining says why somebody was, or was not, paged
-    /// @param routes the routing tree in force
-    /// @param responding says who looks after which alerts
-    /// @param rules their groups, how those ran, and what is wrong with rule files
-    /// @param replaying rules and routing over history
-    /// @param received what the built-in receiver of the demo got, newest first
-    /// @param outgoing how each integration of each receiver does, and what waits for it
-    /// @param externalOrigin scheme, host and port under which people reach this server
+    /// @param received the notifications of the built-in receiver, newest first
+    /// @param matchers parses a list of matchers, or throws IllegalArgumentException
+    /// @param checks further conditions to show in the banner
+    /// @param externalOrigin the scheme, host and port of the external URL
     public record Ports(
             Alerting alerting,
             Supplier<ClusterStatus> cluster,
@@ -70,9 +68,11 @@ public final class UserInterface {
             Outgoing outgoing,
             Function<String, List<Matcher>> matchers,
             Build build,
+            NotebookStore notebooks,
+            List<Banner.Check> checks,
             String externalOrigin) {}
 
-    /// The pages over these ports.
+    /// Creates the pages.
     public static List<Object> pages(Ports ports) {
         var assets = new Assets();
         var matchers = new TypedMatchers(ports.matchers());
@@ -82,22 +82,32 @@ public final class UserInterface {
                 new ArrayList<>(
                         new HealthChecks(ports.outgoing(), ports.rules(), ports.build(), cluster)
                                 .all());
+        checks.addAll(ports.checks());
         var render = new Rendering(assets, new Banner(checks, ports.alerting()::now));
         var snapshots = new Snapshots(ports.alerting(), ports.responding());
+        var finder = new AlertFinder(snapshots, matchers, ports.outgoing());
+        var alertRules = new AlertRules(ports.rules(), ports.queries());
         var origin = new SameOrigin(ports.externalOrigin());
         return List.of(
                 assets,
                 new ForeignCalls(origin),
                 new BannerPage(render),
-                new AlertsPage(snapshots, matchers, ports.outgoing(), render),
-                new AcksPage(ports.responding(), snapshots, origin, render),
-                new SilencesPage(
-                        new SilenceForms(ports.alerting(), snapshots, matchers), origin, render),
-                new RulesPage(ports.rules(), ports.alerting()::now, render),
+                new AlertsPage(finder, render),
+                new AlertPage(snapshots, alertRules, render),
+                new CompletionsResource(snapshots),
+                new AcksPage(ports.responding(), finder, origin, render),
+                new SilencesPage(ports.alerting(), finder, origin, render),
+                new NotebooksPage(
+                        ports.notebooks(),
+                        snapshots,
+                        alertRules,
+                        ports.alerting()::now,
+                        origin,
+                        render),
+                new RulesPage(ports.rules(), ports.queries(), ports.alerting()::now, render),
                 new LedgerPage(ports.rules(), ports.alerting()::now, render),
                 new ReplayPage(ports.replaying(), ports.alerting()::now, origin, render),
-                new GraphPage(
-                        ports.queries(), ports.alerting()::now, Numbers::sample, render, assets),
+                new GraphPage(ports.queries(), ports.alerting()::now, render),
                 new WhyPage(ports.explaining(), ports.alerting()::now, render),
                 new HistoryPage(ports.explaining(), matchers, ports.alerting()::now, render),
                 new RoutesPage(ports.routes(), matchers, render),

@@ -1,64 +1,58 @@
 package tocsin.server.ui;
 
 import tocsin.labels.Labels;
-import tocsin.promql.eval.Points;
 import tocsin.promql.eval.QueryException;
-import tocsin.promql.eval.Result;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.server.ui.graph.Queries;
+import tocsin.server.ui.graph.QueryResult;
+import tocsin.server.ui.graph.QueryResult.Point;
+import tocsin.server.ui.graph.QueryResult.Series;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Answers every query alike, and remembers what was asked.
-final class FakeQueries implements Queries {
-    private final List<String> asked = new ArrayList<>();
-    private Labels labels = Labels.EMPTY;
-    private double value;
-    private String refusal = "";
+/// Returns the same series for every query, and records the queries.
+public final class FakeQueries implements Queries, Queries.Storage {
+    final List<String> received = new ArrayList<>();
+    private final List<Series> series = new ArrayList<>();
+    String error = "";
 
-    void vector(Labels itsLabels, double itsValue) {
-        labels = itsLabels;
-        value = itsValue;
-    }
-
-    void refuse(String message) {
-        refusal = message;
-    }
-
-    List<String> asked() {
-        return asked;
+    void add(Labels labels, String value) {
+        series.add(new Series(labels, List.of(new Point(1_000, value, false))));
     }
 
     @Override
-    public Result instant(String query, Instant at) {
-        asked.add(query + " @ " + at);
-        check();
-        return result(
-                new Result.Value.Vector(
-                        List.of(new Result.Sample(labels, at.toEpochMilli(), value, null))));
+    public List<String> storages() {
+        return List.of("local");
     }
 
     @Override
-    public Result range(String query, Instant start, Instant end, Duration step) {
-        asked.add(query + " " + start + " to " + end + " each " + step);
-        check();
-        var points =
-                List.of(
-                        new Result.Point(start.toEpochMilli(), value, null),
-                        new Result.Point(start.plus(step).toEpochMilli(), value + 1, null));
-        return result(
-                new Result.Value.Matrix(List.of(new Result.Series(labels, Points.of(points)))));
+    public String storageOf(RuleGroupSpec group) {
+        return "local";
     }
 
-    private void check() {
-        if (!refusal.isEmpty()) {
-            throw new QueryException(QueryException.Kind.EXECUTION, refusal);
+    @Override
+    public Queries.Storage storage(String name) {
+        return this;
+    }
+
+    @Override
+    public QueryResult instant(String query, Instant at) {
+        return result("vector", query + " @ " + at);
+    }
+
+    @Override
+    public QueryResult range(String query, Instant start, Instant end, Duration step) {
+        return result("matrix", query + " " + start + " to " + end + " each " + step);
+    }
+
+    private QueryResult result(String type, String request) {
+        received.add(request);
+        if (!error.isEmpty()) {
+            throw new QueryException(QueryException.Kind.EXECUTION, error);
         }
-    }
-
-    private static Result result(Result.Value value) {
-        return new Result(value, List.of(), List.of(), new Result.Stats(1, 1, 1));
+        return new QueryResult(type, series, List.of(), List.of());
     }
 }

@@ -23,7 +23,6 @@ import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
 import tocsin.server.ui.explain.HistoryPage;
 import tocsin.server.ui.explain.WhyPage;
-import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Rendering;
 
@@ -39,7 +38,6 @@ import java.util.Optional;
 class GraphPagesTest {
     private static final Instant NOW = FakeAlerting.NOW;
 
-    private final FakeQueries queries = new FakeQueries();
     private final FakeExplaining explaining = new FakeExplaining();
     private final HttpClient client = HttpClient.newHttpClient();
     private HttpServer server;
@@ -54,7 +52,6 @@ class GraphPagesTest {
                         List.of(
                                 new Errors(List.of()),
                                 assets,
-                                new GraphPage(queries, () -> NOW, Double::toString, render, assets),
                                 new WhyPage(explaining, () -> NOW, render),
                                 new HistoryPage(
                                         explaining,
@@ -78,18 +75,6 @@ class GraphPagesTest {
     }
 
     @Test
-    void theExpressionBrowserShowsATableAndTakesUpstreamsLinks() throws Exception {
-        queries.vector(Labels.of("__name__", "up", "job", "<b>"), 1.5);
-
-        String page = get("/graph?g0.expr=up%7Bjob%3D%22a%22%7D&g0.tab=1").body();
-
-        assertThat(page)
-                .contains("up{job=&quot;a&quot;}", "<code>1.5</code>", "&lt;b&gt;")
-                .doesNotContain("<b>&lt;b", "<svg viewBox");
-        assertThat(queries.asked()).containsExactly("up{job=\"a\"} @ " + NOW);
-    }
-
-    @Test
     void theHistoryIsFilteredByEventAndReceiver() throws Exception {
         explaining.happened(NOW.minusSeconds(60), "by s-1 <b>");
 
@@ -99,31 +84,6 @@ class GraphPagesTest {
         assertThat(get("/history?event=delivered").body()).contains("Nothing is on record");
         assertThat(get("/history?receiver=pag").body()).contains("Nothing is on record");
         assertThat(get("/history?filter=%3D%3D").body()).contains("This filter cannot be read");
-    }
-
-    @Test
-    void theExpressionBrowserDrawsAGraph() throws Exception {
-        queries.vector(Labels.of("__name__", "up"), 3);
-
-        String page =
-                get("/graph?g0.expr=up&g0.tab=0&g0.range_input=30m&g0.end_input=2026-01-02+03:04")
-                        .body();
-
-        assertThat(page).contains("<svg viewBox", "class=\"curve c0\"", "graph.js");
-        assertThat(queries.asked())
-                .containsExactly("up 2026-01-02T02:34:00Z to 2026-01-02T03:04:00Z each PT7S");
-    }
-
-    @Test
-    void theExpressionBrowserSaysWhatIsWrong() throws Exception {
-        queries.refuse("1:3: parse error: unexpected <eof>");
-
-        assertThat(get("/graph?g0.expr=up%2B").body())
-                .contains("1:3: parse error: unexpected &lt;eof&gt;")
-                .doesNotContain("an empty result");
-        assertThat(get("/graph?g0.expr=up&g0.range_input=soon").body())
-                .contains("range: expected a duration such as 1h30m, got &quot;soon&quot;");
-        assertThat(get("/graph").body()).contains("Ask for something");
     }
 
     @Test

@@ -18,11 +18,9 @@ import tocsin.rules.RuleSpec;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
 import tocsin.server.api.alertmanager.Alerting.Status;
 import tocsin.server.api.alertmanager.FakeAlerting;
-import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.status.Received;
 
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -125,8 +123,7 @@ class PagesTest {
         String page = get("/?filter=instance%3D~%22web.*%22").body();
 
         assertThat(page).contains("web-1", "<b>1</b> all").doesNotContain("<i>instance=</i>db-1");
-        assertThat(get("/?filter=%3D%3D").body())
-                .contains("This filter cannot be read", "aria-invalid");
+        assertThat(get("/?filter=%3D%3D").body()).contains("Invalid filter", "aria-invalid");
         assertThat(get("/?filter=a%3Db").body()).contains("Nothing matches");
     }
 
@@ -159,7 +156,9 @@ class PagesTest {
         String cards = get("/").body();
         String table = get("/?view=table&page=1000").body();
 
-        assertThat(cards).contains("<b>100000</b> all", "99992 more").hasSizeLessThan(40_000);
+        assertThat(cards)
+                .contains("<b>100000</b> all", "Show all 100000 alerts")
+                .hasSizeLessThan(40_000);
         assertThat(table)
                 .contains("99901–100000 of 100000 alerts", "rel=\"prev\"")
                 .doesNotContain("rel=\"next\"")
@@ -177,12 +176,12 @@ class PagesTest {
 
         assertThat(said.statusCode()).isEqualTo(303);
         assertThat(get("/").body()).contains("acknowledged by ann: on it");
-        assertThat(get(alert).body()).contains("Look after it no more");
+        assertThat(get(alert).body()).contains(">Unacknowledge<");
         assertThat(post(alert + "/acknowledgement/end", "createdBy=ann", here).statusCode())
                 .isEqualTo(303);
         assertThat(get("/").body()).doesNotContain("acknowledged by");
         assertThat(post(alert + "/acknowledgement", "createdBy=ann&duration=x", here).body())
-                .contains("For how long?");
+                .contains("Invalid duration");
         assertThat(post(alert + "/acknowledgement", "", here).statusCode()).isEqualTo(422);
         assertThat(
                         post(
@@ -269,7 +268,7 @@ class PagesTest {
         assertThat(silence.endsAt()).isEqualTo(NOW.plus(DurationText.parse("1h30m")));
         assertThat(get("/silences/" + FakeAlerting.ID).body()).contains("why not", "ada");
         assertThat(get("/silences/" + FakeAlerting.ID + "/edit").body())
-                .contains("a=&quot;b&quot;", "1h30m");
+                .contains("a=&quot;b&quot;", silence.endsAt().toString());
     }
 
     @Test
@@ -280,8 +279,8 @@ class PagesTest {
 
         assertThat(again.statusCode()).isEqualTo(422);
         assertThat(again.body())
-                .contains("not a valid duration string", "not a time: &quot;monday&quot;", "ada")
-                .contains("id=\"filter-wrong\"");
+                .contains("not a valid duration string", "Invalid time &quot;monday&quot;", "ada")
+                .contains("id=\"filter-error\"");
     }
 
     @Test
@@ -342,7 +341,7 @@ class PagesTest {
 
         assertThat(page)
                 .contains("latency &gt; 1", "web.yml", "too many samples", "<i>for </i>5m")
-                .contains("value 1.5", "30s ago");
+                .contains("graph?g0.expr=latency+%3E+1", "value 1.5", "30s ago");
         assertThat(get("/rules?state=firing").body()).contains("Nothing matches");
     }
 
@@ -353,17 +352,5 @@ class PagesTest {
         assertThat(get("/receivers").body())
                 .contains("team-y", "Slow (1)", "&quot;a&quot;: 1")
                 .contains("chat/webhook[0]", "failing", "1m ago", "503: &lt;busy&gt;");
-    }
-
-    @Test
-    void numbersKeepTheirNamesWhereThereIsNoRoomForTheHeadOfTheirTable() throws Exception {
-        assertThat(get("/receivers").body())
-                .contains("<table class=\"rows named\">", "<td data-name=\"Dead\">")
-                .doesNotContain("<table class=\"rows\">");
-        try (var style = Assets.class.getResourceAsStream("/tocsin/server/ui/assets/tocsin.css")) {
-            assertThat(style)
-                    .asString(StandardCharsets.UTF_8)
-                    .containsPattern("\\.named td\\[data-name][^{]*::before \\{ content: attr");
-        }
     }
 }

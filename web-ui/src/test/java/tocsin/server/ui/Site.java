@@ -3,6 +3,7 @@ package tocsin.server.ui;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.labels.MatcherParser;
+import tocsin.loop.LoopThread;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
@@ -13,10 +14,12 @@ import tocsin.server.api.tocsin.FakeResponding;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
+import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.replay.Replays;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.Received;
+import tocsin.testkit.HomeReplication;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -42,6 +45,8 @@ public final class Site implements AutoCloseable {
     final List<Received> received = new ArrayList<>();
     private final FakeResponding responding = new FakeResponding(alerting);
     public final FakeOutgoing outgoing = new FakeOutgoing(FakeAlerting.NOW);
+    final FakeQueries queries = new FakeQueries();
+    private final LoopThread loop = new LoopThread("notebooks", 100);
     private final Replays replays = new Replays();
     public Optional<Instant> refused = Optional.empty();
     private final HttpClient client = HttpClient.newHttpClient();
@@ -79,7 +84,7 @@ public final class Site implements AutoCloseable {
                                                                 "a", "127.0.0.1:1"))),
                                 rules,
                                 new ReplayPage.Replaying(replays, new FakeMaking()),
-                                new FakeQueries(),
+                                queries,
                                 new FakeExplaining(),
                                 responding,
                                 () -> ROUTES,
@@ -91,6 +96,11 @@ public final class Site implements AutoCloseable {
                                         new LinkedHashMap<>(Map.of("Tocsin", "9.9")),
                                         () -> refused,
                                         List::of),
+                                loop.ask(() ->
+                                                new NotebookStore(
+                                                        new HomeReplication("a"), loop, "a"))
+                                        .join(),
+                                List.of(),
                                 "https://alerts.example")));
         server = serving(pages);
     }
@@ -105,6 +115,7 @@ public final class Site implements AutoCloseable {
         client.close();
         server.close();
         replays.close();
+        loop.close();
     }
 
     private HttpRequest.Builder to(String path) {

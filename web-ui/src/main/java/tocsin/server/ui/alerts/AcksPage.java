@@ -16,116 +16,145 @@ import tocsin.incident.Acknowledgements;
 import tocsin.labels.Fingerprint;
 import tocsin.server.api.tocsin.Responding;
 import tocsin.server.api.tocsin.Responding.Word;
-import tocsin.server.http.Caller;
-import tocsin.server.ui.page.Message;
+import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.SameOrigin;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Gatherers;
 
-/// The two buttons of an alert's page: that somebody looks after it, and does so no more.
+/// The forms that acknowledge and unacknowledge alerts. The fingerprint `selected` stands for the
+/// alerts selected in the list.
 @Path("/alerts/{fingerprint}/acknowledgement")
 public final class AcksPage {
-    private static final String SECTION = "Alerts";
+    private static final String SELECTED = "selected";
+    private static final int MAX_ALERTS = 20_000;
+
+    /// Concurrent writes share disk syncs and replication round trips.
+    private static final int CONCURRENCY = 200;
 
     private final Responding responding;
-    private final Snapshots snapshots;
+    private final AlertFinder finder;
     private final SameOrigin origin;
     private final Rendering render;
 
     public AcksPage(
-            Responding responding, Snapshots snapshots, SameOrigin origin, Rendering render) {
+            Responding responding, AlertFinder finder, SameOrigin origin, Rendering render) {
         this.responding = responding;
-        this.snapshots = snapshots;
+        this.finder = finder;
         this.origin = origin;
         this.render = render;
     }
 
-    /// Acknowledges the alert.
+    private interface Change {
+        /// Returns false if the alert is not firing.
+        boolean apply(Fingerprint alert) throws InterruptedException;
+    }
+
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response acknowledge(
-            @PathParam("fingerprint") String alert,
-            MultivaluedMap<String, String> fields,
+            @PathParam("fingerprint") String target,
+            MultivaluedMap<String, String> body,
             @Context UriInfo uri,
             @Context HttpHeaders headers)
             throws InterruptedException {
         origin.require(headers);
-        String by = who(fields, headers);
-        if (by.isEmpty()) {
-            return wrong(422, "Who are you?", "An acknowledgement needs a name.", uri);
+        var form = new Fields(body);
+        String author = form.author(headers);
+        if (author.isEmpty()) {
+            return render.error(
+                    422,
+                    "Alerts",
+                    "Name required",
+                    "Enter your name to acknowledge an alert.",
+                    uri);
         }
-        Duration length;
+        Word ack;
         try {
-            length = length(field(fields, "duration"));
+            ack = new Word(author, form.get("comment"), duration(form.get("duration")));
         } catch (IllegalArgumentException e) {
-            return wrong(422, "For how long?", String.valueOf(e.getMessage()), uri);
+            return render.error(
+                    422, "Alerts", "Invalid duration", String.valueOf(e.getMessage()), uri);
         }
-        boolean done =
-                alert.matches("[0-9a-fA-F]{16}")
-                        && responding
-                                .acknowledge(
-                                        Fingerprint.parse(alert),
-                                        new Word(by, field(fields, "comment"), length))
-                                .isPresent();
-        return done ? back(alert, uri) : over(alert, uri);
+        return change(target, form, uri, alert -> responding.acknowledge(alert, ack).isPresent());
     }
 
-    /// Takes the acknowledgement back.
     @POST
-    @Path("end")
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+    @Path("end")
     public Response unacknowledge(
-            @PathParam("fingerprint") String alert,
-            MultivaluedMap<String, String> fields,
+            @PathParam("fingerprint") String target,
+            MultivaluedMap<String, String> body,
             @Context UriInfo uri,
             @Context HttpHeaders headers)
             throws InterruptedException {
         origin.require(headers);
-        if (!alert.matches("[0-9a-fA-F]{16}")) {
-            return over(alert, uri);
+        var form = new Fields(body);
+        String author = form.author(headers);
+        return change(
+                target,
+                form,
+                uri,
+                alert -> {
+                    responding.unacknowledge(alert, author.isEmpty() ? "anonymous" : author);
+                    return true;
+                });
+    }
+
+    private Response change(String target, Fields form, UriInfo uri, Change change)
+            throws InterruptedException {
+        boolean bulk = target.equals(SELECTED);
+        AlertQuery view = AlertQuery.of(Fields.of(uri));
+        List<Fingerprint> alerts =
+                bulk
+                        ? finder.find(view).selected(form).stream()
+                                .map(each -> each.alert().fingerprint())
+                                .toList()
+                        : Snapshot.parseFingerprint(target).stream().toList();
+        if (alerts.size() > MAX_ALERTS) {
+            return render.error(
+                    422,
+                    "Alerts",
+                    "Too many alerts",
+                    "Select at most %d alerts at a time, or silence them.".formatted(MAX_ALERTS),
+                    uri);
         }
-        String by = who(fields, headers);
-        responding.unacknowledge(Fingerprint.parse(alert), by.isEmpty() ? "somebody" : by);
-        return back(alert, uri);
-    }
-
-    /// Where people log in, nobody speaks for another.
-    private static String who(MultivaluedMap<String, String> fields, HttpHeaders headers) {
-        String user = Caller.of(headers).name();
-        return user.isEmpty() ? field(fields, "createdBy") : user;
-    }
-
-    private static String field(MultivaluedMap<String, String> fields, String name) {
-        String value = fields.getFirst(name);
-        return value == null ? "" : value.strip();
-    }
-
-    private static Duration length(String text) {
-        if (text.isEmpty()) {
-            return Acknowledgements.STANDARD;
+        try {
+            List<Boolean> found =
+                    alerts.stream()
+                            .gather(
+                                    Gatherers.mapConcurrent(
+                                            CONCURRENCY, alert -> apply(change, alert)))
+                            .toList();
+            return found.contains(true)
+                    ? Rendering.redirect(uri, bulk ? view.href() : "alerts/" + target)
+                    : render.error(
+                            404,
+                            "Alerts",
+                            "Nothing was changed",
+                            "No selected alert is firing.",
+                            uri);
+        } finally {
+            finder.snapshots().invalidate();
         }
-        Duration length = DurationText.parse(text);
-        if (!length.isPositive()) {
-            throw new IllegalArgumentException("expected more than nothing, as 4h");
+    }
+
+    private static boolean apply(Change change, Fingerprint alert) {
+        try {
+            return change.apply(alert);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
-        return length;
     }
 
-    private Response over(String alert, UriInfo uri) {
-        return wrong(404, "This alert is over", "No alert " + alert + " fires now.", uri);
-    }
-
-    private Response wrong(int status, String heading, String message, UriInfo uri) {
-        var said = new Message(heading, message);
-        return render.answer(status, Rendering.Page.still("message", "Alert", SECTION, said), uri);
-    }
-
-    /// Relative, so that it stays below any proxy's prefix.
-    private Response back(String alert, UriInfo uri) {
-        snapshots.forget();
-        return Response.status(303)
-                .header(HttpHeaders.LOCATION, Rendering.root(uri) + "alerts/" + alert)
-                .build();
+    private static Duration duration(String text) {
+        Duration duration = text.isEmpty() ? Acknowledgements.STANDARD : DurationText.parse(text);
+        if (!duration.isPositive()) {
+            throw new IllegalArgumentException("The duration must be positive, such as 4h.");
+        }
+        return duration;
     }
 }

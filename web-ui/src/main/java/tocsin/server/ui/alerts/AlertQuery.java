@@ -1,127 +1,165 @@
 package tocsin.server.ui.alerts;
 
-import jakarta.ws.rs.core.MultivaluedMap;
-
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherText;
+import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
-import tocsin.server.ui.page.Paging;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// What of the alerts is asked for. It lives in the address alone, so that every view has a link.
-///
-/// @param problem why the filter could not be read; empty when it could
-/// @param page from 1 on
-public record AlertQuery(
-        String filter,
-        List<Matcher> matchers,
-        String problem,
-        Optional<Standing> standing,
-        String receiver,
-        boolean table,
-        int page) {
+/// The view state of the alert list. All of it is in the URL, so every view can be shared.
+public final class AlertQuery {
+    /// All alerts in their notification groups.
+    public static final AlertQuery ALL = new AlertQuery(Map.of());
 
-    /// Everything, as cards.
-    public static final AlertQuery ALL =
-            new AlertQuery("", List.of(), "", Optional.empty(), "", false, 1);
+    /// Alertmanager's switches. Each hides one state when it is `false`.
+    private static final List<String> SWITCHES =
+            List.of("active", "silenced", "inhibited", "muted");
 
-    static AlertQuery of(
-            MultivaluedMap<String, String> parameters, Function<String, List<Matcher>> parser) {
-        String filter =
-                parameters.getOrDefault("filter", List.of()).stream()
-                        .map(String::strip)
-                        .filter(text -> !text.isEmpty())
-                        .collect(Collectors.joining(", "));
-        List<Matcher> matchers = List.of();
-        String problem = "";
-        try {
-            matchers = filter.isEmpty() ? List.of() : parser.apply(filter);
-        } catch (IllegalArgumentException e) {
-            problem = String.valueOf(e.getMessage());
+    private static final List<String> PARAMETERS =
+            Stream.concat(
+                            Stream.of(
+                                    "filter",
+                                    "state",
+                                    "ack",
+                                    "receiver",
+                                    "group",
+                                    "view",
+                                    "page",
+                                    "open"),
+                            SWITCHES.stream())
+                    .toList();
+
+    private final Map<String, String> parameters;
+
+    private AlertQuery(Map<String, String> parameters) {
+        this.parameters = parameters;
+    }
+
+    public static AlertQuery of(Fields fields) {
+        var parameters = new HashMap<String, String>();
+        PARAMETERS.forEach(name -> parameters.put(name, fields.get(name)));
+        parameters.put("filter", String.join(", ", fields.all("filter")));
+        return new AlertQuery(parameters);
+    }
+
+    String parameter(String name) {
+        return parameters.getOrDefault(name, "");
+    }
+
+    /// The values of a comma-separated parameter.
+    List<String> list(String name) {
+        return Arrays.stream(parameter(name).split(","))
+                .map(String::strip)
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    AlertQuery with(String name, String value) {
+        var changed = new HashMap<>(parameters);
+        changed.put(name, value);
+        return new AlertQuery(changed);
+    }
+
+    /// Changes which alerts are listed, and so returns to the first page.
+    AlertQuery select(String name, String value) {
+        return with(name, value).with("page", "").with("open", "");
+    }
+
+    AlertQuery inState(String state) {
+        AlertQuery query = select("state", state);
+        for (String name : SWITCHES) {
+            query = query.with(name, "");
         }
-        return new AlertQuery(
-                filter,
-                matchers,
-                problem,
-                Standing.of(first(parameters, "state")),
-                first(parameters, "receiver"),
-                first(parameters, "view").equals("table"),
-                Paging.page(first(parameters, "page")));
+        return query;
     }
 
-    private static String first(MultivaluedMap<String, String> parameters, String name) {
-        String value = parameters.getFirst(name);
-        return value == null ? "" : value;
+    boolean hasTerm(Matcher matcher) {
+        return Search.terms(parameter("filter")).contains(MatcherText.of(matcher));
     }
 
-    boolean matches(Labels labels) {
-        return Matcher.all(matchers, labels);
+    AlertQuery withTerm(Matcher matcher) {
+        return hasTerm(matcher) ? this : toggleTerm(matcher);
     }
 
-    boolean wants(Standing found) {
-        return standing.isEmpty() || standing.get() == found;
-    }
-
-    /// The same view of other alerts: with this state, on the first page.
-    Link inState(Optional<Standing> wanted) {
-        return link(filter, wanted, table);
-    }
-
-    /// The same alerts in the other view.
-    Link inView(boolean asTable) {
-        return link(filter, standing, asTable);
-    }
-
-    /// This view of those alerts among its own that pass one more matcher.
-    Link narrowed(String name, String value) {
-        Matcher matcher = Matcher.equal(name, value);
-        if (matchers.contains(matcher)) {
-            return link(filter, standing, table);
+    AlertQuery toggleTerm(Matcher matcher) {
+        var terms = new ArrayList<>(Search.terms(parameter("filter")));
+        if (!terms.remove(MatcherText.of(matcher))) {
+            terms.add(MatcherText.of(matcher));
         }
-        var all = new ArrayList<>(matchers);
-        all.add(matcher);
-        return link(text(all), standing, table);
+        return select("filter", String.join(", ", terms));
     }
 
-    /// All alerts of one group, as a table.
-    Link group(Labels group, String groupReceiver) {
-        var all = new ArrayList<>(matchers);
-        group.forEachLabel((name, value) -> {
-            Matcher matcher = Matcher.equal(name, value);
-            if (!all.contains(matcher)) {
-                all.add(matcher);
-            }
-        });
-        return new AlertQuery(text(all), all, "", standing, groupReceiver, true, 1)
-                .link(text(all), standing, true);
+    /// The states that Alertmanager's switches hide.
+    List<String> hiddenStates() {
+        return SWITCHES.stream().filter(name -> parameter(name).equals("false")).toList();
     }
 
-    /// Another page of this view.
-    Link page(int number) {
-        return link(filter, standing, table).with("page", number == 1 ? "" : "" + number);
+    Predicate<ListedAlert> stateFilter() {
+        String word = parameter("state");
+        Optional<DisplayState> only =
+                Arrays.stream(DisplayState.values())
+                        .filter(each -> each.word().equals(word))
+                        .findFirst();
+        List<String> hidden = hiddenStates();
+        return alert ->
+                (only.isEmpty() || only.get() == alert.state())
+                        && (hidden.isEmpty() || !isHidden(alert, hidden));
     }
 
-    private Link link(String text, Optional<Standing> state, boolean asTable) {
-        return Link.to("")
-                .with("filter", text)
-                .with("state", state.map(Standing::word).orElse(""))
-                .with("receiver", receiver)
-                .with("view", asTable ? "table" : "");
+    private static boolean isHidden(ListedAlert alert, List<String> hidden) {
+        var status = alert.view().status();
+        return (!alert.state().isSuppressed() && hidden.contains("active"))
+                || (!status.silencedBy().isEmpty() && hidden.contains("silenced"))
+                || (!status.inhibitedBy().isEmpty() && hidden.contains("inhibited"))
+                || (!status.mutedBy().isEmpty() && hidden.contains("muted"));
     }
 
+    Predicate<ListedAlert> ackFilter() {
+        return switch (parameter("ack")) {
+            case "true" -> alert -> alert.ack().isPresent();
+            case "false" -> alert -> alert.ack().isEmpty();
+            default -> _ -> true;
+        };
+    }
+
+    /// Whether anything besides the search box narrows the list.
+    boolean hasOtherFilters() {
+        return !hiddenStates().isEmpty()
+                || Stream.of("state", "ack", "receiver")
+                        .anyMatch(name -> !parameter(name).isEmpty());
+    }
+
+    Link link() {
+        Link link = Link.to("");
+        PARAMETERS.forEach(name -> link.with(name, parameter(name)));
+        return link;
+    }
+
+    /// The query string with its `?`; empty for the default view.
+    String href() {
+        return link().toString();
+    }
+
+    /// Matchers in the syntax of the search box and the silence form.
     public static String text(List<Matcher> matchers) {
         return matchers.stream().map(MatcherText::of).collect(Collectors.joining(", "));
     }
 
     static String text(Labels labels) {
-        var matchers = new ArrayList<Matcher>();
-        labels.forEachLabel((name, value) -> matchers.add(Matcher.equal(name, value)));
-        return text(matchers);
+        return text(
+                labels.toMap().entrySet().stream()
+                        .map(label -> Matcher.equal(label.getKey(), label.getValue()))
+                        .toList());
     }
 }

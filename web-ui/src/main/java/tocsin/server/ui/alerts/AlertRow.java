@@ -2,21 +2,19 @@ package tocsin.server.ui.alerts;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.server.api.alertmanager.Alerting.AlertView;
-import tocsin.server.ui.alerts.Snapshots.Snapshot;
+import tocsin.labels.Matcher;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
+import tocsin.server.ui.page.LinkedText;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// One alert as a line of a card, of a table or of a preview.
+/// One alert as the templates show it.
 ///
-/// @param chips the labels to show
-/// @param summary its summary or what comes closest
-/// @param notes its other annotations
-/// @param source where it comes from; empty when that is no web address
+/// @param notes the annotations besides the summary
+/// @param source the generator URL; empty unless it is HTTP or HTTPS
 public record AlertRow(
         String fingerprint,
         String name,
@@ -24,90 +22,96 @@ public record AlertRow(
         String severity,
         Ago since,
         List<Chip> chips,
-        String summary,
+        LinkedText synopsis,
         List<Note> notes,
-        boolean hasNotes,
         String source,
-        String silence,
         List<Mute> mutes) {
     private static final List<String> SUMMARIES = List.of("summary", "description", "message");
 
-    /// A label, with the view that it narrows to.
+    /// A label that links to the alerts that have it.
     public record Chip(String label, String content, String href) {}
 
     /// An annotation.
-    ///
-    /// @param href what it holds, when that is a web address
-    public record Note(String key, String text, String href) {}
+    public record Note(String key, LinkedText content) {}
 
-    /// What mutes an alert, or who looks after it.
-    record Mute(String why, String what, String href) {}
+    /// An acknowledgement, or something that suppresses the alert.
+    record Mute(String reason, String cause, String href) {}
 
-    /// The row of an alert, without the `hidden` labels, which the page shows elsewhere.
+    /// Leaves out the `hidden` labels, which the page shows elsewhere.
     public static AlertRow of(
-            AlertView view, Snapshot seen, AlertQuery query, Set<String> hidden, Set<String> said) {
-        Alert alert = view.alert();
-        String best = summaryKey(alert.annotations(), said);
-        List<Note> notes = notes(alert.annotations().filter(key -> !key.equals(best)), said);
+            ListedAlert listed, Snapshot snapshot, AlertQuery query, Set<String> hidden) {
+        Alert alert = listed.alert();
         return new AlertRow(
                 alert.fingerprint().toString(),
-                alert.name().isEmpty() ? "(no name)" : alert.name(),
-                Standing.of(view.status()).word(),
-                Severity.of(alert.labels()).style(),
-                Ago.of(alert.startsAt(), seen.at()),
-                chips(alert.labels().without(hidden), query),
-                best.isEmpty() ? "" : alert.annotations().get(best),
-                notes,
-                !notes.isEmpty(),
+                nameOf(listed),
+                listed.state().word(),
+                listed.severity().style(),
+                Ago.of(alert.startsAt(), snapshot.at()),
+                chips(
+                        alert.labels()
+                                .filter(name ->
+                                        !name.equals(Labels.ALERT_NAME) && !hidden.contains(name)),
+                        query),
+                LinkedText.of(summaryOf(alert)),
+                notes(alert.annotations().without(Set.of(summaryKey(alert)))),
                 Link.safe(alert.generatorUrl()),
-                Link.to("silences/new").with("filter", AlertQuery.text(alert.labels())).toString(),
-                mutes(view, seen));
+                mutesOf(listed, snapshot));
+    }
+
+    boolean hasNotes() {
+        return !notes.isEmpty();
     }
 
     public static List<Chip> chips(Labels labels, AlertQuery query) {
         var chips = new ArrayList<Chip>();
         labels.forEachLabel((name, value) ->
-                chips.add(new Chip(name, value, query.narrowed(name, value).toString())));
+                chips.add(
+                        new Chip(name, value, query.withTerm(Matcher.equal(name, value)).href())));
         return chips;
     }
 
-    public static List<Note> notes(Labels annotations, Set<String> said) {
-        var notes = new ArrayList<Note>();
-        annotations.forEachLabel((key, text) -> {
-            if (!said.contains(key)) {
-                notes.add(new Note(key, text, Link.safe(text)));
-            }
-        });
-        return notes;
+    public static List<Note> notes(Labels annotations) {
+        return annotations.toMap().entrySet().stream()
+                .map(each -> new Note(each.getKey(), LinkedText.of(each.getValue())))
+                .toList();
     }
 
-    private static String summaryKey(Labels annotations, Set<String> said) {
-        return SUMMARIES.stream()
-                .filter(key -> annotations.has(key) && !said.contains(key))
-                .findFirst()
-                .orElse("");
+    static String nameOf(ListedAlert listed) {
+        String name = listed.alert().name();
+        return name.isEmpty() ? "(no name)" : name;
     }
 
-    private static List<Mute> mutes(AlertView view, Snapshot seen) {
+    static String summaryOf(Alert alert) {
+        return alert.annotations().get(summaryKey(alert));
+    }
+
+    private static String summaryKey(Alert alert) {
+        return SUMMARIES.stream().filter(alert.annotations()::has).findFirst().orElse("");
+    }
+
+    private static List<Mute> mutesOf(ListedAlert listed, Snapshot snapshot) {
         var mutes = new ArrayList<Mute>();
-        seen.ack(view.alert())
+        var status = listed.view().status();
+        listed.ack()
                 .ifPresent(ack ->
                         mutes.add(
                                 new Mute(
                                         "acknowledged by",
-                                        ack.comment().isEmpty()
-                                                ? ack.by()
-                                                : ack.by() + ": " + ack.comment(),
+                                        ack.by()
+                                                + (ack.comment().isEmpty()
+                                                        ? ""
+                                                        : ": " + ack.comment()),
                                         "")));
-        for (String id : view.status().silencedBy()) {
-            mutes.add(new Mute("silence", id, "silences/" + id));
+        status.silencedBy().forEach(id -> mutes.add(new Mute("silenced by", id, "silences/" + id)));
+        for (String source : status.inhibitedBy()) {
+            mutes.add(
+                    new Mute(
+                            "inhibited by",
+                            snapshot.find(source).map(AlertRow::nameOf).orElse(source),
+                            "alerts/" + source));
         }
-        for (String fingerprint : view.status().inhibitedBy()) {
-            mutes.add(new Mute("inhibited by", fingerprint, "alerts/" + fingerprint));
-        }
-        for (String interval : view.status().mutedBy()) {
-            mutes.add(new Mute("muted by", interval, ""));
-        }
+        status.mutedBy()
+                .forEach(interval -> mutes.add(new Mute("muted by time interval", interval, "")));
         return mutes;
     }
 }

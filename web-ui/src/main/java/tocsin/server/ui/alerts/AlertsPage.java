@@ -2,276 +2,225 @@ package tocsin.server.ui.alerts;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
-import tocsin.labels.Labels;
-import tocsin.labels.Matcher;
-import tocsin.notify.Destination;
-import tocsin.outbox.Terms;
-import tocsin.server.api.alertmanager.Alerting.AlertView;
-import tocsin.server.api.alertmanager.Alerting.GroupView;
-import tocsin.server.api.tocsin.Outgoing;
-import tocsin.server.ui.alerts.Snapshots.Snapshot;
-import tocsin.server.ui.page.Ago;
+import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
+import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Counter;
-import tocsin.server.ui.page.Link;
-import tocsin.server.ui.page.Message;
+import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Paging;
 import tocsin.server.ui.page.Paging.Cut;
+import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/// `/`, also `/alerts`: what is wrong now.
+/// `/` and `/alerts`: the alert list.
 @Path("/")
 public final class AlertsPage {
-    private static final int CARDS = 40;
-    private static final int TABLE_ROWS = 100;
-    private static final int MANY = 5_000;
+    private static final int GROUPS_PER_PAGE = 50;
+    private static final int ALERTS_PER_PAGE = 100;
 
-    private final Snapshots snapshots;
-    private final Function<String, List<Matcher>> matchers;
-    private final Outgoing outgoing;
+    private final AlertFinder finder;
     private final Rendering render;
 
-    public AlertsPage(
-            Snapshots snapshots,
-            Function<String, List<Matcher>> matchers,
-            Outgoing outgoing,
-            Rendering render) {
-        this.snapshots = snapshots;
-        this.matchers = matchers;
-        this.outgoing = outgoing;
+    public AlertsPage(AlertFinder finder, Rendering render) {
+        this.finder = finder;
         this.render = render;
     }
 
-    /// A receiver to choose.
-    record Choice(String receiver, boolean selected) {}
-
-    /// The page.
-    ///
-    /// @param nothing no alert at all; `noneMatch` when only none was asked for
     record Model(
-            String filter,
             String problem,
-            String state,
-            boolean asTable,
-            String cardsHref,
-            String tableHref,
-            String silenceHref,
-            List<Choice> receivers,
-            List<Counter> counters,
             String summary,
             boolean nothing,
             boolean noneMatch,
-            List<Cards.Card> cards,
+            Controls controls,
+            List<Counter> counters,
+            List<Counter> ackCounters,
+            List<LabelCounts.Facet> facets,
+            Items items) {}
+
+    /// The current view state, and links that change it.
+    record Controls(
+            String filter,
+            String state,
+            String ack,
+            boolean asTable,
+            boolean filtered,
+            String hiddenStates,
+            List<Choice> receivers,
+            List<Choice> groupings,
+            String view,
+            String groupsHref,
+            String tableHref) {}
+
+    /// One page of groups or of alerts.
+    record Items(
+            List<GroupRow> groups,
             List<AlertRow> rows,
             Paging paging,
-            String what) {}
+            String what,
+            boolean anyOpen,
+            String toggleAllHref) {}
 
-    /// The alerts.
     @GET
     public Response root(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
         return page(uri, headers);
     }
 
-    /// The alerts, by another name.
     @GET
     @Path("alerts")
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        Snapshot snapshot = snapshots.latest();
-        AlertQuery query = AlertQuery.of(uri.getQueryParameters(), matchers);
-        int alerts = snapshot.groups().stream().mapToInt(group -> group.alerts().size()).sum();
+        AlertQuery query = AlertQuery.of(Fields.of(uri));
         return render.answer(
-                new Page(
-                        "alerts",
-                        "Alerts",
-                        "Alerts",
-                        alerts > MANY ? 30 : 5,
-                        model(snapshot, query, heardOfBy(query.receiver()))),
+                new Page("alerts", "Alerts", "Alerts", 5, model(finder.find(query), query)),
                 uri,
                 headers);
     }
 
-    /// The receivers of whose groups a receiver is told: itself, and those that it stands in for or
-    /// that are escalated to it.
-    private Set<String> heardOfBy(String receiver) throws InterruptedException {
-        var heard = new HashSet<>(Set.of(receiver));
-        if (!receiver.isEmpty()) {
-            for (Destination each : outgoing.destinations()) {
-                Terms terms = each.terms();
-                if (terms.fallback().filter(to -> to.receiver().equals(receiver)).isPresent()
-                        || terms.escalations().stream()
-                                .anyMatch(to -> to.receiver().equals(receiver))) {
-                    heard.add(each.place().receiver());
-                }
-            }
-        }
-        return heard;
-    }
-
-    /// One alert.
-    ///
-    /// @param unheard whether it ends only because nobody says that it goes on
-    /// @param taken whether somebody looks after it
-    record Detail(
-            AlertRow alert,
-            Ago updated,
-            Ago ends,
-            boolean unheard,
-            boolean taken,
-            List<Told> groups) {}
-
-    /// A group that the alert is in.
-    record Told(String receiver, String receiverHref, List<AlertRow.Chip> groupChips) {}
-
-    /// One alert, with who is told of it.
-    @GET
-    @Path("alerts/{fingerprint}")
-    public Response detail(
-            @PathParam("fingerprint") String fingerprint,
-            @Context UriInfo uri,
-            @Context HttpHeaders headers)
-            throws InterruptedException {
-        Snapshot snapshot = snapshots.latest();
-        var groups = new ArrayList<Told>();
-        Optional<AlertView> found = Optional.empty();
-        for (GroupView group : snapshot.groups()) {
-            for (AlertView view : group.alerts()) {
-                if (view.alert().fingerprint().toString().equals(fingerprint)) {
-                    found = Optional.of(view);
-                    groups.add(told(group));
-                }
-            }
-        }
-        if (found.isEmpty()) {
-            var message =
-                    new Message("This alert is over", "No alert " + fingerprint + " is known now.");
-            return render.answer(404, Page.still("message", "Alert", "Alerts", message), uri);
-        }
-        AlertView view = found.get();
-        var model =
-                new Detail(
-                        AlertRow.of(view, snapshot, AlertQuery.ALL, Set.of(), Set.of()),
-                        Ago.of(view.alert().updatedAt(), snapshot.at()),
-                        Ago.of(view.alert().endsAt(), snapshot.at()),
-                        view.alert().timedOut(),
-                        snapshot.ack(view.alert()).isPresent(),
-                        groups);
-        return render.answer(
-                new Page("alert", model.alert().name(), "Alerts", 5, model), uri, headers);
-    }
-
-    private static Told told(GroupView group) {
-        return new Told(
-                group.receiver(),
-                Link.to("").with("receiver", group.receiver()).toString(),
-                AlertRow.chips(group.labels(), AlertQuery.ALL));
-    }
-
-    private static Model model(Snapshot snapshot, AlertQuery query, Set<String> receivers) {
-        List<GroupView> views =
-                snapshot.groups().stream()
-                        .filter(group ->
-                                query.receiver().isEmpty() || receivers.contains(group.receiver()))
-                        .toList();
-        Map<Standing, Integer> counts = counts(views, query);
-        int total = counts.values().stream().mapToInt(Integer::intValue).sum();
-        List<Cards.Group> groups = Cards.groups(views, query);
-        Cut<Cards.Group> cards =
-                Paging.cut(query.table() ? List.of() : groups, query.page(), CARDS, query::page);
-        Cut<AlertView> rows =
-                Paging.cut(
-                        query.table() ? Cards.table(groups) : List.of(),
-                        query.page(),
-                        TABLE_ROWS,
-                        query::page);
+    private static Model model(AlertListing listing, AlertQuery query) {
+        List<ListedAlert> alerts = listing.alerts();
+        Snapshot snapshot = listing.snapshot();
+        var counts = new LabelCounts(alerts);
+        Controls controls = controls(query, snapshot, counts);
+        long firing = alerts.stream().filter(each -> each.state() == DisplayState.FIRING).count();
         return new Model(
-                query.filter(),
-                query.problem(),
-                query.standing().map(Standing::word).orElse(""),
-                query.table(),
-                query.inView(false).toString(),
-                query.inView(true).toString(),
-                Link.to("silences/new").with("filter", query.filter()).toString(),
-                receivers(snapshot, query),
-                counters(counts, total, query),
-                summary(counts, total),
-                snapshot.groups().isEmpty(),
-                !snapshot.groups().isEmpty() && groups.isEmpty(),
-                cards.items().stream().map(group -> Cards.card(group, query, snapshot)).toList(),
-                rows.items().stream().map(view -> row(view, query, snapshot)).toList(),
-                query.table() ? rows.paging() : cards.paging(),
-                query.table() ? "alerts" : "groups");
+                listing.error(),
+                firing + " firing of " + Phrases.count(alerts.size(), "alert"),
+                snapshot.alerts().isEmpty(),
+                alerts.isEmpty(),
+                controls,
+                stateCounters(listing.alerts(query.ackFilter()), query),
+                ackCounters(listing.alerts(query.stateFilter()), query),
+                counts.facets(query),
+                controls.asTable() ? table(alerts, snapshot, query) : groups(listing, query));
     }
 
-    private static AlertRow row(AlertView view, AlertQuery query, Snapshot seen) {
-        return AlertRow.of(view, seen, query, Set.of(Labels.ALERT_NAME), Set.of());
+    private static Controls controls(AlertQuery query, Snapshot snapshot, LabelCounts counts) {
+        return new Controls(
+                query.parameter("filter"),
+                query.parameter("state"),
+                query.parameter("ack"),
+                query.parameter("view").equals("table"),
+                query.hasOtherFilters() || !query.parameter("filter").isEmpty(),
+                String.join(", ", query.hiddenStates()),
+                Choice.of(
+                        snapshot.groups().stream()
+                                .map(NotificationGroup::receiver)
+                                .distinct()
+                                .sorted()
+                                .toList(),
+                        query.parameter("receiver")),
+                Choice.of(counts.names(), query.parameter("group")),
+                query.href(),
+                query.select("view", "").href(),
+                query.select("view", "table").href());
     }
 
-    private static Map<Standing, Integer> counts(List<GroupView> views, AlertQuery query) {
-        var counts = new EnumMap<Standing, Integer>(Standing.class);
-        var seen = new HashSet<Labels>();
-        for (GroupView view : views) {
-            for (AlertView alert : view.alerts()) {
-                Labels labels = alert.alert().labels();
-                if (query.matches(labels) && seen.add(labels)) {
-                    counts.merge(Standing.of(alert.status()), 1, Integer::sum);
-                }
-            }
-        }
-        return counts;
+    private static Items table(List<ListedAlert> alerts, Snapshot snapshot, AlertQuery query) {
+        Cut<ListedAlert> page = cut(alerts, ListedAlert.URGENT_FIRST, ALERTS_PER_PAGE, query);
+        return new Items(
+                List.of(),
+                page.items().stream()
+                        .map(each -> AlertRow.of(each, snapshot, query, Set.of()))
+                        .toList(),
+                page.paging(),
+                "alerts",
+                false,
+                "");
     }
 
-    private static List<Counter> counters(
-            Map<Standing, Integer> counts, int total, AlertQuery query) {
+    /// A single group is expanded by default.
+    private static Items groups(AlertListing listing, AlertQuery query) {
+        Cut<AlertGroup> page =
+                cut(listing.groups(), AlertGroup.URGENT_FIRST, GROUPS_PER_PAGE, query);
+        List<String> requested = query.list("open");
+        boolean all =
+                requested.contains("all") || (requested.isEmpty() && page.items().size() == 1);
+        List<String> open =
+                page.items().stream()
+                        .map(AlertGroup::id)
+                        .filter(id -> all || requested.contains(id))
+                        .toList();
+        return new Items(
+                page.items().stream()
+                        .map(group -> GroupRow.of(group, listing.snapshot(), query, open))
+                        .toList(),
+                List.of(),
+                page.paging(),
+                "groups",
+                !open.isEmpty(),
+                query.with("open", open.isEmpty() ? "all" : "none").href());
+    }
+
+    private static <T> Cut<T> cut(List<T> items, Comparator<T> order, int size, AlertQuery query) {
+        return Paging.cut(
+                items,
+                order,
+                Paging.page(query.parameter("page")),
+                size,
+                number -> query.with("page", String.valueOf(number)).link());
+    }
+
+    private static List<Counter> stateCounters(List<ListedAlert> alerts, AlertQuery query) {
+        Map<DisplayState, Integer> counts =
+                alerts.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        ListedAlert::state, Collectors.summingInt(_ -> 1)));
+        String selected = query.parameter("state");
         var counters = new ArrayList<Counter>();
         counters.add(
                 new Counter(
                         "all",
-                        total,
-                        query.inState(Optional.empty()).toString(),
-                        query.standing().isEmpty(),
-                        total == 0));
-        for (Standing standing : Standing.values()) {
-            int count = counts.getOrDefault(standing, 0);
-            counters.add(
-                    new Counter(
-                            standing.word(),
-                            count,
-                            query.inState(Optional.of(standing)).toString(),
-                            query.standing().equals(Optional.of(standing)),
-                            count == 0));
+                        alerts.size(),
+                        query.inState("").href(),
+                        selected.isEmpty() && query.hiddenStates().isEmpty(),
+                        alerts.isEmpty()));
+        for (DisplayState state : DisplayState.values()) {
+            int count = counts.getOrDefault(state, 0);
+            boolean isSelected = selected.equals(state.word());
+            if (count > 0
+                    || isSelected
+                    || state == DisplayState.FIRING
+                    || state == DisplayState.SILENCED) {
+                counters.add(
+                        new Counter(
+                                state.word(),
+                                count,
+                                query.inState(state.word()).href(),
+                                isSelected,
+                                count == 0));
+            }
         }
         return counters;
     }
 
-    private static String summary(Map<Standing, Integer> counts, int total) {
-        return counts.getOrDefault(Standing.FIRING, 0) + " firing of " + total + " alerts";
+    private static List<Counter> ackCounters(List<ListedAlert> alerts, AlertQuery query) {
+        int acknowledged = (int) alerts.stream().filter(each -> each.ack().isPresent()).count();
+        return List.of(
+                ackCounter("unacknowledged", alerts.size() - acknowledged, "false", query),
+                ackCounter("acknowledged", acknowledged, "true", query));
     }
 
-    private static List<Choice> receivers(Snapshot snapshot, AlertQuery query) {
-        return Stream.concat(
-                        snapshot.groups().stream().map(GroupView::receiver),
-                        Stream.of(query.receiver()).filter(name -> !name.isEmpty()))
-                .distinct()
-                .sorted()
-                .map(name -> new Choice(name, name.equals(query.receiver())))
-                .toList();
+    private static Counter ackCounter(String word, int count, String value, AlertQuery query) {
+        boolean selected = query.parameter("ack").equals(value);
+        return new Counter(
+                word,
+                count,
+                query.select("ack", selected ? "" : value).href(),
+                selected,
+                count == 0);
     }
 }

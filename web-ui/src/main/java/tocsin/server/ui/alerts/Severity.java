@@ -4,29 +4,50 @@ import tocsin.labels.Labels;
 
 import java.util.Locale;
 
-/// How loud an alert is, by the words that people commonly give the label `severity`. Colours and
-/// order follow; alerts without it come last.
-enum Severity {
-    /// Somebody is woken.
+/// The common values of the `severity` label, most severe first. Decides colour and order.
+public enum Severity {
     CRITICAL,
-    /// Somebody looks today.
     WARNING,
-    /// Good to know.
     INFO,
-    /// Not said, or in words of one's own.
     OTHER;
 
     static Severity of(Labels labels) {
-        return switch (labels.get("severity").toLowerCase(Locale.ROOT)) {
-            case "critical", "crit", "page", "fatal", "emergency", "error", "high", "p1", "sev1" ->
+        return of(labels.get("severity"));
+    }
+
+    static Severity of(String value) {
+        return switch (value.toLowerCase(Locale.ROOT)) {
+            case "critical",
+                    "crit",
+                    "page",
+                    "fatal",
+                    "emergency",
+                    "disaster",
+                    "major",
+                    "p0",
+                    "sev0",
+                    "error",
+                    "high",
+                    "p1",
+                    "sev1" ->
                     CRITICAL;
-            case "warning", "warn", "medium", "ticket", "p2", "sev2" -> WARNING;
-            case "info", "informational", "notice", "low", "none", "debug" -> INFO;
+            case "warning", "warn", "medium", "minor", "ticket", "p2", "sev2" -> WARNING;
+            case "info",
+                    "informational",
+                    "notice",
+                    "low",
+                    "p3",
+                    "p4",
+                    "sev3",
+                    "sev4",
+                    "none",
+                    "debug" ->
+                    INFO;
             default -> OTHER;
         };
     }
 
-    /// The class in the style sheet.
+    /// The CSS class.
     String style() {
         return name().toLowerCase(Locale.ROOT);
     }

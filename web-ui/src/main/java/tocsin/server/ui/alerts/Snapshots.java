@@ -1,8 +1,9 @@
 package tocsin.server.ui.alerts;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-import tocsin.alert.Alert;
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Fingerprint;
 import tocsin.server.api.alertmanager.AlertFilter;
@@ -11,67 +12,84 @@ import tocsin.server.api.alertmanager.Alerting.GroupView;
 import tocsin.server.api.tocsin.Responding;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.Semaphore;
 
-/// The groups and their alerts as they were at most a second ago. However many people watch, the
-/// pipeline's loop is asked once a second; who comes while it is being asked waits for that answer.
+/// Caches the alerts, so that the load on the pipeline does not grow with the number of open pages.
+///
+/// A large snapshot takes long enough to delay typing in the filter. It is kept longer and replaced
+/// in the background.
 public final class Snapshots {
-    private static final Duration FRESH = Duration.ofSeconds(1);
+    private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
+    private static final Duration MAX_AGE = Duration.ofSeconds(1);
+    private static final int LARGE = 10_000;
+    private static final Duration LARGE_REFRESH_AGE = Duration.ofSeconds(4);
+    private static final Duration LARGE_MAX_AGE = Duration.ofSeconds(15);
 
     private final Alerting alerting;
     private final Responding responding;
-    private final ReentrantLock asking = new ReentrantLock();
-    private @Nullable Snapshot latest;
+    private final Semaphore loading = new Semaphore(1);
+    private volatile @Nullable Snapshot latest;
 
     public Snapshots(Alerting alerting, Responding responding) {
         this.alerting = alerting;
         this.responding = responding;
     }
 
-    /// All groups at one moment.
-    ///
-    /// @param acks who looks after which alerts
-    public record Snapshot(
-            Instant at, List<GroupView> groups, Map<Fingerprint, Acknowledgement> acks) {
-        Optional<Acknowledgement> ack(Alert alert) {
-            return Optional.ofNullable(acks.get(alert.fingerprint()));
-        }
-    }
-
     public Snapshot latest() throws InterruptedException {
-        asking.lockInterruptibly();
-        try {
-            Instant now = alerting.now();
-            Snapshot known = latest;
-            if (known != null
-                    && !now.isBefore(known.at())
-                    && now.isBefore(known.at().plus(FRESH))) {
-                return known;
+        Snapshot cached = usable();
+        if (cached != null) {
+            if (isOlder(cached, LARGE_REFRESH_AGE) && loading.tryAcquire()) {
+                Thread.ofVirtual().name("alert-snapshot").start(this::loadAndRelease);
             }
-            Map<Fingerprint, Acknowledgement> acks = new HashMap<>();
-            responding
-                    .acknowledged()
-                    .forEach(each -> acks.put(each.alert().fingerprint(), each.by()));
-            var fresh = new Snapshot(now, alerting.groups(AlertFilter.ALL).rest(), acks);
-            latest = fresh;
-            return fresh;
+            return cached;
+        }
+        loading.acquire();
+        try {
+            cached = usable();
+            return cached == null ? load() : cached;
         } finally {
-            asking.unlock();
+            loading.release();
         }
     }
 
-    /// Forgets the latest one: something was changed that the next page must show.
-    public void forget() {
-        asking.lock();
+    /// Makes the next page show a change that the user has just made.
+    public void invalidate() {
+        loading.acquireUninterruptibly();
+        latest = null;
+        loading.release();
+    }
+
+    private @Nullable Snapshot usable() {
+        Snapshot cached = latest;
+        return cached == null
+                        || isOlder(cached, cached.alerts().size() > LARGE ? LARGE_MAX_AGE : MAX_AGE)
+                ? null
+                : cached;
+    }
+
+    private boolean isOlder(Snapshot snapshot, Duration age) {
+        return Duration.between(snapshot.at(), alerting.now()).abs().compareTo(age) >= 0;
+    }
+
+    private Snapshot load() throws InterruptedException {
+        Map<Fingerprint, Acknowledgement> acks = new HashMap<>();
+        responding.acknowledged().forEach(each -> acks.put(each.alert().fingerprint(), each.by()));
+        List<GroupView> groups = alerting.groups(AlertFilter.ALL).rest();
+        Snapshot loaded = Snapshot.of(alerting.now(), groups, acks);
+        latest = loaded;
+        return loaded;
+    }
+
+    private void loadAndRelease() {
         try {
-            latest = null;
+            load();
+        } catch (InterruptedException | RuntimeException e) {
+            LOG.atDebug().addKeyValue("err", e).log("Refreshing the console's alert list failed");
         } finally {
-            asking.unlock();
+            loading.release();
         }
     }
 }

@@ -1,16 +1,29 @@
 package tocsin.server.ui.graph;
 
-import tocsin.promql.eval.Result;
+import tocsin.rules.RuleGroupSpec;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
-/// Evaluates what people type. Methods block, and throw [tocsin.promql.parse.ParseException] and
+/// Evaluates the console's queries. Evaluation blocks, and throws [IllegalArgumentException] or
 /// [tocsin.promql.eval.QueryException].
 public interface Queries {
-    /// At one instant.
-    Result instant(String query, Instant at);
+    /// The names of the storages, starting with the default.
+    List<String> storages();
 
-    /// At each step of a range.
-    Result range(String query, Instant start, Instant end, Duration step);
+    /// The storage that a rule group reads.
+    String storageOf(RuleGroupSpec group);
+
+    /// The storage with this name, or the default if the name is empty.
+    ///
+    /// @throws IllegalArgumentException if there is none
+    Storage storage(String name);
+
+    /// Evaluates queries on one storage.
+    interface Storage {
+        QueryResult instant(String query, Instant at);
+
+        QueryResult range(String query, Instant start, Instant end, Duration step);
+    }
 }

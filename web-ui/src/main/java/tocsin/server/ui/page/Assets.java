@@ -30,6 +30,12 @@ public final class Assets {
     private static final Pattern NAME = Pattern.compile("[a-z][a-z-]*\\.(css|js|svg)");
     private static final int HASH_BYTES = 8;
 
+    /// The version is that of the WebJar in the root POM.
+    private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
+
+    private static final Map<String, String> WEBJARS =
+            Map.of("uplot.js", UPLOT + "uPlot.iife.min.js", "uplot.css", UPLOT + "uPlot.min.css");
+
     /// Holds existing assets only, so requests cannot make it grow.
     private final Map<String, Asset> loaded = new ConcurrentHashMap<>();
 
@@ -79,7 +85,8 @@ public final class Assets {
     }
 
     private static @Nullable Asset load(String name) {
-        try (InputStream in = Assets.class.getResourceAsStream(FOLDER + name)) {
+        try (InputStream in =
+                Assets.class.getResourceAsStream(WEBJARS.getOrDefault(name, FOLDER + name))) {
             if (in == null) {
                 return null;
             }

@@ -10,6 +10,7 @@ final class Navigation {
                     new Section("Silences", "silences"),
                     new Section("History", "history"),
                     new Section("Query", "graph"),
+                    new Section("Notebooks", "notebooks"),
                     new Section("Rules", "rules"),
                     new Section("Routes", "routes"),
                     new Section("Receivers", "receivers"),

@@ -7,9 +7,11 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Matchers as people type them into a form: one in each line, too. Between two others a comma is
-/// asked for, because the older of upstream's grammars takes `a=b c=d` for one matcher, and a
-/// silence by it would silence nothing.
+/// Parses matchers typed into a form, separated by commas or line breaks. As in amtool, a bare
+/// first word is an alert name.
+///
+/// Rejects `a=b c=d`: Alertmanager's classic grammar reads it as one matcher, which would silence
+/// nothing.
 public record TypedMatchers(Function<String, List<Matcher>> parser)
         implements Function<String, List<Matcher>> {
     private static final String QUOTED = "\"(?:\\\\.|[^\"\\\\])*+\"";
@@ -17,6 +19,8 @@ public record TypedMatchers(Function<String, List<Matcher>> parser)
             Pattern.compile(QUOTED + "|(\\{)[\\s,]*|[\\s,]*(\\})|[\\s,]*[\\r\\n][\\s,]*");
     private static final Pattern TWO_IN_ONE =
             Pattern.compile(QUOTED + "|[^\\s,{}=!~\"]\\s+([^\\s,{}=!~\"]+\\s*(?:=|!=|!~).*)");
+
+    private static final Pattern BARE_NAME = Pattern.compile("^[\\p{L}\\p{N}_:.-]+(?=\\s*(?:,|$))");
 
     private static String inOneLine(MatchResult found) {
         if (found.group(1) != null || found.group(2) != null) {
@@ -37,9 +41,9 @@ public record TypedMatchers(Function<String, List<Matcher>> parser)
                 .findFirst()
                 .ifPresent(found -> {
                     throw new IllegalArgumentException(
-                            "expected a comma before %s, or quotes around a value with blanks"
+                            "expected a comma before %s, or quotes around a value with spaces"
                                     .formatted(found.group(1)));
                 });
-        return parser.apply(text);
+        return parser.apply(BARE_NAME.matcher(text).replaceFirst("alertname=\"$0\""));
     }
 }

@@ -18,6 +18,8 @@ import tocsin.rules.RuleSpec;
 import tocsin.server.api.tocsin.RuleStand;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
+import tocsin.server.ui.graph.GraphPage;
+import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Counter;
 import tocsin.server.ui.page.Link;
@@ -29,12 +31,9 @@ import tocsin.server.ui.page.Rendering.Page;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -47,11 +46,13 @@ public final class RulesPage {
             List.of("all", "firing", "pending", "inactive", "unhealthy", "recording");
 
     private final RuleStand rules;
+    private final Queries queries;
     private final Supplier<Instant> clock;
     private final Rendering render;
 
-    public RulesPage(RuleStand rules, Supplier<Instant> clock, Rendering render) {
+    public RulesPage(RuleStand rules, Queries queries, Supplier<Instant> clock, Rendering render) {
         this.rules = rules;
+        this.queries = queries;
         this.clock = clock;
         this.render = render;
     }
@@ -80,7 +81,6 @@ public final class RulesPage {
             String holdFor,
             String keepFiringFor,
             List<AlertRow.Chip> extraLabels,
-            List<AlertRow.Note> annotations,
             String took,
             Ago last,
             boolean evaluated,
@@ -213,7 +213,7 @@ public final class RulesPage {
         return counters;
     }
 
-    private static Group group(RuleGroupView view, Instant now) {
+    private Group group(RuleGroupView view, Instant now) {
         return new Group(
                 "rg" + Integer.toHexString(view.spec().key().hashCode()),
                 view.spec().name(),
@@ -227,7 +227,7 @@ public final class RulesPage {
                 Link.to("rules/replay").with("file", view.spec().file()).toString());
     }
 
-    private static Rule rule(RuleGroupView group, RuleView view, Instant now) {
+    private Rule rule(RuleGroupView group, RuleView view, Instant now) {
         RuleSpec spec = view.spec();
         var alerting =
                 spec instanceof RuleSpec.Alerting found
@@ -244,11 +244,12 @@ public final class RulesPage {
                 !view.health().equals("err"),
                 view.lastError(),
                 view.query(),
-                Link.to("graph").with("g0.expr", view.query()).toString(),
+                GraphPage.link(view.query(), queries.storageOf(group.spec()))
+                        .with("threshold", alerting.isPresent() ? "1" : "")
+                        .toString(),
                 alerting.map(each -> length(each.holdFor())).orElse(""),
                 alerting.map(each -> length(each.keepFiringFor())).orElse(""),
                 AlertRow.chips(Labels.of(spec.labels()), AlertQuery.ALL),
-                notes(alerting.map(RuleSpec.Alerting::annotations).orElse(new LinkedHashMap<>())),
                 took(view.lastDuration()),
                 Ago.of(view.lastEvaluation().orElse(now), now),
                 view.lastEvaluation().isPresent(),
@@ -256,12 +257,6 @@ public final class RulesPage {
                 !view.alerts().isEmpty(),
                 view.alerts().size(),
                 hidden == 0 ? "" : "" + hidden);
-    }
-
-    private static List<AlertRow.Note> notes(Map<String, String> texts) {
-        return texts.entrySet().stream()
-                .map(each -> new AlertRow.Note(each.getKey(), each.getValue(), ""))
-                .toList();
     }
 
     private static Active active(RuleAlert alert, Instant now) {
@@ -279,7 +274,7 @@ public final class RulesPage {
                 value(alert.value()),
                 Ago.of(alert.state().map(AlertState::activeAt).orElse(now), now),
                 AlertRow.chips(alert.labels(), AlertQuery.ALL),
-                AlertRow.notes(alert.annotations(), Set.of()));
+                AlertRow.notes(alert.annotations()));
     }
 
     private static String value(double value) {

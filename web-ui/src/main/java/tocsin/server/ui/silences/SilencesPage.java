@@ -12,289 +12,301 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
+import tocsin.config.web.Role;
+import tocsin.duration.DurationText;
 import tocsin.labels.Matcher;
+import tocsin.server.api.alertmanager.Alerting;
+import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
+import tocsin.server.http.Needs;
+import tocsin.server.ui.alerts.AlertFinder;
+import tocsin.server.ui.alerts.AlertListing;
 import tocsin.server.ui.alerts.AlertQuery;
-import tocsin.server.ui.page.Ago;
-import tocsin.server.ui.page.Counter;
-import tocsin.server.ui.page.Link;
-import tocsin.server.ui.page.Message;
-import tocsin.server.ui.page.Paging;
-import tocsin.server.ui.page.Paging.Cut;
+import tocsin.server.ui.alerts.ListedAlert;
+import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 import tocsin.server.ui.page.SameOrigin;
-import tocsin.server.ui.silences.SilenceForms.Sent;
-import tocsin.server.ui.silences.SilenceForms.Typed;
+import tocsin.server.ui.silences.SilenceEditor.Errors;
+import tocsin.server.ui.silences.SilenceEditor.Outcome;
+import tocsin.server.ui.silences.SilenceEditor.Preview;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
-/// `/silences`: what people muted, and the forms to mute, change and end.
+/// `/silences`: the list, and the forms that create, edit, extend and expire silences.
 @Path("/silences")
 public final class SilencesPage {
-    private static final int PAGE = 50;
-    private static final List<String> STATES = List.of("active", "pending", "expired");
     private static final String SECTION = "Silences";
 
-    private final SilenceForms forms;
+    private final Alerting alerting;
+    private final AlertFinder finder;
+    private final SilenceEditor editor;
     private final SameOrigin origin;
     private final Rendering render;
 
-    public SilencesPage(SilenceForms forms, SameOrigin origin, Rendering render) {
-        this.forms = forms;
+    public SilencesPage(
+            Alerting alerting, AlertFinder finder, SameOrigin origin, Rendering render) {
+        this.alerting = alerting;
+        this.finder = finder;
+        this.editor = new SilenceEditor(alerting, finder.snapshots(), finder.parser());
         this.origin = origin;
         this.render = render;
     }
 
-    /// A silence as shown.
-    ///
-    /// @param affects how many alerts it mutes now
-    record Silence(
-            String id,
-            String state,
-            List<String> matchers,
-            String createdBy,
-            String comment,
-            Ago starts,
-            Ago ends,
-            Ago updated,
-            int affects,
-            boolean open,
-            String alerts) {
-        static Silence of(SilenceView view, int affects, Instant now) {
-            return new Silence(
-                    view.id(),
-                    view.state(),
-                    view.matchers().stream().map(Matcher::toString).toList(),
-                    view.createdBy(),
-                    view.comment(),
-                    Ago.of(view.startsAt(), now),
-                    Ago.of(view.endsAt(), now),
-                    Ago.of(view.updatedAt(), now),
-                    affects,
-                    !view.state().equals("expired"),
-                    Link.to("").with("filter", AlertQuery.text(view.matchers())).toString());
-        }
-    }
+    record Detail(SilenceList.Row silence, Preview preview) {}
 
-    /// The list's page.
-    record Model(
-            String search,
-            String state,
-            List<Counter> counters,
-            List<Silence> silences,
-            boolean nothing,
-            Paging paging,
-            String what,
-            String summary) {}
+    record FormModel(
+            SilenceForm form,
+            Errors errors,
+            Optional<Preview> preview,
+            String action,
+            boolean editing,
+            boolean several) {}
 
-    /// One silence's page.
-    record Detail(Silence silence, SilenceForms.Preview preview) {}
-
-    /// A preview alone.
-    record Previewed(SilenceForms.Preview preview) {}
-
-    /// The silences, those that end soonest first.
     @GET
     public Response list(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        MultivaluedMap<String, String> parameters = uri.getQueryParameters();
-        String state = parameters.getOrDefault("state", List.of("active")).getFirst();
-        String search = parameters.getOrDefault("search", List.of("")).getFirst();
-        List<SilenceView> all =
-                forms.silences().stream().filter(silence -> contains(silence, search)).toList();
-        Cut<SilenceView> cut =
-                Paging.cut(
-                        all.stream()
-                                .filter(silence -> silence.state().equals(state))
-                                .sorted(order(state))
-                                .toList(),
-                        Paging.page(parameters.getOrDefault("page", List.of("1")).getFirst()),
-                        PAGE,
-                        page -> link(state, search).with("page", "" + page));
-        Map<String, Integer> muted = forms.muted();
-        Instant now = forms.now();
         var model =
-                new Model(
-                        search,
-                        state,
-                        counters(all, state, search),
-                        cut.items().stream()
-                                .map(each ->
-                                        Silence.of(each, muted.getOrDefault(each.id(), 0), now))
-                                .toList(),
-                        cut.items().isEmpty(),
-                        cut.paging(),
-                        "silences",
-                        cut.paging().total() + " " + state + " silences");
-        return render.answer(new Page("silences", "Silences", SECTION, 10, model), uri, headers);
+                SilenceList.of(
+                        alerting.silences(),
+                        Fields.of(uri),
+                        finder.snapshots().latest(),
+                        finder.parser());
+        return render.answer(new Page("silences", SECTION, SECTION, 10, model), uri, headers);
     }
 
-    private static boolean contains(SilenceView silence, String search) {
-        String text = silence.createdBy() + " " + silence.comment() + " " + silence.matchers();
-        return text.toLowerCase(Locale.ROOT).contains(search.strip().toLowerCase(Locale.ROOT));
-    }
-
-    private static Comparator<SilenceView> order(String state) {
-        return switch (state) {
-            case "pending" ->
-                    Comparator.comparing(SilenceView::startsAt).thenComparing(SilenceView::id);
-            case "expired" ->
-                    Comparator.comparing(SilenceView::endsAt)
-                            .reversed()
-                            .thenComparing(SilenceView::id);
-            default -> Comparator.comparing(SilenceView::endsAt).thenComparing(SilenceView::id);
-        };
-    }
-
-    private static Link link(String state, String search) {
-        return Link.to("silences")
-                .with("state", state.equals("active") ? "" : state)
-                .with("search", search);
-    }
-
-    private static List<Counter> counters(List<SilenceView> all, String selected, String search) {
-        var counters = new ArrayList<Counter>();
-        for (String state : STATES) {
-            int count = (int) all.stream().filter(each -> each.state().equals(state)).count();
-            counters.add(
-                    new Counter(
-                            state,
-                            count,
-                            link(state, search).toString(),
-                            state.equals(selected),
-                            count == 0));
-        }
-        return counters;
-    }
-
-    /// The form for a new one, filled with what the address says.
-    @GET
-    @Path("new")
-    public Response form(@Context UriInfo uri, @Context HttpHeaders headers)
-            throws InterruptedException {
-        SilenceForms.Model model = forms.model(Typed.of(uri.getQueryParameters(), ""));
-        return render.answer(
-                Page.still("silence-form", "New silence", SECTION, model), uri, headers);
-    }
-
-    /// The alerts that matchers match, for the script while they are typed.
-    @GET
-    @Path("preview")
-    public Response preview(@Context UriInfo uri, @Context HttpHeaders headers)
-            throws InterruptedException {
-        String filter = uri.getQueryParameters().getOrDefault("filter", List.of("")).getFirst();
-        var model = new Previewed(forms.preview(filter));
-        return render.answer(
-                Page.still("silence-preview", "Preview", SECTION, model), uri, headers);
-    }
-
-    /// Makes one.
-    @POST
-    @Path("new")
-    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
-    public Response create(
-            MultivaluedMap<String, String> fields,
-            @Context UriInfo uri,
-            @Context HttpHeaders headers)
-            throws InterruptedException {
-        return send(fields, "", uri, headers);
-    }
-
-    /// One silence.
     @GET
     @Path("{id}")
     public Response detail(
             @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        var silence = forms.silence(id);
-        if (silence.isEmpty()) {
-            return unknown(id, uri);
+        SilenceView silence = alerting.silence(id).orElse(null);
+        if (silence == null) {
+            return notFound(id, uri);
         }
-        int affects = forms.muted().getOrDefault(id, 0);
         var model =
                 new Detail(
-                        Silence.of(silence.get(), affects, forms.now()),
-                        forms.preview(AlertQuery.text(silence.get().matchers())));
+                        SilenceList.Row.of(
+                                silence,
+                                SilenceList.mutedCounts(finder.snapshots().latest()),
+                                alerting.now()),
+                        editor.preview(List.of(silence.matchers())));
         return render.answer(new Page("silence", "Silence", SECTION, 10, model), uri, headers);
     }
 
-    /// The form to change one; of one that is over, to make it anew.
+    /// The form, filled in from the query string.
+    @GET
+    @Path("new")
+    public Response form(@Context UriInfo uri, @Context HttpHeaders headers)
+            throws InterruptedException {
+        return render.answer(
+                formPage(SilenceForm.of(Fields.of(uri)), Optional.empty()), uri, headers);
+    }
+
     @GET
     @Path("{id}/edit")
     public Response edit(
             @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        var silence = forms.silence(id);
+        Optional<SilenceView> silence = alerting.silence(id);
         if (silence.isEmpty()) {
-            return unknown(id, uri);
+            return notFound(id, uri);
         }
-        boolean typed = uri.getQueryParameters().containsKey("filter");
-        SilenceForms.Model model =
-                typed
-                        ? forms.model(Typed.of(uri.getQueryParameters(), id))
-                        : forms.edit(silence.get());
+        boolean previewed = uri.getQueryParameters().containsKey("filter");
         return render.answer(
-                Page.still("silence-form", "Edit silence", SECTION, model), uri, headers);
+                formPage(
+                        previewed
+                                ? SilenceForm.of(Fields.of(uri))
+                                : SilenceForm.editing(silence.get()),
+                        silence),
+                uri,
+                headers);
     }
 
-    /// Changes one.
+    /// The form for all alerts of a view.
+    @GET
+    @Path("selection")
+    public Response formForView(@Context UriInfo uri, @Context HttpHeaders headers)
+            throws InterruptedException {
+        AlertListing listing = finder.find(AlertQuery.of(Fields.of(uri)));
+        List<Matcher> matchers = listing.equivalentMatchers();
+        return matchers.isEmpty()
+                ? formFor(listing.alerts(), listing, uri, headers)
+                : render.answer(
+                        formPage(SilenceForm.creating(List.of(matchers)), Optional.empty()),
+                        uri,
+                        headers);
+    }
+
+    /// The form for the selected alerts of a view. It changes nothing, but a selection can be too
+    /// long for a URL.
     @POST
-    @Path("{id}/edit")
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
-    public Response change(
+    @Path("selection")
+    public Response formForSelection(
+            MultivaluedMap<String, String> body, @Context UriInfo uri, @Context HttpHeaders headers)
+            throws InterruptedException {
+        AlertListing listing = finder.find(AlertQuery.of(Fields.of(uri)));
+        return formFor(listing.selected(new Fields(body)), listing, uri, headers);
+    }
+
+    private Response formFor(
+            List<ListedAlert> alerts, AlertListing listing, UriInfo uri, HttpHeaders headers)
+            throws InterruptedException {
+        if (alerts.isEmpty()) {
+            return render.error(
+                    404, SECTION, "Nothing to silence", "No selected alert is firing.", uri);
+        }
+        var plan =
+                SilencePlan.cover(
+                        alerts.stream().map(ListedAlert::labels).toList(),
+                        listing.snapshot().alerts().stream().map(ListedAlert::labels).toList());
+        if (plan.isEmpty()) {
+            return render.error(
+                    422,
+                    SECTION,
+                    "Too many silences",
+                    "These alerts need more than %d silences. Select fewer, or filter by matchers alone."
+                            .formatted(SilencePlan.MAX_SILENCES),
+                    uri);
+        }
+        return render.answer(
+                formPage(SilenceForm.creating(plan.get()), Optional.empty()), uri, headers);
+    }
+
+    @GET
+    @Path("preview")
+    public Response preview(@Context UriInfo uri, @Context HttpHeaders headers)
+            throws InterruptedException {
+        return previewForm(uri.getQueryParameters(), uri, headers);
+    }
+
+    @POST
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+    @Path("preview")
+    @Needs(Role.VIEWER)
+    public Response previewForm(
+            MultivaluedMap<String, String> body, @Context UriInfo uri, @Context HttpHeaders headers)
+            throws InterruptedException {
+        var model = Map.of("preview", editor.preview(SilenceForm.of(new Fields(body))));
+        return render.answer(
+                Page.still("silence-preview", "Preview", SECTION, model), uri, headers);
+    }
+
+    @POST
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+    @Path("new")
+    public Response create(
+            MultivaluedMap<String, String> body, @Context UriInfo uri, @Context HttpHeaders headers)
+            throws InterruptedException {
+        return save(new Fields(body), Optional.empty(), uri, headers);
+    }
+
+    @POST
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+    @Path("{id}/edit")
+    public Response update(
             @PathParam("id") String id,
-            MultivaluedMap<String, String> fields,
+            MultivaluedMap<String, String> body,
             @Context UriInfo uri,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        return send(fields, id, uri, headers);
+        return save(new Fields(body), alerting.silence(id), uri, headers);
     }
 
-    /// Ends one.
+    /// Moves the end by the duration `by`. Returns to the list if the query string has its state.
     @POST
-    @Path("{id}/expire")
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+    @Path("{id}/extend")
+    public Response extend(
+            @PathParam("id") String id,
+            MultivaluedMap<String, String> body,
+            @Context UriInfo uri,
+            @Context HttpHeaders headers)
+            throws InterruptedException {
+        origin.require(headers);
+        Optional<SilenceView> silence = alerting.silence(id);
+        if (silence.isEmpty()) {
+            return notFound(id, uri);
+        }
+        Duration by;
+        try {
+            by = DurationText.parse(new Fields(body).get("by"));
+        } catch (IllegalArgumentException e) {
+            return render.error(
+                    422, SECTION, "Invalid duration", String.valueOf(e.getMessage()), uri);
+        }
+        SilenceAnswer answer = editor.extend(silence.get(), by);
+        if (!(answer instanceof SilenceAnswer.Stored(String stored))) {
+            return render.error(
+                    422,
+                    SECTION,
+                    "The silence was not extended",
+                    SilenceEditor.reason(answer),
+                    uri);
+        }
+        Fields list = Fields.of(uri);
+        return Rendering.redirect(
+                uri,
+                list.get("state").isEmpty()
+                        ? "silences/" + stored
+                        : SilenceList.link(list.get("state"), list.get("search")).toString());
+    }
+
+    @POST
+    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+    @Path("{id}/expire")
     public Response expire(
             @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
         origin.require(headers);
-        return forms.expire(id)
-                ? seeOther(Rendering.root(uri) + "silences/" + id)
-                : unknown(id, uri);
+        return editor.expire(id) ? Rendering.redirect(uri, "silences/" + id) : notFound(id, uri);
     }
 
-    private Response send(
-            MultivaluedMap<String, String> fields, String id, UriInfo uri, HttpHeaders headers)
+    private Response save(
+            Fields fields, Optional<SilenceView> edited, UriInfo uri, HttpHeaders headers)
             throws InterruptedException {
         origin.require(headers);
-        return switch (forms.send(Typed.of(fields, forms.changeable(id)))) {
-            case Sent.Kept(String kept) -> seeOther(Rendering.root(uri) + "silences/" + kept);
-            case Sent.Again(SilenceForms.Model model) ->
-                    render.answer(
-                            422,
-                            Page.still(
-                                    "silence-form",
-                                    model.editing() ? "Edit silence" : "New silence",
-                                    SECTION,
-                                    model),
-                            uri);
+        return switch (editor.save(SilenceForm.of(fields), edited)) {
+            case Outcome.Saved(var ids) ->
+                    Rendering.redirect(
+                            uri, ids.size() == 1 ? "silences/" + ids.getFirst() : "silences");
+            case Outcome.Rejected(var form, var errors) ->
+                    render.answer(422, formPage(form, errors, edited), uri, headers);
         };
     }
 
-    private Response unknown(String id, UriInfo uri) {
-        var message =
-                new Message("No such silence", "There is no silence " + id + ", or not any more.");
-        return render.answer(404, Page.still("message", "No such silence", SECTION, message), uri);
+    private Page formPage(SilenceForm form, Optional<SilenceView> edited)
+            throws InterruptedException {
+        return formPage(
+                form, form.filters().isEmpty() ? Errors.NONE : editor.validate(form), edited);
     }
 
-    /// Relative, so that it stays below any proxy's prefix; JAX-RS would make it absolute.
-    private static Response seeOther(String relative) {
-        return Response.status(303).header(HttpHeaders.LOCATION, relative).build();
+    private Page formPage(SilenceForm form, Errors errors, Optional<SilenceView> edited)
+            throws InterruptedException {
+        boolean editing = edited.filter(each -> !each.state().equals("expired")).isPresent();
+        var model =
+                new FormModel(
+                        form,
+                        errors,
+                        editor.preview(form),
+                        edited.map(each -> each.id() + "/edit").orElse("new"),
+                        editing,
+                        !form.also().isEmpty());
+        return Page.still("silence-form", editing ? "Edit silence" : "New silence", SECTION, model);
+    }
+
+    private Response notFound(String id, UriInfo uri) {
+        return render.error(
+                404,
+                SECTION,
+                "No such silence",
+                "Silence "
+                        + id
+                        + " does not exist. Expired silences are deleted after the retention period.",
+                uri);
     }
 }

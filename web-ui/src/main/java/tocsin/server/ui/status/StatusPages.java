@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import tocsin.integration.Degradation;
 import tocsin.outbox.Health;
 import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.alertmanager.Alerting.GroupView;
 import tocsin.server.api.tocsin.Outgoing;
 import tocsin.server.api.tocsin.ReceiverHealth;
+import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
 import tocsin.server.ui.alerts.Snapshots;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
@@ -109,9 +109,9 @@ public final class StatusPages {
     }
 
     private Receivers receivers() throws InterruptedException {
-        Map<String, List<GroupView>> groups =
+        Map<String, List<NotificationGroup>> groups =
                 snapshots.latest().groups().stream()
-                        .collect(Collectors.groupingBy(GroupView::receiver));
+                        .collect(Collectors.groupingBy(NotificationGroup::receiver));
         List<Receiver> receivers =
                 alerting.receivers().stream()
                         .map(view ->
@@ -131,7 +131,7 @@ public final class StatusPages {
                 line.degradations().stream().findFirst().filter(_ -> !failing);
         return new Way(
                 line.place().toString(),
-                failing ? "failing" : line.health().lastSuccess().isPresent() ? "well" : "idle",
+                failing ? "failing" : line.health().lastSuccess().isPresent() ? "healthy" : "idle",
                 line.health().lastSuccess().map(at -> Ago.of(at, now)).orElse(null),
                 Math.max(line.queued(), line.pending()),
                 line.dead(),
@@ -144,7 +144,7 @@ public final class StatusPages {
                         .orElse(""));
     }
 
-    private static Receiver receiver(String name, List<GroupView> groups) {
+    private static Receiver receiver(String name, List<NotificationGroup> groups) {
         return new Receiver(
                 name,
                 groups.size(),

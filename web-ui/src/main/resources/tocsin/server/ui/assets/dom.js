@@ -22,7 +22,7 @@ export function on(type, selector, handler) {
 export function onShortcut(handler) {
   document.addEventListener("keydown", (event) => {
     const typing = event.target.closest("input:not([type=checkbox]), textarea, select, .editor");
-    if (!typing && !event.ctrlKey && !event.metaKey && !event.altKey && !one("dialog[open]")) handler(event);
+    if (!typing && !event.ctrlKey && !event.metaKey && !event.altKey && !one("dialog[open], :popover-open")) handler(event);
   });
 }
 

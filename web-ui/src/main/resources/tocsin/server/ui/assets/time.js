@@ -53,6 +53,7 @@ function markTimestamps(parent) {
 /** Converts absolute times. Relative ones, such as "3m ago", get the converted time as a tooltip. */
 export function localize(parent) {
   markTimestamps(parent);
+  for (const label of all("[data-zone]", parent)) label.textContent = isUtc() ? "UTC" : zoneNames.resolvedOptions().timeZone;
   for (const time of all("time[datetime]", parent)) {
     const date = new Date(time.dateTime);
     if (isNaN(date)) continue;

@@ -85,15 +85,6 @@ class CardsTest {
         assertThat(site.get("/status").body()).contains("was refused", "1m ago");
     }
 
-    /// Whatever fires next in the group, or beside it, may be for somebody else.
-    @Test
-    void theSilenceOfACardIsAboutWhatItsAlertsHaveInCommon() throws Exception {
-        fires("alertname", "A", "team", "x", "instance", "1");
-        fires("alertname", "A", "team", "x", "instance", "2");
-        assertThat(site.get("/").body())
-                .contains("silences/new?filter=alertname%3D%22A%22%2C+team%3D%22x%22\"");
-    }
-
     @Test
     void matchersStandInLinesOfTheirOwnOrBetweenCommas() throws Exception {
         fires("alertname", "A", "team", "x");
@@ -120,6 +111,6 @@ class CardsTest {
                         List.of(new Terms.Escalation("lead", Duration.ofMinutes(15))));
         site.outgoing.otherDestinations.add(
                 new Destination(new Place("team-x", "webhook", 0), terms, Health.UNKNOWN, 0, NOW));
-        assertThat(site.get("/?receiver=lead").body()).contains("1 firing of 1 alerts");
+        assertThat(site.get("/?receiver=lead").body()).contains("1 firing of 1 alert");
     }
 }

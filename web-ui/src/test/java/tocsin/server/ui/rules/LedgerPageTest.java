@@ -17,6 +17,7 @@ import tocsin.rules.RuleSpec;
 import tocsin.server.api.tocsin.RuleStand;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
+import tocsin.server.ui.FakeQueries;
 import tocsin.server.ui.FakeRules;
 import tocsin.server.ui.Site;
 import tocsin.server.ui.page.Assets;
@@ -52,7 +53,8 @@ class LedgerPageTest {
                         List.of(
                                 new Errors(List.of()),
                                 assets,
-                                new RulesPage(rules, () -> NOW, new Rendering(assets)),
+                                new RulesPage(
+                                        rules, new FakeQueries(), () -> NOW, new Rendering(assets)),
                                 new LedgerPage(rules, () -> NOW, new Rendering(assets))));
     }
 

@@ -1,0 +1,47 @@
+package tocsin.server.wiring;
+
+import tocsin.loop.LoopThread;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.notebooks.NotebookStore;
+import tocsin.server.ui.page.Banner;
+import tocsin.server.ui.page.Banner.Notice;
+import tocsin.server.ui.page.Phrases;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Connects the console to the mesh: the notebook store, and the cluster's health for the banner.
+record ConsolePart(NotebookStore notebooks, MeshPart mesh) {
+    private static final int LOOP_LIMIT = 10_000;
+
+    static ConsolePart open(MeshPart mesh, Lifecycle lifecycle) {
+        LoopThread loop =
+                lifecycle.opened("notebook loop", new LoopThread("notebooks", LOOP_LIMIT));
+        return new ConsolePart(
+                loop.ask(() -> new NotebookStore(mesh.replication(), loop, mesh.view().name()))
+                        .join(),
+                mesh);
+    }
+
+    List<Banner.Check> checks() {
+        return List.of(this::unreachablePeers, this::failingDisk);
+    }
+
+    private Optional<Notice> unreachablePeers() {
+        int count = mesh.unreachablePeers();
+        return count == 0
+                ? Optional.empty()
+                : Optional.of(
+                        Notice.warning(
+                                "Cluster degraded: "
+                                        + Phrases.count(count, "member")
+                                        + " unreachable",
+                                "cluster"));
+    }
+
+    private Optional<Notice> failingDisk() {
+        return mesh.trouble()
+                .map(error ->
+                        Notice.critical("This member cannot write to disk: " + error, "cluster"));
+    }
+}

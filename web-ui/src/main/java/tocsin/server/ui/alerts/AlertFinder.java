@@ -1,0 +1,65 @@
+package tocsin.server.ui.alerts;
+
+import tocsin.labels.MatchType;
+import tocsin.labels.Matcher;
+import tocsin.notify.Destination;
+import tocsin.server.api.tocsin.Outgoing;
+import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/// Finds the alerts that a view lists.
+public record AlertFinder(
+        Snapshots snapshots, Function<String, List<Matcher>> parser, Outgoing outgoing) {
+    /// Applies the search and the receiver filter. If either is invalid, nothing matches.
+    public AlertListing find(AlertQuery query) throws InterruptedException {
+        Snapshot snapshot = snapshots.latest();
+        Search search;
+        Predicate<String> receivers;
+        try {
+            search = Search.parse(query.parameter("filter"), parser, snapshot.alertNames());
+            receivers = receiverFilter(query.parameter("receiver"));
+        } catch (IllegalArgumentException e) {
+            return new AlertListing(
+                    snapshot,
+                    query,
+                    new Search(List.of(), List.of()),
+                    List.of(),
+                    String.valueOf(e.getMessage()));
+        }
+        var matching = new ArrayList<NotificationGroup>();
+        for (NotificationGroup group : snapshot.groups()) {
+            if (receivers.test(group.receiver())) {
+                matching.add(
+                        new NotificationGroup(
+                                group.labels(),
+                                group.receiver(),
+                                group.alerts().stream().filter(search::matches).toList()));
+            }
+        }
+        return new AlertListing(snapshot, query, search, matching, "");
+    }
+
+    /// Takes a receiver's name or, as Alertmanager does, a regular expression. Receivers that fall
+    /// back or escalate to a match are included.
+    private Predicate<String> receiverFilter(String text) throws InterruptedException {
+        if (text.isEmpty()) {
+            return _ -> true;
+        }
+        boolean isName = outgoing.receivers().stream().anyMatch(each -> each.name().equals(text));
+        Matcher wanted = Matcher.of(isName ? MatchType.EQUAL : MatchType.MATCHES, "receiver", text);
+        var forwarding = new HashSet<String>();
+        for (Destination each : outgoing.destinations()) {
+            if (each.terms().fallback().filter(to -> wanted.matches(to.receiver())).isPresent()
+                    || each.terms().escalations().stream()
+                            .anyMatch(to -> wanted.matches(to.receiver()))) {
+                forwarding.add(each.place().receiver());
+            }
+        }
+        return name -> wanted.matches(name) || forwarding.contains(name);
+    }
+}

@@ -1,0 +1,56 @@
+package tocsin.server.ui.alerts;
+
+import tocsin.labels.Labels;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// The listed alerts that share the grouping labels.
+final class AlertGroup {
+    static final Comparator<AlertGroup> URGENT_FIRST =
+            Comparator.comparing(AlertGroup::mostUrgent, ListedAlert.URGENT_FIRST)
+                    .thenComparing(AlertGroup::labels);
+
+    private final Labels labels;
+    private final List<ListedAlert> alerts = new ArrayList<>(1);
+    private final List<String> receivers = new ArrayList<>(1);
+    private ListedAlert mostUrgent;
+
+    AlertGroup(Labels labels, ListedAlert first) {
+        this.labels = labels;
+        this.mostUrgent = first;
+    }
+
+    void add(ListedAlert alert, String receiver, boolean duplicate) {
+        if (!duplicate) {
+            alerts.add(alert);
+        }
+        if (!receivers.contains(receiver)) {
+            receivers.add(receiver);
+        }
+        if (ListedAlert.URGENT_FIRST.compare(alert, mostUrgent) < 0) {
+            mostUrgent = alert;
+        }
+    }
+
+    String id() {
+        return labels.fingerprint().toString();
+    }
+
+    Labels labels() {
+        return labels;
+    }
+
+    List<ListedAlert> alerts() {
+        return alerts;
+    }
+
+    List<String> receivers() {
+        return receivers;
+    }
+
+    ListedAlert mostUrgent() {
+        return mostUrgent;
+    }
+}

@@ -1,0 +1,103 @@
+package tocsin.server.ui.alerts;
+
+import tocsin.alert.Alert;
+import tocsin.duration.DurationText;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleGroupView.RuleView;
+import tocsin.rules.RuleSpec;
+import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.ui.graph.GraphPage;
+import tocsin.server.ui.graph.Queries;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Finds the rule behind an alert: a loaded rule or, for an alert from Prometheus, the expression
+/// in its generator URL.
+public record AlertRules(RuleStand rules, Queries queries) {
+    private static final Pattern EXPRESSION = Pattern.compile("[?&]g0\\.expr=([^&#]+)");
+    private static final Duration MARGIN = Duration.ofMinutes(30);
+    private static final Duration MAX_GRAPH_RANGE = Duration.ofDays(1);
+
+    /// The rule of one alert.
+    ///
+    /// @param storage empty for the default storage
+    /// @param series the alert's labels that came from the query result
+    /// @param from a time shortly before the alert became pending
+    public record Rule(
+            String expression, String storage, Labels series, Instant from, Instant firedAt) {
+        String graphHref(Instant now) {
+            long minutes =
+                    Math.clamp(
+                            Duration.between(from, now).toMinutes(),
+                            MARGIN.toMinutes(),
+                            MAX_GRAPH_RANGE.toMinutes());
+            return GraphPage.link(expression, storage)
+                    .with("g0.range_input", DurationText.format(Duration.ofMinutes(minutes)))
+                    .with("threshold", "1")
+                    .with("series", selector())
+                    .with("fired", firedAt.toString())
+                    .toString();
+        }
+
+        /// The series labels as a PromQL selector; empty if there are none.
+        public String selector() {
+            return series.isEmpty()
+                    ? ""
+                    : series.toMap().entrySet().stream()
+                            .map(label ->
+                                    Matcher.equal(label.getKey(), label.getValue()).toString())
+                            .collect(Collectors.joining(", ", "{", "}"));
+        }
+    }
+
+    public Optional<Rule> find(Alert alert) throws InterruptedException {
+        Optional<String> linked = linkedExpression(alert.generatorUrl());
+        Labels series = alert.labels().without(Set.of(Labels.ALERT_NAME));
+        Instant from = alert.startsAt().minus(MARGIN);
+        for (RuleGroupView group : rules.groups()) {
+            for (RuleView rule : group.rules()) {
+                if (rule.spec() instanceof RuleSpec.Alerting spec
+                        && spec.name().equals(alert.name())
+                        && linked.map(rule.query()::equals)
+                                .orElseGet(() -> hasStaticLabels(alert, spec))) {
+                    return Optional.of(
+                            new Rule(
+                                    rule.query(),
+                                    queries.storageOf(group.spec()),
+                                    series.without(spec.labels().keySet()),
+                                    from.minus(spec.holdFor()),
+                                    alert.startsAt()));
+                }
+            }
+        }
+        return linked.map(expression -> new Rule(expression, "", series, from, alert.startsAt()));
+    }
+
+    private static boolean hasStaticLabels(Alert alert, RuleSpec spec) {
+        return spec.labels().entrySet().stream()
+                .allMatch(label ->
+                        label.getValue().contains("{{")
+                                || alert.labels().get(label.getKey()).equals(label.getValue()));
+    }
+
+    private static Optional<String> linkedExpression(String url) {
+        try {
+            return EXPRESSION
+                    .matcher(url)
+                    .results()
+                    .findFirst()
+                    .map(found -> URLDecoder.decode(found.group(1), StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/// The pages that list, show and edit notebooks.
+@NullMarked
+package tocsin.server.ui.notebooks;
+
+import org.jspecify.annotations.NullMarked;

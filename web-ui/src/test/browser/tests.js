@@ -1,0 +1,263 @@
+// The console's tasks in a real browser. A script error or a violation of the content security policy fails the test.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import axe from "axe-core";
+import { alert, PASSWORD, startFixture } from "./fixture.js";
+import { eventually, launchBrowser } from "./harness.js";
+
+const DESKTOP = { width: 1440, height: 900 };
+const PHONE = { width: 390, height: 844 };
+const [{ url, api }, browser] = await Promise.all([startFixture(), launchBrowser()]);
+const wave = (await api("api/v2/alerts?filter=alertname=Wave"))[0].fingerprint;
+const errors = [];
+const admin = await login("admin");
+let page;
+after(() => browser.close());
+
+async function login(username, options) {
+  const opened = await browser.newPage({ viewport: DESKTOP, timezoneId: "Asia/Tokyo", httpCredentials: { username, password: PASSWORD }, ...options });
+  opened.on("pageerror", (error) => errors.push(error.stack));
+  opened.on("console", (message) => /Content Security Policy/.test(message.text()) && errors.push(message.text()));
+  opened.on("dialog", (dialog) => dialog.accept());
+  return opened;
+}
+
+function scenario(name, steps) {
+  test(name, async () => {
+    page = admin;
+    await steps();
+    assert.deepEqual(errors.splice(0), []);
+  });
+}
+
+const open = (path) => page.goto(url + path);
+const see = (selector, hasText) => page.locator(selector, { hasText }).first().waitFor();
+const listed = (count) => see(".listing-head", `of ${count} alert`);
+const press = (name) => page.getByRole("button", { name, exact: true }).first().click();
+const loads = (action) => Promise.all([page.waitForEvent("load"), action]);
+const submit = (name) => loads(press(name));
+const group = (name) => page.getByLabel(`Select the group ${name}`, { exact: true });
+const shownSilence = () => api(`api/v2/silence/${page.url().split("/").pop()}`);
+const postSilence = async () => (await api("api/v2/silences", {
+  matchers: [{ name: "a", value: "b", isRegex: false }], startsAt: new Date(), endsAt: "2100-01-01T09:00:00.123Z", createdBy: "ops", comment: "line one\nline two\n",
+})).silenceID;
+
+async function keys(...names) {
+  for (const name of names) await page.keyboard.press(name);
+}
+
+async function violations() {
+  if (!(await page.evaluate("'axe' in window"))) await page.evaluate(axe.source);
+  const result = await page.evaluate("axe.run({ resultTypes: ['violations'], preload: false }).then((all) => all.violations)");
+  return result.filter(({ impact }) => ["serious", "critical"].includes(impact)).map(({ id, nodes }) => `${page.url()} ${id}: ${nodes[0].html} ${nodes[0].failureSummary}`);
+}
+
+scenario("the first screen shows at least 15 groups, most severe first, and every problem", async () => {
+  await open("");
+  for (const notice of ["receiver failing: pager", "rule failing: broken", "reload failed", "Cluster degraded"]) await see("#banner", notice);
+  const visible = await page.$$eval(".group-row", (rows) => rows.filter((row) => row.getBoundingClientRect().bottom <= innerHeight).map((row) => row.innerText));
+  assert.ok(visible.length >= 15);
+  assert.match(visible[0], /DiskFull/);
+});
+
+scenario("search takes names and text, and completes matchers", async () => {
+  await open("");
+  await page.fill("#filter", "Alert1");
+  await listed(10);
+  await page.fill("#filter", "space LEFT");
+  await listed(1);
+  await page.fill("#filter", "tea");
+  await page.getByRole("option", { name: "team=" }).click();
+  await see(".suggestions", 'team="web"');
+  await keys("ArrowDown", "Enter");
+  await listed(210);
+});
+
+scenario("label counts filter, any label regroups, and the URL holds the view", async () => {
+  await open("");
+  await page.click(".facet[title=db]");
+  await listed(91);
+  await page.selectOption("#group", "instance");
+  await page.click('.name[title="host.1"]');
+  await see(".group-body");
+  await page.reload();
+  await see(".group-body", "Show all 30 alerts");
+  assert.equal(await page.inputValue("#filter"), 'team="db"');
+  await page.goBack();
+  await see(".name", "DiskFull");
+});
+
+scenario("Alertmanager's bookmarks keep their filter", async () => {
+  await open("#/alerts?receiver=pager%7Cother");
+  await listed(1);
+  await open("#/alerts?silenced=true&active=false&filter=%7Balertname%3D%22Wave%22%7D");
+  await see(".empty", "Nothing matches");
+});
+
+scenario("the keyboard acknowledges in bulk", async () => {
+  await open("?filter=team%3Ddb");
+  await keys("j", "x", "j", "x", "a");
+  await page.keyboard.type("on it");
+  await loads(keys("Enter"));
+  await see(".group-row .acknowledged", "admin");
+  await page.click(".counter.acknowledged");
+  await listed(4);
+  await keys("e");
+  await see(".mute", "admin: on it");
+  await page.check("#select-all");
+  await submit("Unacknowledge");
+  assert.deepEqual(await api("api/tocsin/v1/acks"), []);
+});
+
+scenario("bulk silences cover exactly what was shown or selected", async () => {
+  await open("?filter=Alert7&receiver=db");
+  await page.click("text=Silence these");
+  await see("#preview", "Matches 3 of");
+  await open("?receiver=web");
+  await group("Alert8").check();
+  await group("Alert9").check();
+  await submit("Silence…");
+  await page.fill("#comment", "maintenance");
+  await submit("Silence");
+  await open("?state=silenced");
+  await listed(14);
+});
+
+scenario("live updates keep the scroll position and the selection, and report a lost connection", async () => {
+  await open("");
+  await group("Alert9").check();
+  await page.evaluate("scrollTo(0, 300)");
+  const before = await group("Alert9").boundingBox();
+  await page.context().setOffline(true);
+  await api("api/v2/alerts", [alert({ alertname: "Fresh", severity: "critical" })]);
+  await see("#offline", "Connection lost");
+  await page.context().setOffline(false);
+  await see(".name", "Fresh");
+  await page.locator("#offline").waitFor({ state: "hidden" });
+  assert.ok(await group("Alert9").isChecked());
+  assert.ok(Math.abs((await group("Alert9").boundingBox()).y - before.y) < 2);
+});
+
+scenario("silences take local times, presets and a one-click extension", async () => {
+  await open("silences/new");
+  await page.fill("#filter", 'alertname="Alert3"');
+  await see("#preview", "Matches 10 of");
+  await page.fill("#starts", "2099-01-01T09:00");
+  await press("4h");
+  assert.equal(await page.inputValue("#ends"), "2099-01-01T13:00");
+  await page.fill("#ends", "2099-01-01T15:00");
+  await page.fill("#comment", "one\ntwo");
+  await submit("Silence");
+  await submit("+1h");
+  const { startsAt, endsAt, comment } = await shownSilence();
+  assert.deepEqual([startsAt, endsAt, comment], ["2099-01-01T00:00:00.000Z", "2099-01-01T07:00:00.000Z", "one\ntwo"]);
+  await see("time", "2099-01-01 16:00:00");
+  await page.check("#utc");
+  await page.reload();
+  await see("time", "2099-01-01 07:00:00 UTC");
+  await page.uncheck("#utc");
+});
+
+scenario("saving a silence unchanged keeps every field", async () => {
+  const before = await api(`api/v2/silence/${await postSilence()}`);
+  await open(`silences/${before.id}/edit`);
+  await submit("Save");
+  assert.deepEqual({ ...(await shownSilence()), updatedAt: before.updatedAt }, before);
+});
+
+scenario("the query page completes, lints, remembers, explores and reads remote storage", async () => {
+  await open("query");
+  await page.locator(".cm-content").pressSequentially("shop_o");
+  await page.click(".cm-completionLabel >> text=shop_orders");
+  await keys("Enter");
+  await see(".result", "north");
+  await page.fill(".cm-content", "rate(up)");
+  await see(".cm-lintRange-error");
+  await keys("Control+a", "Delete");
+  await press("Metrics");
+  await page.fill("#explorer input", "orders");
+  await page.click("#explorer summary");
+  await press("north");
+  await see(".cm-content", 'shop_orders{region="north"}');
+  await press("History");
+  await press("shop_orders");
+  await page.selectOption("[name=storage]", "remote");
+  await see(".result", "afar");
+  assert.match(page.url(), /g0.expr=shop_orders&.*storage=remote/);
+});
+
+scenario("a rule links to its graph, which zooms", async () => {
+  await open("rules");
+  await loads(page.click(".rule pre a"));
+  await see(".cm-content");
+  const plot = page.locator(".u-over");
+  await plot.hover({ position: { x: 100, y: 50 } });
+  await page.mouse.down();
+  await plot.hover({ position: { x: 400, y: 50 } });
+  await page.mouse.up();
+  await eventually(() => assert.match(page.url(), /range_input=1\dm.*end_input=/));
+});
+
+scenario("an alert shows its threshold and opens a notebook, which detects concurrent edits", async () => {
+  await open(`alerts/${wave}`);
+  await see(".legend", "Threshold: 3");
+  await see("[data-embed]", "pager");
+  await see('.summary:has(a[href="https://example.org/runbook"])', "<b>See</b>");
+  await loads(keys("i"));
+  await see(".legend code", /^vector\(time/);
+  await press("Add text");
+  await page.keyboard.insertText("**cause** <i>x</i>");
+  await submit("Save");
+  await see(".markdown:has(strong)", "cause <i>x</i>");
+
+  page = await login("admin");
+  await page.goto(admin.url());
+  await page.fill("[name=title]", "theirs");
+  await submit("Save");
+  await page.close();
+  page = admin;
+  await page.fill("[name=title]", "mine");
+  await submit("Save");
+  await see(".conflict", "theirs");
+  await submit("Save");
+  await see("h1", "mine");
+  await press("Delete…");
+  await submit("Delete");
+  await see(".empty", "No notebooks");
+});
+
+scenario("a viewer can filter, query and investigate, even without the editor, but is offered no change", async () => {
+  page = await login("viewer");
+  await page.route("**/editor.js*", (route) => route.abort());
+  for (const [path, content] of [["?filter=Wave", ".alert-row"], [`silences/${await postSilence()}`, ".facts"], [`alerts/${wave}`, "canvas"], [`notebooks/new?alert=${wave}`, "canvas"]]) {
+    await open(path);
+    await see(content);
+    assert.equal(await page.locator("[form=bulk]:visible").count(), 0);
+    assert.equal(await page.locator(":is(button, .button):visible", { hasText: /Acknowledge|Silence|Save|Expire|\+1h/ }).count(), 0);
+  }
+  await open("query");
+  await page.fill("#expr", "shop_orders");
+  await keys("Enter");
+  await see(".result", "north");
+  await page.close();
+});
+
+scenario("axe-core finds no serious violation, and no page is wider than the screen", async () => {
+  await open("status");
+  const sections = await page.$$eval(".bar nav a", (links) => links.slice(1).map((link) => link.href));
+  const details = ["?filter=alertname%3D~%22Wave|DiskFull|Alert8%22&open=all", `alerts/${wave}`, `alerts/${wave}/why`, `silences/${await postSilence()}`,
+    "silences/new?filter=Wave", `notebooks/new?alert=${wave}`, "rules/ledger", "rules/replay", "receiver?name=pager"];
+  const found = [];
+  for (const address of [...sections, ...details.map((path) => url + path)]) {
+    // The unfiltered history repeats one kind of row hundreds of times, which only makes the check slow.
+    await page.goto(address.replace(/history$/, "history?filter=Wave"));
+    await page.waitForFunction(() => !document.querySelector("[aria-busy=true], [data-embed]:empty"));
+    for (const [viewport, colorScheme] of [[PHONE, "dark"], [DESKTOP, "light"]]) {
+      await page.setViewportSize(viewport);
+      await page.emulateMedia({ colorScheme });
+      found.push(...(await violations()));
+      if (await page.evaluate("document.documentElement.scrollWidth > innerWidth")) found.push(`${address} is wider than ${viewport.width} px`);
+    }
+  }
+  assert.deepEqual(found, []);
+});

@@ -1,0 +1,64 @@
+package tocsin.server.ui.silences;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+import org.junit.jupiter.api.Test;
+
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.labels.MatcherParser;
+import tocsin.server.ui.alerts.AlertQuery;
+import tocsin.server.ui.page.TypedMatchers;
+
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+class SilencePlanTest {
+    private static final List<String> VALUES = List.of("", "a.b", "axb", "a|\"b\\", "{x, y}\nz");
+
+    @Property(seed = "29", tries = 100)
+    void matchesExactlyTheSelectionAfterPassingThroughTheForm(@ForAll long seed) {
+        var random = new Random(seed);
+        Supplier<String> value = () -> VALUES.get(random.nextInt(VALUES.size()));
+        List<Labels> all =
+                Stream.generate(() ->
+                                Labels.of(
+                                        "alertname",
+                                        value.get(),
+                                        "a",
+                                        value.get(),
+                                        "b",
+                                        value.get(),
+                                        "job",
+                                        "x"))
+                        .limit(30)
+                        .distinct()
+                        .toList();
+        List<Labels> selected = all.stream().filter(_ -> random.nextBoolean()).toList();
+        var parser =
+                new TypedMatchers(new MatcherParser(MatcherParser.Mode.FALLBACK, "test")::list);
+        var silences =
+                SilencePlan.cover(selected, all).orElseThrow().stream()
+                        .map(AlertQuery::text)
+                        .map(parser)
+                        .toList();
+        assertThat(all)
+                .filteredOn(labels -> silences.stream().anyMatch(each -> Matcher.all(each, labels)))
+                .isEqualTo(selected);
+    }
+
+    @Test
+    void refusesASelectionThatNeedsTooManySilences() {
+        List<Labels> alerts =
+                IntStream.rangeClosed(0, SilencePlan.MAX_SILENCES)
+                        .mapToObj(i -> Labels.of("alertname", "A" + i))
+                        .toList();
+        assertThat(SilencePlan.cover(alerts, alerts)).isEmpty();
+    }
+}
