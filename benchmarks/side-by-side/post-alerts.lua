@@ -1,6 +1,6 @@
 -- POST /api/v2/alerts, `batch` alerts a request. Mode "refresh" cycles through `distinct` alerts: the first round brings
 -- new ones, every later one refreshes them. Mode "new" makes every alert a new one. As Prometheus does, each alert says
--- when it began and until when it is to be believed. Arguments: batch, distinct, mode.
+-- when it starts and ends. Arguments: batch, distinct, mode, and a seed that makes several clients send the same new alerts.
 -- The client runs on the same cores as what it measures, so it does as little as it can: requests are made beforehand,
 -- and new alerts are the same bytes with other numbers in them.
 local ffi = require("ffi")
@@ -25,13 +25,13 @@ local function after(i)
 end
 
 local function post(body)
-  return wrk.format("POST", "/api/v2/alerts", { ["Content-Type"] = "application/json" }, body)
+  return wrk.format("POST", "/api/v2/alerts", { ["Content-Type"] = "application/json", Authorization = wrk.headers.Authorization }, body)
 end
 
 function init(args)
   local batch, distinct = tonumber(args[1]) or 100, tonumber(args[2]) or 10000
   mode = args[3] or "refresh"
-  math.randomseed(os.time())
+  math.randomseed(tonumber(args[4]) or os.time())
   fresh = math.random(1, 1000000) * 1000
   stamps = os.date('!"endsAt":"%Y-%m-%dT%H:%M:%S.000Z",', os.time() + 600)
     .. os.date('!"startsAt":"%Y-%m-%dT%H:%M:%S.123Z",', os.time() - 60)

@@ -16,12 +16,12 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A storm: 100,000 firing alerts in 5,000 groups and 1,000 silences; then, while 1,000 alerts a
-/// second keep arriving, how long the answers take that people and load balancers wait for.
+/// Measures API latency with 100,000 firing alerts in 5,000 groups and 1,000 silences, while 1,000
+/// alerts a second arrive.
 ///
 /// Usage: `java StormLoad.java http://127.0.0.1:9093 [alerts=100000] [seconds=15] [silences=1000]
-/// [all|fill|measure]`. Prints one line for each question: count, failures, p50, p99 and the
-/// longest in milliseconds, bytes of the last answer.
+/// [all|fill|measure]`. For each request type, it prints the count, failures, p50, p99 and maximum
+/// in milliseconds, and the response size.
 public final class StormLoad {
     private static final int BATCH = 500;
     private static final int CLUSTERS = 100;
@@ -35,7 +35,7 @@ public final class StormLoad {
         this.base = base;
     }
 
-    /// Runs it.
+    /// Runs the benchmark.
     public static void main(String[] args) throws Exception {
         int alerts = args.length > 1 ? Integer.parseInt(args[1]) : 100_000;
         int seconds = args.length > 2 ? Integer.parseInt(args[2]) : 15;
@@ -54,7 +54,7 @@ public final class StormLoad {
     private void silence(int count) throws Exception {
         Instant now = Instant.now();
         for (int i = 0; i < count; i++) {
-            // Every tenth silences something; the others are there to be looked through.
+            // Only every tenth silence matches any alert.
             String value = i % 10 == 0 ? "node-" + i + "[0-9]" : "absent-" + i;
             String body =
                     """
@@ -78,7 +78,7 @@ public final class StormLoad {
                 throw new IOException("alerts were answered with " + status);
             }
         }
-        say("fill", List.of((System.nanoTime() - begun) / 1e6), 0, 0);
+        report("fill", List.of((System.nanoTime() - begun) / 1e6), 0, 0);
     }
 
     private static String batch(int first, int count) {
@@ -122,7 +122,7 @@ public final class StormLoad {
         ask("groups-filtered", seconds, "/api/v2/alerts/groups?filter=cluster%3D%22c3%22");
         over.set(true);
         poster.join();
-        say("post100", posted, failed.get(), 0);
+        report("post100", posted, failed.get(), 0);
         Thread loaded = Thread.ofPlatform().daemon().start(() -> list(seconds));
         ask("healthy-while-all-are-listed", seconds, "/-/healthy");
         loaded.join();
@@ -136,7 +136,7 @@ public final class StormLoad {
         }
     }
 
-    /// Ten batches of 100 a second: seven of alerts that are known, three of new ones.
+    /// Posts ten batches of 100 a second: seven of refreshes and three of new alerts.
     private void keepPosting(int alerts, AtomicBoolean over, List<Double> took, AtomicLong failed) {
         int fresh = alerts;
         int known = 0;
@@ -185,10 +185,10 @@ public final class StormLoad {
             bytes = answer.body().length;
             pause(20_000_000);
         }
-        say(name, took, failed, bytes);
+        report(name, took, failed, bytes);
     }
 
-    private static void say(String name, List<Double> millis, long failed, long bytes) {
+    private static void report(String name, List<Double> millis, long failed, long bytes) {
         var sorted = new ArrayList<>(millis);
         Collections.sort(sorted);
         System.out.printf(

@@ -20,11 +20,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/// How long after `group_wait` a webhook is told: posts alerts that are a group each, one after the
-/// other, and is the webhook as well.
+/// Measures how long after `group_wait` a webhook is notified. Each posted alert forms its own
+/// group.
 ///
 /// Usage: `java WaitLoad.java http://127.0.0.1:9093 WEBHOOK_PORT GROUP_WAIT_MILLIS [alerts=200
-/// [first=0]]`, where `first` tells one run's alerts from another's.
+/// [first=0]]`, where `first` is the number of the first alert.
 public final class WaitLoad {
     private static final Pattern NAME = Pattern.compile("\"alertname\":\"Wait(\\d+)\"");
     private static final long BETWEEN_MILLIS = 50;
@@ -40,7 +40,7 @@ public final class WaitLoad {
         this.first = first;
     }
 
-    /// Runs it.
+    /// Runs the benchmark.
     public static void main(String[] args) throws Exception {
         int alerts = args.length > 3 ? Integer.parseInt(args[3]) : 200;
         int first = args.length > 4 ? Integer.parseInt(args[4]) : 0;
@@ -70,7 +70,7 @@ public final class WaitLoad {
                             .toArray();
             System.out.printf(
                     Locale.ROOT,
-                    "after group_wait, ms: p50=%.1f p99=%.1f max=%.1f, told %d of %d%s%n",
+                    "after group_wait, ms: p50=%.1f p99=%.1f max=%.1f, delivered %d of %d%s%n",
                     late[late.length / 2],
                     late[Math.min(late.length - 1, late.length * 99 / 100)],
                     Arrays.stream(late).max().orElseThrow(),

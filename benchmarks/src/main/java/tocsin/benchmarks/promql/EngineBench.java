@@ -34,9 +34,8 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// The engine alone over the embedded store: each shape over 100 series of 720 samples, at an
-/// instant and over 1,000 steps, as a query that is compiled each time and as one that stays, as
-/// those of rules do.
+/// Measures the engine over the embedded store, with 100 series of 720 samples: instant queries,
+/// ranges of 1,000 steps, and prepared queries.
 ///
 /// `java -cp … org.openjdk.jmh.Main EngineBench -p kind=instant,range -prof gc`
 @State(Scope.Benchmark)
@@ -54,7 +53,7 @@ public class EngineBench {
     private static final long STEP = 10_000;
     private static final int STEPS = 1_000;
 
-    /// By its place in the list.
+    /// An index into [Shapes#ALL].
     @Param({
         "0", "1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13", "14", "15", "16",
         "17", "18", "19", "20", "21", "22", "23", "24", "25", "26", "27", "28", "29", "30", "31",
@@ -62,7 +61,7 @@ public class EngineBench {
     })
     int shape;
 
-    /// `instant`, `range`, or `standing`: an instant of a query that stays.
+    /// `instant`, `range`, or `standing` for a prepared instant query.
     @Param({"instant", "range", "standing"})
     String kind = "instant";
 
@@ -108,7 +107,7 @@ public class EngineBench {
         return series;
     }
 
-    /// Asks once.
+    /// Runs the query once.
     @Benchmark
     public Result ask() {
         long end = START + SAMPLES * INTERVAL;
@@ -123,7 +122,7 @@ public class EngineBench {
         };
     }
 
-    /// Clears up.
+    /// Deletes the store.
     @TearDown
     public void close() throws IOException {
         standing.close();

@@ -9,12 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/// The shapes of upstream's engine benchmark over HTTP, against two servers by turns.
+/// Runs the queries of Prometheus's engine benchmark over HTTP, alternating between two servers.
 ///
-/// Arguments: when the samples begin, in seconds since 1970 (three hours ago, for the load);
-/// `http://host:port,pid` of ours and of the other; then `load`, which fills the other, whose
-/// folder ours is then started on a copy of; or `instant` or `range`, a size (`one`, `ten`,
-/// `hundred`, `thousand`, `tenk`), and what a shape has to contain to be measured (nothing).
+/// Arguments: the first sample's Unix time, and `http://host:port,pid` of Tocsin and of Prometheus.
+/// Then either `load`, which fills Prometheus, or `instant` or `range`, a size (`one`, `ten`,
+/// `hundred`, `thousand`, `tenk`) and an optional substring that selects queries.
 public final class Queries {
     private static final long INTERVAL = 15_000;
     private static final int SAMPLES = 720;
@@ -22,14 +21,13 @@ public final class Queries {
     private static final int STEPS = 1_000;
     private static final long STEP = 10_000;
 
-    /// CPU seconds to spend on a shape before it counts as measured: the kernel counts in
-    /// hundredths.
-    private static final double ENOUGH = 0.4;
+    /// The minimum CPU seconds for each query, because the kernel counts in hundredths.
+    private static final double MIN_CPU_SECONDS = 0.4;
 
-    /// CPU seconds that ours answers before it is measured.
+    /// The CPU seconds of Tocsin's warm-up.
     private static final double WARM = 10;
 
-    private static final int MOST_TURNS = 2_000;
+    private static final int MAX_ROUNDS = 2_000;
     private static final List<String> SIZES = List.of("one", "ten", "hundred", "thousand", "tenk");
     private final long start;
     private final Server ours;
@@ -41,7 +39,7 @@ public final class Queries {
         this.theirs = theirs;
     }
 
-    /// Loads or measures, and prints.
+    /// Runs the benchmark.
     public static void main(String[] arguments) throws IOException, InterruptedException {
         var queries =
                 new Queries(
@@ -124,7 +122,8 @@ public final class Queries {
             product *= measure(shape, range);
         }
         System.out.printf(
-                "%d shapes; CPU of theirs to ours, geometric mean %.2f; peak memory %d and %d MB%n",
+                "%d queries; CPU of Prometheus / Tocsin, geometric mean %.2f; peak"
+                        + " memory %d and %d MB%n",
                 shapes.size(),
                 Math.pow(product, 1.0 / shapes.size()),
                 ours.peakMegabytes(),
@@ -140,7 +139,7 @@ public final class Queries {
         };
     }
 
-    /// A server has run for days when it matters, and its code is compiled.
+    /// Lets the JIT compile the code, as it has in a long-running server.
     private void warm(List<String> shapes, boolean range) throws IOException, InterruptedException {
         double begun = ours.cpuSeconds();
         while (ours.cpuSeconds() - begun < WARM) {
@@ -165,7 +164,7 @@ public final class Queries {
                 : Map.of("query", query, "time", (start + SAMPLES * INTERVAL) / 1_000 + "");
     }
 
-    /// Whether the answer is a few rows, however many series there are.
+    /// Whether the result is small regardless of the number of series.
     private static boolean isSmall(String shape) {
         return shape.startsWith("sum") || shape.startsWith("avg") || shape.startsWith("absent");
     }
@@ -180,21 +179,22 @@ public final class Queries {
         long wanted = theirs.ask(path, parameters);
         if (length < wanted / 2) {
             throw new IOException(
-                    "%s: answers of %d and %d bytes".formatted(query, length, wanted));
+                    "%s: responses of %d and %d bytes".formatted(query, length, wanted));
         }
         double ownBefore = ours.cpuSeconds();
         double otherBefore = theirs.cpuSeconds();
         double own = 0;
         double other = 0;
         int turns = 0;
-        double[] ownTimes = new double[MOST_TURNS];
-        double[] otherTimes = new double[MOST_TURNS];
-        while (turns < MOST_TURNS && (turns < 3 || own < ENOUGH || other < ENOUGH)) {
+        double[] ownTimes = new double[MAX_ROUNDS];
+        double[] otherTimes = new double[MAX_ROUNDS];
+        while (turns < MAX_ROUNDS
+                && (turns < 3 || own < MIN_CPU_SECONDS || other < MIN_CPU_SECONDS)) {
             ownTimes[turns] = millis(ours, path, parameters);
             otherTimes[turns++] = millis(theirs, path, parameters);
             own = ours.cpuSeconds() - ownBefore;
             other = theirs.cpuSeconds() - otherBefore;
-            if (own + other > 8 * ENOUGH && turns >= 3) {
+            if (own + other > 8 * MIN_CPU_SECONDS && turns >= 3) {
                 break;
             }
         }

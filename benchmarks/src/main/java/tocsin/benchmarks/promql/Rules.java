@@ -10,7 +10,7 @@ import tocsin.promql.eval.EngineOptions;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
-import tocsin.rules.promql.PromqlExpressions;
+import tocsin.rules.promql.EmbeddedStoreExpressions;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.ingest.IngestMetrics;
 import tocsin.storage.ingest.Metadata;
@@ -34,12 +34,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
-/// What a tick of rules costs in CPU: ours as the server evaluates them, by plans that stay, over
-/// the embedded store in this process; Prometheus by the same expressions as instant queries, for
-/// it compiles its rules anew at each tick just as it does queries.
+/// Measures the CPU time of one evaluation of all rules. Tocsin runs prepared plans and late-data
+/// checks in this process. Prometheus runs the same expressions as instant queries, because it
+/// keeps no plans for rules.
 ///
-/// Arguments: rules, metrics (each of 500 series), a folder, `http://host:port,pid` of Prometheus;
-/// without the last ours alone are measured, which is the way to look at them with a profiler.
+/// Arguments: rules, metrics (of 500 series each), a directory, and `http://host:port,pid` of
+/// Prometheus. Omit the last to profile Tocsin alone.
 public final class Rules {
     private static final long INTERVAL = 15_000;
     private static final int INSTANCES = 50;
@@ -134,7 +134,7 @@ public final class Rules {
     }
 
     private void compile(Engine engine) {
-        var expressions = new PromqlExpressions(engine);
+        var expressions = new EmbeddedStoreExpressions(engine, engine::lookback);
         for (int from = 0; from < rules.size(); from += GROUP) {
             List<String> group = rules.subList(from, Math.min(rules.size(), from + GROUP));
             Expressions together =
@@ -143,7 +143,7 @@ public final class Rules {
         }
     }
 
-    /// Runs the ticks and prints what each cost.
+    /// Runs the benchmark.
     public static void main(String[] arguments) throws Exception {
         StoreSettings settings = StoreSettings.of(Path.of(arguments[2]));
         LocalStore store = LocalStore.open(settings, new PrometheusRegistry(), new Random(1));
@@ -175,7 +175,7 @@ public final class Rules {
             }
         }
         System.out.printf(
-                "ours %.3f, theirs %.3f CPU s a tick, theirs to ours %.1f%n",
+                "CPU seconds an evaluation: Tocsin %.3f, Prometheus %.3f, ratio %.1f%n",
                 own / (TICKS - WARM), other / (TICKS - WARM), other / own);
     }
 
@@ -197,7 +197,7 @@ public final class Rules {
         }
     }
 
-    /// What this process has spent: collecting garbage and compiling included.
+    /// Includes garbage collection and JIT compilation.
     private static long processNanos() {
         return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
     }
@@ -206,11 +206,12 @@ public final class Rules {
         long begun = processNanos();
         long samples = 0;
         for (Expression each : compiled) {
-            samples += each.evaluate(now).size();
+            var late = each.lateInputs(now, Duration.ofSeconds(10), false);
+            samples += each.answer(now, late.overdue()).samples().size();
         }
         long ended = processNanos();
         if (samples == 0) {
-            throw new IllegalStateException("rules without any result measure nothing");
+            throw new IllegalStateException("no rule returned a result");
         }
         return (ended - begun) / 1e9;
     }

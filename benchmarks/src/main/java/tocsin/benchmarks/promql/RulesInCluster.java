@@ -22,17 +22,17 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
-/// How late the rules of a cluster are: members are fed the same samples, load many rules, and are
-/// asked for their ledger; then one is killed, and the ledger says when its groups went on.
+/// Measures rule evaluation delay in a cluster, before and after one member is killed.
 ///
-/// Arguments: rules, groups, metrics (each of 500 series), the rule file that the members watch,
-/// seconds before the kill and after it, `http://host:port,pid` of each member; the last one dies.
+/// Arguments: rules, groups, metrics (of 500 series each), the rule file that the members watch,
+/// seconds before and after the kill, and `http://host:port,pid` of each member. The last member is
+/// killed.
 public final class RulesInCluster {
     private static final int STEP = 15_000;
     private static final int HISTORY = 24;
     private static final int SERIES = 500;
 
-    /// Half record and half alert. What is recorded is summed up first, as people do.
+    /// Half are recording rules, which aggregate as real ones do.
     private static final String[] SHAPES = {
         "record: r%d, expr: 'sum by (job) (rate(m_%d_total[5m]))'",
         "alert: A%d, expr: 'sum(rate(m_%d_total{path=~\"/api/[0-4]\"}[5m])) < 0', for: 5m",
@@ -57,7 +57,7 @@ public final class RulesInCluster {
     private final double[] values;
     private final Random random = new Random(7);
 
-    /// A slot of a group, as the ledger has it.
+    /// One entry of a group's evaluation history.
     private record Slot(String group, Instant due, String member, String how, double late) {}
 
     private RulesInCluster(int metrics, List<String> members) {
@@ -74,7 +74,7 @@ public final class RulesInCluster {
         values = new double[series.size()];
     }
 
-    /// Runs it, and prints what came of it.
+    /// Runs the benchmark.
     public static void main(String[] arguments) throws Exception {
         int rules = Integer.parseInt(arguments[0]);
         int groups = Integer.parseInt(arguments[1]);
@@ -93,8 +93,8 @@ public final class RulesInCluster {
         double cpu = run.cpu();
         run.feed(Integer.parseInt(arguments[4]));
         double spent = run.cpu() - cpu;
-        // The first slots compile every expression, and so does the JVM: the last minute counts.
-        run.tell("steady", Instant.now().minusSeconds(70));
+        // Only the last minute counts; earlier evaluations include compilation.
+        run.report("steady", Instant.now().minusSeconds(70));
         System.out.printf(
                 "CPU of all members: %.2f cores%n",
                 spent / Duration.between(begun, Instant.now()).toMillis() * 1e3);
@@ -104,7 +104,7 @@ public final class RulesInCluster {
         ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
         Instant killed = Instant.now();
         run.feed(Integer.parseInt(arguments[5]));
-        run.tell("after the death of a member", killed);
+        run.report("after a member was killed", killed);
     }
 
     private static String rules(int rules, int groups, int metrics) {
@@ -183,14 +183,15 @@ public final class RulesInCluster {
         return slots;
     }
 
-    private void tell(String when, Instant since) throws IOException, InterruptedException {
+    private void report(String when, Instant since) throws IOException, InterruptedException {
         List<Slot> all = ledger();
         List<Slot> slots = all.stream().filter(each -> each.due().isAfter(since)).toList();
         double[] late = slots.stream().mapToDouble(Slot::late).sorted().toArray();
         Map<String, Integer> by = new TreeMap<>();
         slots.forEach(slot -> by.merge(slot.member() + " " + slot.how(), 1, Integer::sum));
         System.out.printf(
-                "%s: %d slots, late ms p50 %.0f p90 %.0f p99 %.0f most %.0f; gaps %d; %s%n",
+                "%s: %d evaluations, delay ms p50 %.0f p90 %.0f p99 %.0f max %.0f;"
+                        + " missed %d; %s%n",
                 when,
                 late.length,
                 at(late, 0.5),
@@ -207,7 +208,7 @@ public final class RulesInCluster {
                 : 1e3 * sorted[(int) Math.min(sorted.length - 1, sorted.length * share)];
     }
 
-    /// Slots that are missing between others.
+    /// Counts missed evaluations.
     private static long gaps(List<Slot> slots) {
         Map<String, List<Instant>> groups = new HashMap<>();
         slots.forEach(slot ->

@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// One of the servers compared: where it listens, and which process it is.
+/// The address and process of a measured server.
 final class Server {
     private static final int FLOAT = 1 << 3 | 1;
     private static final int TEXT = 1 << 3 | 2;
@@ -28,14 +28,14 @@ final class Server {
     private final String address;
     private final String pid;
 
-    /// By `http://host:port,pid`.
+    /// Parses `http://host:port,pid`.
     Server(String addressAndPid) {
         int comma = addressAndPid.indexOf(',');
         address = addressAndPid.substring(0, comma);
         pid = addressAndPid.substring(comma + 1);
     }
 
-    /// Labels as remote write has them; names ascending.
+    /// Encodes labels, which must be sorted by name, for remote write.
     static byte[] labels(String... pairs) {
         var out = new ByteOut(256);
         for (int i = 0; i < pairs.length; i += 2) {
@@ -80,7 +80,7 @@ final class Server {
         }
     }
 
-    /// Asks, and says how long the answer was; an answer that is no success fails.
+    /// Returns the size of the response, or throws if the request fails.
     long ask(String path, Map<String, String> parameters) throws IOException, InterruptedException {
         String form =
                 parameters.entrySet().stream()
@@ -104,14 +104,14 @@ final class Server {
         return response.body().length;
     }
 
-    /// What the process has spent, user and system.
+    /// User and system time.
     double cpuSeconds() throws IOException {
         String stat = Files.readString(Path.of("/proc", pid, "stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / 100.0;
     }
 
-    /// The most memory it had, in MB.
+    /// The peak resident size.
     long peakMegabytes() throws IOException {
         return Files.readAllLines(Path.of("/proc", pid, "status")).stream()
                 .filter(line -> line.startsWith("VmHWM"))

@@ -2,9 +2,9 @@ package tocsin.benchmarks.promql;
 
 import java.util.List;
 
-/// The shapes of upstream's engine benchmark and a few more. `X` stands for a number of series.
+/// The queries of Prometheus's engine benchmark, and a few more. `X` stands for a number of series.
 final class Shapes {
-    /// Of the classic histograms.
+    /// The bucket bounds of the classic histograms.
     static final String[] BOUNDS = {"0.1", "0.25", "0.5", "1", "2.5", "5", "10", "+Inf"};
 
     static final List<String> ALL =

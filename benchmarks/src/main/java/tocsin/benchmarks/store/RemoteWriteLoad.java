@@ -18,11 +18,11 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/// Sends samples of many series by remote write 1.0, one connection, 2000 samples at a time, and
-/// tells what the receiving process spent on them.
+/// Sends remote write 1.0 batches of 2,000 samples over one connection, and prints the receiver's
+/// CPU time.
 ///
-/// Arguments: the address of the receiver, its process id, series, samples of each; and `paced` to
-/// send each when it is due, one every 15 s.
+/// Arguments: the receiver's URL and process id, series, samples per series, and optionally `paced`
+/// for one sample every 15 s.
 public final class RemoteWriteLoad {
     private static final int BATCH = 2000;
     private static final int STEP_MILLIS = 15_000;
@@ -134,7 +134,7 @@ public final class RemoteWriteLoad {
         outstanding = Optional.of(client.sendAsync(request, BodyHandlers.ofString()));
     }
 
-    /// The next message is made while the receiver works on the one before.
+    /// The next request is built while the receiver processes this one.
     private void awaitAnswer() throws IOException, InterruptedException {
         if (outstanding.isEmpty()) {
             return;

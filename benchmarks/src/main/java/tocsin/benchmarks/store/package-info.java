@@ -1,4 +1,4 @@
-/// The store side by side with others: one load, by remote write, for each of them.
+/// Compares sample stores under the same remote write load.
 @NullMarked
 package tocsin.benchmarks.store;
 

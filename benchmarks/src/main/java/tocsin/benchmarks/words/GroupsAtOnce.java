@@ -19,14 +19,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Many groups that are due at once, and a webhook that takes its time to answer: how long from the
-/// first request to the last answer. The webhook is here.
+/// Measures how long it takes to notify a slow webhook of many groups that are due together.
 ///
-/// Usage: `java GroupsAtOnce.java BASE WEBHOOK-PORT [groups=5000] [rounds=4] [answer-ms=50]`.
-/// Groups are made of new alerts in each round, so that each is a first notification.
+/// Usage: `java GroupsAtOnce.java BASE WEBHOOK-PORT [groups=5000] [rounds=4] [response-ms=50]`.
+/// Each round uses new groups.
 public final class GroupsAtOnce {
     private static final int BATCH = 500;
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -38,7 +37,7 @@ public final class GroupsAtOnce {
         this.sink = sink;
     }
 
-    /// What came to the webhook in one round.
+    /// The webhook, with the counts of one round.
     private static final class Sink {
         private final int answerMillis;
         private final AtomicInteger answered = new AtomicInteger();
@@ -75,7 +74,7 @@ public final class GroupsAtOnce {
         }
     }
 
-    /// Runs it.
+    /// Runs the benchmark.
     public static void main(String[] args) throws Exception {
         int groups = args.length > 2 ? Integer.parseInt(args[2]) : 5_000;
         int rounds = args.length > 3 ? Integer.parseInt(args[3]) : 4;
@@ -104,7 +103,7 @@ public final class GroupsAtOnce {
             post(batch(round, i, Math.min(BATCH, groups - i)));
         }
         double posted = seconds(begun, System.nanoTime());
-        long deadline = begun + PATIENCE.toNanos();
+        long deadline = begun + TIMEOUT.toNanos();
         while (sink.answered.get() < groups && System.nanoTime() - deadline < 0) {
             Thread.sleep(20);
         }

@@ -30,9 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// The default Slack message: every field that `slack_configs` fills in where the file says
-/// nothing, from facts to texts, on one thread. The data that templates see is made anew each time,
-/// as it is for a notification.
+/// Renders all fields of the default Slack message on one thread, including building the template
+/// data.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -62,7 +61,7 @@ public class SlackWords {
     private GoTemplates go;
     private Facts facts;
 
-    /// Templates that have not been seen yet, and a group.
+    /// Loads the default templates.
     public SlackWords() {
         try {
             go = GoTemplates.load(List.of(), InstantSource.system(), Limits.DEFAULT);
@@ -72,7 +71,7 @@ public class SlackWords {
         facts = facts(1);
     }
 
-    /// The group of this run.
+    /// Creates the alert group.
     @Setup
     public void fill() {
         templates =
@@ -121,7 +120,7 @@ public class SlackWords {
                 "00000000000000aa");
     }
 
-    /// One message.
+    /// Renders one message.
     @Benchmark
     public void message(Blackhole hole) throws TemplateException {
         TemplateData data = TemplateData.of(facts);

@@ -1,4 +1,4 @@
-/// Words: what templates cost.
+/// Template and delivery benchmarks.
 @NullMarked
 package tocsin.benchmarks.words;
 
