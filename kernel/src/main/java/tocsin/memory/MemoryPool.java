@@ -36,7 +36,10 @@ public final class MemoryPool {
         return use;
     }
 
-    /// The limit in bytes.
+    /// The budget that the pool belongs to.
+public MemoryBudget budget() { return budget; }
+
+/// The limit in bytes.
     public long limit() {
         return limit;
     }

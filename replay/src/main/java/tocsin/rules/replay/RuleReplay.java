@@ -1,5 +1,8 @@
 package tocsin.rules.replay;
 
+import tocsin.memory.MemoryBudget;
+import tocsin.rules.SampleCoverage;
+import tocsin.memory.MemoryUse;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.labels.Labels;
@@ -38,7 +41,7 @@ public final class RuleReplay {
     private final VirtualLoop loop;
     private final RuleManager rules;
     private final MemorySeries written = new MemorySeries();
-    private final Duration reach;
+    private final Duration reach; private final BoundedResults results;
 
     /// What a replay is made of.
     ///
@@ -66,7 +69,7 @@ public final class RuleReplay {
     public RuleReplay(VirtualLoop loop, Parts parts, Instant end, AlertSink alerts) {
         this.loop = loop;
         Set<String> names = names(parts.groups());
-        var registry = new PrometheusRegistry();
+        MemoryBudget memory = parts.limits().evaluations().budget(); this.results = new BoundedResults(written, memory.pool(MemoryUse.SERIES)); var registry = new PrometheusRegistry();
         var engine =
                 new Engine(
                         new Overlay(parts.history(), written, names),
@@ -78,8 +81,7 @@ public final class RuleReplay {
                         loop,
                         Runnable::run,
                         new LoneReplication(),
-                        new WindowedExpressions(engine, names, end.toEpochMilli()),
-                        written,
+                        new WindowedExpressions(engine, names, end.toEpochMilli(), parts.limits().plans()), results,
                         alerts,
                         parts.templating()
                                 .of(
@@ -88,7 +90,7 @@ public final class RuleReplay {
                                         parts.settings().externalLabels()),
                         GroupOwnership.ALL,
                         new RuleMetrics(registry));
-        var opened = RuleManager.open(around, parts.settings().with(Restoration.NONE));
+        var opened = RuleManager.open(around, parts.settings().with(Restoration.NONE), () -> SampleCoverage.ALL, memory);
         loop.settle();
         this.rules = opened.join();
         this.reach = reach(parts);
@@ -123,7 +125,7 @@ public final class RuleReplay {
     /// Goes on to a time, and forgets what no rule looks back to.
     public void advanceTo(Instant at) {
         loop.advanceTo(at);
-        written.dropBefore(at.minus(reach).toEpochMilli());
+        results.dropBefore(at.minus(reach).toEpochMilli());
     }
 
     /// The groups as they are now.

@@ -1,5 +1,7 @@
 package tocsin.rules.replay;
 
+import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryPool;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
@@ -26,7 +28,9 @@ public final class WindowedExpressions implements Expressions {
     private static final int MOST_STEPS = 1_920;
     private static final int MOST_POINTS = 1_000_000;
 
-    private final Engine engine;
+    private static final long POINT_BYTES = 48;
+
+private final Engine engine; private final MemoryPool windows;
     private final Expressions single;
     private final Set<String> written;
     private final long endMillis;
@@ -35,7 +39,9 @@ public final class WindowedExpressions implements Expressions {
     ///
     /// @param written names of metrics that rules of the replay write
     /// @param endMillis nothing is evaluated beyond
-    public WindowedExpressions(Engine engine, Set<String> written, long endMillis) {
+    public WindowedExpressions(Engine engine, Set<String> written, long endMillis) { this(engine, written, endMillis, Engine.Limits.SERVER.plans()); }
+
+WindowedExpressions(Engine engine, Set<String> written, long endMillis, MemoryPool windows) { this.windows = windows;
         this.engine = engine;
         this.single = new PromqlExpressions(engine);
         this.written = Set.copyOf(written);
@@ -64,7 +70,7 @@ public final class WindowedExpressions implements Expressions {
         private final Expression plain;
         private final Prepared prepared;
         private long last = Long.MIN_VALUE;
-        private long from;
+        private final MemoryLease memory = windows.lease(); private long from;
         private long step;
         private int steps = FIRST_STEPS;
         private List<List<Sample>> window = List.of();
@@ -115,7 +121,7 @@ public final class WindowedExpressions implements Expressions {
             long most = Math.max(1, (endMillis - atMillis) / distance + 1);
             int count = (int) Math.min(steps, most);
             window = List.of();
-            if (count < 2) {
+            memory.close(); if (count < 2) {
                 return;
             }
             Result.Value value;
@@ -133,7 +139,7 @@ public final class WindowedExpressions implements Expressions {
                 return;
             }
             if (value instanceof Result.Value.Matrix(List<Result.Series> series)) {
-                from = atMillis;
+                if (!memory.tryGrow(POINT_BYTES * series.stream().mapToLong(each -> each.points().size()).sum())) { steps = Math.max(2, steps / 8); return; } from = atMillis;
                 step = distance;
                 window = spread(series, count);
             }

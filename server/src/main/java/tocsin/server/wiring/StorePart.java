@@ -1,5 +1,6 @@
 package tocsin.server.wiring;
 
+import tocsin.server.api.prometheus.ListedSeries;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.durable.NewerFormatException;
@@ -120,7 +121,7 @@ public final class StorePart {
     ///
     /// @param external labels of the installation, which every answer bears
     public RemoteRead remoteRead(Supplier<Labels> external) {
-        var server = new RemoteReadServer(store, external, RemoteReadServer.Limits.DEFAULT);
+        var server = new RemoteReadServer(store, external, RemoteReadServer.Limits.DEFAULT, ListedSeries.MEMORY);
         return message -> {
             try {
                 return switch (server.read(message)) {

@@ -1,5 +1,6 @@
 package tocsin.storage.read;
 
+import tocsin.promql.source.Patience;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
@@ -25,7 +26,10 @@ import java.util.function.Supplier;
 /// Serves remote read, as samples or as undecoded chunks. Matchers on external labels match every
 /// series, and responses include those labels.
 public final class RemoteReadServer {
-    private final SeriesSource source;
+    /// A response is copied as its buffers grow, and when it is nested and compressed.
+private static final long COPIES = 5;
+
+private final SeriesSource source; private final Patience memory;
     private final Supplier<Labels> external;
     private final Limits limits;
     private final Semaphore gate;
@@ -78,7 +82,10 @@ public final class RemoteReadServer {
     /// Serves a source.
     ///
     /// @param external the current external labels
-    public RemoteReadServer(SeriesSource source, Supplier<Labels> external, Limits limits) {
+    public RemoteReadServer(SeriesSource source, Supplier<Labels> external, Limits limits) { this(source, external, limits, Patience.ENDLESS); }
+
+/// Serves a source, and reserves the memory of selections and buffered responses from `memory`.
+public RemoteReadServer(SeriesSource source, Supplier<Labels> external, Limits limits, Patience memory) { this.memory = memory;
         this.source = source;
         this.external = external;
         this.limits = limits;
@@ -134,7 +141,7 @@ public final class RemoteReadServer {
         List<Matcher> matchers = query.matchers().stream().map(this::own).toList();
         long after = query.from() == Long.MIN_VALUE ? query.from() : query.from() - 1;
         try (var selector = source.prepare(matchers)) {
-            for (Series series : selector.select(after, query.to()).series()) {
+            for (Series series : selector.select(after, query.to(), memory).series()) {
                 consumer.take(series);
             }
         }
@@ -203,7 +210,7 @@ public final class RemoteReadServer {
                 out.message(4, HistogramOut.of(histogram, samples.timestamp(i)));
             }
         }
-        result.message(1, out);
+        memory.reserve(COPIES * out.size()); result.message(1, out);
     }
 
     private void frames(ReadRequest request, OutputStream into) throws IOException {

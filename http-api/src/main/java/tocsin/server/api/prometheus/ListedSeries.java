@@ -8,17 +8,20 @@ import tocsin.server.http.ListingMemory;
 import java.util.List;
 
 /// Selects series for a listing, within the request's memory.
-final class ListedSeries implements Patience {
+public final class ListedSeries implements Patience {
     /// A series in the selection and in the sorted result.
     private static final long SERIES_BYTES = 64;
 
-    private ListedSeries() {}
+    /// Reserves from the current request's memory.
+public static final Patience MEMORY = new ListedSeries();
+
+private ListedSeries() {}
 
     static List<SeriesSource.Series> select(
             SeriesSource.Selector selector, long fromExclusive, long toInclusive)
             throws SourceException {
         List<SeriesSource.Series> series =
-                selector.select(fromExclusive, toInclusive, new ListedSeries()).series();
+                selector.select(fromExclusive, toInclusive, MEMORY).series();
         ListingMemory.reserve(SERIES_BYTES * series.size());
         return series;
     }
