@@ -37,9 +37,11 @@ public final class MemoryPool {
     }
 
     /// The budget that the pool belongs to.
-public MemoryBudget budget() { return budget; }
+    public MemoryBudget budget() {
+        return budget;
+    }
 
-/// The limit in bytes.
+    /// The limit in bytes.
     public long limit() {
         return limit;
     }

@@ -21,6 +21,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -43,7 +44,7 @@ public final class Main {
                         ? arguments
                         : Arrays.copyOfRange(arguments, 1, arguments.length);
         return switch (command) {
-            case "train" -> Training.run();
+            case "train" -> Training.run(List.of(rest).contains("check"));
             case "demo" -> Demo.run(out, rest);
             case "server", "alertmanager" -> serve(out, rest);
             default -> Cli.has(command) ? runSubcommand(arguments) : serve(out, arguments);

@@ -27,9 +27,8 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
-/// A short life of a member in a folder of its own, from start to stop, with each page asked once
-/// and some queries many times: what the JVM learns from it goes into the AOT cache. Later starts
-/// are twice as fast, and so are the first queries.
+/// Training runs for the AOT caches. One starts a temporary member and exercises it, which halves
+/// the time of later starts and of their first queries. The other runs the `check` subcommands.
 final class Training {
     private static final List<String> PAGES =
             List.of(
@@ -51,25 +50,29 @@ final class Training {
                     "/receivers");
     private static final String CONFIG = "route: {receiver: none}\nreceivers: [{name: none}]\n";
 
-    /// A storm is when a member has the least time to learn how to take alerts quickly.
+    /// Enough to profile ingestion, because a storm leaves no time for warm-up.
     private static final int BATCHES = 400;
 
     private static final int BATCH = 64;
 
-    /// How often each batch comes: new, and once more.
+    /// Each batch is posted as new alerts and as refreshes.
     private static final int TWICE = 2;
 
-    /// How often each query is asked.
+    /// How often each query runs.
     private static final int ROUNDS = 20;
 
     private Training() {}
 
-    static int run() {
+    static int run(boolean checksOnly) {
         Logging.configure(LogLevel.ERROR, LogFormat.LOGFMT);
         try {
             Path folder = Files.createTempDirectory("tocsin-training");
             try {
-                live(folder);
+                if (checksOnly) {
+                    check(folder);
+                } else {
+                    serve(folder);
+                }
             } finally {
                 delete(folder);
             }
@@ -82,7 +85,31 @@ final class Training {
         }
     }
 
-    private static void live(Path folder) throws IOException, StartException, InterruptedException {
+    private static void check(Path folder) throws IOException {
+        var rules = new StringBuilder("groups:\n- name: training\n  interval: 1m\n  rules:\n");
+        for (int i = 0; i < TrainingQueries.ALL.size(); i++) {
+            rules.append(
+"""
+  - {record: 'job:r%1$d', expr: '%2$s'}
+  - alert: A%1$d
+    expr: |
+      %2$s
+    for: 5m
+    labels: {severity: page}
+    annotations: {summary: "{{ if $labels.job }}{{ $labels.job }}{{ end }} is at {{ $value | humanize }}"}
+"""
+                            .formatted(i, TrainingQueries.ALL.get(i)));
+        }
+        Path ruleFile = Files.writeString(folder.resolve("rules.yml"), rules);
+        Path config = Files.writeString(folder.resolve("alertmanager.yml"), CONFIG);
+        if (Cli.runSilently("check", "rules", ruleFile.toString()) != 0
+                || Cli.runSilently("check-config", config.toString()) != 0) {
+            throw new IOException("a `check` subcommand failed");
+        }
+    }
+
+    private static void serve(Path folder)
+            throws IOException, StartException, InterruptedException {
         Path config = Files.writeString(folder.resolve("alertmanager.yml"), CONFIG);
         Request request =
                 CommandLineReader.read(

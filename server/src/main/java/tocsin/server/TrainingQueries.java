@@ -7,10 +7,9 @@ import tocsin.storage.codec.ProtoOut;
 import java.util.Arrays;
 import java.util.List;
 
-/// Samples and queries as dashboards and rules have them: a JVM that has answered some knows how to
-/// answer the first after a start.
+/// Typical samples and queries for the training run.
 final class TrainingQueries {
-    /// What is asked, over two metrics of [#samples].
+    /// Queries over [#samples].
     static final List<String> ALL =
             List.of(
                     "requests_total",
@@ -34,7 +33,7 @@ final class TrainingQueries {
 
     private TrainingQueries() {}
 
-    /// A message of remote write whose samples end at a time.
+    /// A remote write request whose last samples are at `end`.
     static byte[] samples(long end) {
         var message = new ProtoOut(1 << 20);
         for (int i = 0; i < SERIES; i++) {
@@ -51,7 +50,7 @@ final class TrainingQueries {
         return Arrays.copyOf(packed, length);
     }
 
-    /// Labels in their order: `__name__`, `instance`, and one that comes later.
+    /// `name` must sort after `instance`.
     private static ProtoOut series(String metric, String name, String value, int number, long end) {
         var series = new ProtoOut(SAMPLES * 20);
         series.message(1, label("__name__", metric))

@@ -1,12 +1,11 @@
 package tocsin.rules.replay;
 
-import tocsin.memory.MemoryBudget;
-import tocsin.rules.SampleCoverage;
-import tocsin.memory.MemoryUse;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.labels.Labels;
 import tocsin.loop.VirtualLoop;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
@@ -22,6 +21,7 @@ import tocsin.rules.RuleManager;
 import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleSpec;
+import tocsin.rules.SampleCoverage;
 import tocsin.rules.TemplateExpander;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.memory.Overlay;
@@ -41,7 +41,8 @@ public final class RuleReplay {
     private final VirtualLoop loop;
     private final RuleManager rules;
     private final MemorySeries written = new MemorySeries();
-    private final Duration reach; private final BoundedResults results;
+    private final Duration reach;
+    private final BoundedResults results;
 
     /// What a replay is made of.
     ///
@@ -69,7 +70,9 @@ public final class RuleReplay {
     public RuleReplay(VirtualLoop loop, Parts parts, Instant end, AlertSink alerts) {
         this.loop = loop;
         Set<String> names = names(parts.groups());
-        MemoryBudget memory = parts.limits().evaluations().budget(); this.results = new BoundedResults(written, memory.pool(MemoryUse.SERIES)); var registry = new PrometheusRegistry();
+        MemoryBudget memory = parts.limits().evaluations().budget();
+        this.results = new BoundedResults(written, memory.pool(MemoryUse.SERIES));
+        var registry = new PrometheusRegistry();
         var engine =
                 new Engine(
                         new Overlay(parts.history(), written, names),
@@ -81,7 +84,9 @@ public final class RuleReplay {
                         loop,
                         Runnable::run,
                         new LoneReplication(),
-                        new WindowedExpressions(engine, names, end.toEpochMilli(), parts.limits().plans()), results,
+                        new WindowedExpressions(
+                                engine, names, end.toEpochMilli(), parts.limits().plans()),
+                        results,
                         alerts,
                         parts.templating()
                                 .of(
@@ -90,7 +95,12 @@ public final class RuleReplay {
                                         parts.settings().externalLabels()),
                         GroupOwnership.ALL,
                         new RuleMetrics(registry));
-        var opened = RuleManager.open(around, parts.settings().with(Restoration.NONE), () -> SampleCoverage.ALL, memory);
+        var opened =
+                RuleManager.open(
+                        around,
+                        parts.settings().with(Restoration.NONE),
+                        () -> SampleCoverage.ALL,
+                        memory);
         loop.settle();
         this.rules = opened.join();
         this.reach = reach(parts);

@@ -1,10 +1,10 @@
 package tocsin.rules.replay;
 
-import tocsin.memory.MemoryLease;
-import tocsin.memory.MemoryPool;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryPool;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.Prepared;
 import tocsin.promql.eval.QueryException;
@@ -30,7 +30,8 @@ public final class WindowedExpressions implements Expressions {
 
     private static final long POINT_BYTES = 48;
 
-private final Engine engine; private final MemoryPool windows;
+    private final Engine engine;
+    private final MemoryPool windows;
     private final Expressions single;
     private final Set<String> written;
     private final long endMillis;
@@ -39,9 +40,12 @@ private final Engine engine; private final MemoryPool windows;
     ///
     /// @param written names of metrics that rules of the replay write
     /// @param endMillis nothing is evaluated beyond
-    public WindowedExpressions(Engine engine, Set<String> written, long endMillis) { this(engine, written, endMillis, Engine.Limits.SERVER.plans()); }
+    public WindowedExpressions(Engine engine, Set<String> written, long endMillis) {
+        this(engine, written, endMillis, Engine.Limits.SERVER.plans());
+    }
 
-WindowedExpressions(Engine engine, Set<String> written, long endMillis, MemoryPool windows) { this.windows = windows;
+    WindowedExpressions(Engine engine, Set<String> written, long endMillis, MemoryPool windows) {
+        this.windows = windows;
         this.engine = engine;
         this.single = new PromqlExpressions(engine);
         this.written = Set.copyOf(written);
@@ -70,7 +74,8 @@ WindowedExpressions(Engine engine, Set<String> written, long endMillis, MemoryPo
         private final Expression plain;
         private final Prepared prepared;
         private long last = Long.MIN_VALUE;
-        private final MemoryLease memory = windows.lease(); private long from;
+        private final MemoryLease memory = windows.lease();
+        private long from;
         private long step;
         private int steps = FIRST_STEPS;
         private List<List<Sample>> window = List.of();
@@ -121,7 +126,8 @@ WindowedExpressions(Engine engine, Set<String> written, long endMillis, MemoryPo
             long most = Math.max(1, (endMillis - atMillis) / distance + 1);
             int count = (int) Math.min(steps, most);
             window = List.of();
-            memory.close(); if (count < 2) {
+            memory.close();
+            if (count < 2) {
                 return;
             }
             Result.Value value;
@@ -139,7 +145,13 @@ WindowedExpressions(Engine engine, Set<String> written, long endMillis, MemoryPo
                 return;
             }
             if (value instanceof Result.Value.Matrix(List<Result.Series> series)) {
-                if (!memory.tryGrow(POINT_BYTES * series.stream().mapToLong(each -> each.points().size()).sum())) { steps = Math.max(2, steps / 8); return; } from = atMillis;
+                if (!memory.tryGrow(
+                        POINT_BYTES
+                                * series.stream().mapToLong(each -> each.points().size()).sum())) {
+                    steps = Math.max(2, steps / 8);
+                    return;
+                }
+                from = atMillis;
                 step = distance;
                 window = spread(series, count);
             }

@@ -1,13 +1,13 @@
 package tocsin.server.replay;
 
-import tocsin.memory.MemoryBudget;
-import tocsin.memory.MemoryPool;
-import tocsin.memory.MemoryUse;
-import tocsin.memory.MemoryLease;
 import tocsin.alert.Alert;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.VirtualLoop;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryPool;
+import tocsin.memory.MemoryUse;
 import tocsin.notify.Notification;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.promql.eval.Engine;
@@ -40,7 +40,8 @@ import java.util.function.LongSupplier;
 /// Rules and routing over a stretch of history, from the first sample to the last page.
 public final class ReplayRun {
     private static final int MOST_KEPT = 20_000;
-    private static final long MIN_BYTES = 4 << 20; private static final int STEPS = 200;
+    private static final long MIN_BYTES = 4 << 20;
+    private static final int STEPS = 200;
     private static final Duration SHORTEST_STEP = Duration.ofMinutes(10);
     private static final Duration LONGEST_WARM_UP = Duration.ofDays(2);
 
@@ -115,13 +116,20 @@ public final class ReplayRun {
     ///
     /// @throws InterruptedException when `progress` ends it
     public static Run run(Over over, Change change, Progress progress) throws InterruptedException {
-        // A budget of its own, taken from that of queries, releases everything at once when the replay ends.
-MemoryPool queries = over.limits().evaluations();
-try (MemoryLease lease = queries.lease()) {
-lease.grow(Math.max(MIN_BYTES, queries.available() / 3 * 2));
-var own = new MemoryBudget(lease.size(), Map.of());
-return new ReplayRun(over, change).run(progress, over.limits().withMemory(own.pool(MemoryUse.RULE_EVALUATION), own.pool(MemoryUse.CACHES)));
-}
+        // A budget of its own, taken from that of queries, releases everything at once when the
+        // replay ends.
+        MemoryPool queries = over.limits().evaluations();
+        try (MemoryLease lease = queries.lease()) {
+            lease.grow(Math.max(MIN_BYTES, queries.available() / 3 * 2));
+            var own = new MemoryBudget(lease.size(), Map.of());
+            return new ReplayRun(over, change)
+                    .run(
+                            progress,
+                            over.limits()
+                                    .withMemory(
+                                            own.pool(MemoryUse.RULE_EVALUATION),
+                                            own.pool(MemoryUse.CACHES)));
+        }
     }
 
     private Run run(Progress progress, Engine.Limits limits) throws InterruptedException {
@@ -138,7 +146,8 @@ return new ReplayRun(over, change).run(progress, over.limits().withMemory(own.po
                         over.history(),
                         change.groups(),
                         change.settings(),
-                        over.options(), limits,
+                        over.options(),
+                        limits,
                         RuleTemplates::new);
         var rules =
                 new RuleReplay(

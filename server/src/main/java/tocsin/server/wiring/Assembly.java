@@ -148,7 +148,6 @@ public final class Assembly {
         reloading.of = assembly;
         assembly.beginOnceSettled(options, mesh, ingestion, lifecycle);
         http.addresses().forEach(address -> announce(address, security));
-        OldGeneration.watch(storages.engine()::samplesHeld);
         return assembly;
     }
 

@@ -21,7 +21,8 @@ final class MemoryPart {
     private final MemoryBudget budget;
     private final OverloadMonitor monitor;
     private final EventLoop loop;
-    private final BooleanSupplier heapIsFull = HeapRoom.ofThisProcess();
+    private final BooleanSupplier heapIsFull = HeapPressure.ofThisProcess();
+    private final Runnable collectGarbage = HeapTrimmer.ofThisProcess();
 
     MemoryPart(MemoryBudget budget, String member, AlertSink alerts, Lifecycle lifecycle) {
         this.budget = budget;
@@ -39,6 +40,7 @@ final class MemoryPart {
 
     private void tick() {
         loop.after(INTERVAL, this::tick);
+        collectGarbage.run();
         budget.setHeapFull(heapIsFull.getAsBoolean());
         monitor.check(loop.now());
     }

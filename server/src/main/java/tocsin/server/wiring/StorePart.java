@@ -1,6 +1,5 @@
 package tocsin.server.wiring;
 
-import tocsin.server.api.prometheus.ListedSeries;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.durable.NewerFormatException;
@@ -10,6 +9,7 @@ import tocsin.memory.MemoryBudget;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleSink;
 import tocsin.server.api.prometheus.ExemplarSource;
+import tocsin.server.api.prometheus.ListedSeries;
 import tocsin.server.api.prometheus.MetadataSource;
 import tocsin.server.api.prometheus.RemoteRead;
 import tocsin.server.flags.Options;
@@ -121,7 +121,9 @@ public final class StorePart {
     ///
     /// @param external labels of the installation, which every answer bears
     public RemoteRead remoteRead(Supplier<Labels> external) {
-        var server = new RemoteReadServer(store, external, RemoteReadServer.Limits.DEFAULT, ListedSeries.MEMORY);
+        var server =
+                new RemoteReadServer(
+                        store, external, RemoteReadServer.Limits.DEFAULT, ListedSeries.MEMORY);
         return message -> {
             try {
                 return switch (server.read(message)) {

@@ -1,9 +1,9 @@
 package tocsin.storage.read;
 
-import tocsin.promql.source.Patience;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
@@ -27,9 +27,10 @@ import java.util.function.Supplier;
 /// series, and responses include those labels.
 public final class RemoteReadServer {
     /// A response is copied as its buffers grow, and when it is nested and compressed.
-private static final long COPIES = 5;
+    private static final long COPIES = 5;
 
-private final SeriesSource source; private final Patience memory;
+    private final SeriesSource source;
+    private final Patience memory;
     private final Supplier<Labels> external;
     private final Limits limits;
     private final Semaphore gate;
@@ -82,10 +83,14 @@ private final SeriesSource source; private final Patience memory;
     /// Serves a source.
     ///
     /// @param external the current external labels
-    public RemoteReadServer(SeriesSource source, Supplier<Labels> external, Limits limits) { this(source, external, limits, Patience.ENDLESS); }
+    public RemoteReadServer(SeriesSource source, Supplier<Labels> external, Limits limits) {
+        this(source, external, limits, Patience.ENDLESS);
+    }
 
-/// Serves a source, and reserves the memory of selections and buffered responses from `memory`.
-public RemoteReadServer(SeriesSource source, Supplier<Labels> external, Limits limits, Patience memory) { this.memory = memory;
+    /// Serves a source, and reserves the memory of selections and buffered responses from `memory`.
+    public RemoteReadServer(
+            SeriesSource source, Supplier<Labels> external, Limits limits, Patience memory) {
+        this.memory = memory;
         this.source = source;
         this.external = external;
         this.limits = limits;
@@ -210,7 +215,8 @@ public RemoteReadServer(SeriesSource source, Supplier<Labels> external, Limits l
                 out.message(4, HistogramOut.of(histogram, samples.timestamp(i)));
             }
         }
-        memory.reserve(COPIES * out.size()); result.message(1, out);
+        memory.reserve(COPIES * out.size());
+        result.message(1, out);
     }
 
     private void frames(ReadRequest request, OutputStream into) throws IOException {

@@ -13,9 +13,9 @@ public final class ListedSeries implements Patience {
     private static final long SERIES_BYTES = 64;
 
     /// Reserves from the current request's memory.
-public static final Patience MEMORY = new ListedSeries();
+    public static final Patience MEMORY = new ListedSeries();
 
-private ListedSeries() {}
+    private ListedSeries() {}
 
     static List<SeriesSource.Series> select(
             SeriesSource.Selector selector, long fromExclusive, long toInclusive)

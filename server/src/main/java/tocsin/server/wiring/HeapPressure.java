@@ -7,53 +7,47 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/// Whether the heap is too full for new alerts. They share most of what they say, so that their
-/// texts do not add up to what they take; only the collector of garbage knows that, and the old
-/// generation is collected for it when so much is in use that it may be alerts.
-///
-/// Used by one thread at a time.
-final class HeapRoom implements BooleanSupplier {
-    /// The rest is for pages, queries, and what is being received.
-    private static final double MOST = 0.85;
+/// Measures whether the heap is full, in case the memory budget's estimates are too low. Only a
+/// collection can show that, so it forces one near the threshold. One thread at a time.
+final class HeapPressure implements BooleanSupplier {
 
-    /// A look takes more than half a microsecond, and new alerts come by the hundred thousand.
-    private static final Duration LOOK = Duration.ofMillis(10);
+    private static final double FULL_SHARE = 0.85;
 
-    /// When it is looked again whether a full heap has room: soon, for it may have been a query
-    /// that is over; then twice as late each time, for each look collects garbage, which stops
-    /// everything for up to some seconds.
+    private static final Duration INTERVAL = Duration.ofMillis(10);
+
+    /// A full heap is rechecked with exponential backoff, because each check pauses the process.
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
 
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
     private final Heap heap;
     private final LongSupplier nanos;
-    private final long most;
+    private final long threshold;
     private long mark;
     private boolean full;
     private Duration pause = FIRST_PAUSE;
-    private long nextLook;
+    private long nextCheck;
 
-    /// The part of the heap where what lasts ends up.
+    /// The old generation.
     interface Heap {
         long size();
 
         /// Garbage included.
         long used();
 
-        /// What is in use once garbage is collected.
+        /// Collects garbage, and returns the bytes still in use.
         long collected();
     }
 
-    HeapRoom(Heap heap, LongSupplier nanos) {
+    HeapPressure(Heap heap, LongSupplier nanos) {
         this.heap = heap;
         this.nanos = nanos;
-        most = (long) (MOST * heap.size());
-        mark = most;
-        nextLook = nanos.getAsLong();
+        threshold = (long) (FULL_SHARE * heap.size());
+        mark = threshold;
+        nextCheck = nanos.getAsLong();
     }
 
-    /// Of the heap that this runs in; never full when its collector has no old generation.
+    /// Never reports a full heap if the collector has no old generation.
     static BooleanSupplier ofThisProcess() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
@@ -61,11 +55,11 @@ final class HeapRoom implements BooleanSupplier {
                 .filter(MemoryPoolMXBean::isUsageThresholdSupported)
                 .filter(pool -> pool.getUsage().getMax() > 0)
                 .findFirst()
-                .<BooleanSupplier>map(pool -> new HeapRoom(heap(pool), System::nanoTime))
+                .<BooleanSupplier>map(pool -> new HeapPressure(heap(pool), System::nanoTime))
                 .orElse(() -> false);
     }
 
-    private static Heap heap(MemoryPoolMXBean pool) {
+    static Heap heap(MemoryPoolMXBean pool) {
         return new Heap() {
             @Override
             public long size() {
@@ -88,9 +82,9 @@ final class HeapRoom implements BooleanSupplier {
     @Override
     public boolean getAsBoolean() {
         long now = nanos.getAsLong();
-        if (now - nextLook >= 0) {
-            look();
-            nextLook = now + (full ? pause : LOOK).toNanos();
+        if (now - nextCheck >= 0) {
+            check();
+            nextCheck = now + (full ? pause : INTERVAL).toNanos();
             pause = full ? longer(pause) : FIRST_PAUSE;
         }
         return full;
@@ -101,15 +95,15 @@ final class HeapRoom implements BooleanSupplier {
         return twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
     }
 
-    /// With some garbage there always is, collections would follow each other where there is just
-    /// room: the next comes when half of what was left is taken.
-    private void look() {
+    /// The next collection waits until half of the free space is used, or they would run back to
+    /// back.
+    private void check() {
         if (heap.used() < mark) {
             full = false;
             return;
         }
         long left = heap.collected();
-        full = left >= most;
-        mark = full ? most : Math.max(most, (left + heap.size()) / 2);
+        full = left >= threshold;
+        mark = full ? threshold : Math.max(threshold, (left + heap.size()) / 2);
     }
 }

@@ -6,13 +6,13 @@ import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 
-final class HeapRoomTest {
+final class HeapPressureTest {
     private static final Duration MOMENT = Duration.ofMillis(10);
 
     private final Heap heap = new Heap();
-    private final HeapRoom room = new HeapRoom(heap, () -> heap.nanos);
+    private final HeapPressure room = new HeapPressure(heap, () -> heap.nanos);
 
-    private static final class Heap implements HeapRoom.Heap {
+    private static final class Heap implements HeapPressure.Heap {
         private long nanos;
         private long lasting;
         private long garbage;
@@ -53,7 +53,7 @@ final class HeapRoomTest {
     }
 
     @Test
-    void whereThereIsJustRoomTheNextCollectionWaitsUntilHalfOfItIsTaken() {
+    void nearTheThresholdCollectionsAreSpacedOut() {
         heap.lasting = 800;
         heap.garbage = 100;
         assertThat(isFullAfter(MOMENT)).isFalse();
@@ -66,7 +66,7 @@ final class HeapRoomTest {
     }
 
     @Test
-    void aFullHeapIsLookedAtAgainSoonAndThenOnceAMinute() {
+    void aFullHeapIsRecheckedSoonAndThenOnceAMinute() {
         heap.lasting = 900;
         assertThat(isFullAfter(MOMENT)).isTrue();
         for (int pause : new int[] {5, 10, 20, 40, 60, 60}) {
@@ -83,6 +83,19 @@ final class HeapRoomTest {
 
     @Test
     void thisProcessHasRoom() {
-        assertThat(HeapRoom.ofThisProcess().getAsBoolean()).isFalse();
+        assertThat(HeapPressure.ofThisProcess().getAsBoolean()).isFalse();
+    }
+
+    @Test
+    void garbageIsCollectedLongBeforeTheHeapIsFull() {
+        heap.lasting = 100 << 20;
+        var old = new HeapTrimmer(heap, () -> heap.nanos);
+        heap.garbage = 24 << 20;
+        old.run();
+        assertThat(heap.collections).isZero();
+
+        heap.garbage = 25 << 20;
+        old.run();
+        assertThat(heap.garbage).isZero();
     }
 }
