@@ -24,6 +24,7 @@ final class Budget implements AutoCloseable, Patience {
     private static final long LABELS = 50;
     private static final int CELLS = 4_096;
     private static final long COMPARISON = 10;
+    private static final long TIME_SLICE_NANOS = 2_000_000;
 
     /// A selected series in the arrays of the selector and the plan.
     private static final long SERIES_BYTES = 32;
@@ -55,6 +56,7 @@ final class Budget implements AutoCloseable, Patience {
     private long planBytes;
     private int labelsPerSeries;
     private int largestRead;
+    private long sliceStart = System.nanoTime();
 
     /// @param deadlineNanos on the clock of `System.nanoTime`: a query's time is counted from when
     ///   it was asked, its wait for a slot included
@@ -236,6 +238,18 @@ final class Budget implements AutoCloseable, Patience {
         if (unchecked >= BETWEEN_CHECKS) {
             unchecked = 0;
             check();
+            yieldIfDue();
+        }
+    }
+
+    /// Virtual threads are not preempted, so a few heavy queries would occupy every carrier and
+    /// delay alert posts and notifications.
+    @SuppressWarnings("ThreadPriorityCheck") // Yielding a virtual thread has a defined effect.
+    private void yieldIfDue() {
+        if (System.nanoTime() - sliceStart > TIME_SLICE_NANOS
+                && Thread.currentThread().isVirtual()) {
+            Thread.yield();
+            sliceStart = System.nanoTime();
         }
     }
 
