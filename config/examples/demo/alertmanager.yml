@@ -1,4 +1,4 @@
-# What `./tocsin demo` routes by. It is an ordinary alertmanager.yml.
+# The routing configuration of `tocsin demo`. It is an ordinary alertmanager.yml.
 route:
   receiver: inbox
   group_by: [alertname]
@@ -7,11 +7,11 @@ route:
   repeat_interval: 1h
   routes:
     - matchers: [ alertname="Watchdog" ]
-      receiver: nobody
+      receiver: discard
 
 receivers:
   # The built-in receiver: it keeps the newest notifications and shows them under /receivers.
   - name: inbox
     webhook_configs:
       - url: http://127.0.0.1:9093/api/tocsin/v1/inbox
-  - name: nobody
+  - name: discard

@@ -5,7 +5,7 @@ groups:
       - record: instance:uptime:seconds
         expr: time() - process_start_time_seconds{job="tocsin"}
 
-      # Fires some ten seconds after the start, and is over half a minute later.
+      # Fires about 10 seconds after the start and resolves 30 seconds later.
       - alert: TocsinStartedRecently
         expr: instance:uptime:seconds > 5 < 35
         for: 4s
@@ -13,12 +13,12 @@ groups:
           severity: info
         annotations:
           summary: '{{ $labels.instance }} has been up for {{ $value | printf "%.0f" }} seconds'
-          description: This alert ends by itself 35 seconds after the start.
+          description: This alert resolves 35 seconds after the start.
 
-      # Always fires: the one to alert on when it stops arriving.
+      # Always fires, so that an external monitor can detect a broken alerting pipeline.
       - alert: Watchdog
         expr: vector(1)
         labels:
           severity: none
         annotations:
-          summary: The whole way from rule to route works.
+          summary: Rule evaluation and routing are working.

@@ -1,4 +1,4 @@
-# What is Tocsin's own.
+# Settings that alertmanager.yml does not have.
 rule_files: [rules.yml]
 
 # This member's own metrics are stored as samples, so that there is something to evaluate.

@@ -63,7 +63,7 @@ public final class Main {
             case Request.Help(String text) -> {
                 out.print(text + "\nSubcommands, each with its own --help:\n" + Cli.list());
                 out.print(
-                        "  demo: a member to try things out, with an alert that fires and ends\n");
+                        "  demo: Start a temporary member with example alerts, or three with --cluster.\n");
                 out.flush();
                 yield 0;
             }

@@ -18,42 +18,72 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// `tocsin demo`: one member on the embedded store in a folder that goes when it ends. It stores
-/// its own metrics, evaluates the rules of `config/examples/demo`, and tells what happens to an
-/// alert.
+/// `tocsin demo`: runs the examples in `config/examples` in a temporary directory, on one member or
+/// on three.
 public final class Demo {
-    /// The port in the example's files.
-    private static final int USUAL_PORT = 9093;
+    /// The port in the example files.
+    private static final int DEFAULT_PORT = 9093;
 
+    private static final String LOOPBACK = "127.0.0.1:";
+    private static final String CLUSTER = "--cluster";
+    private static final int CLUSTER_SIZE = 3;
     private static final List<String> FILES =
             List.of("alertmanager.yml", "tocsin.yml", "rules.yml");
+    private static final Pattern PER_MEMBER_FLAG =
+            Pattern.compile(
+                    "--(storage\\.path|(web|cluster)\\.listen-address|cluster\\.peer-name)(=.*)?");
+    private static final String USAGE =
+            """
+            usage: tocsin demo [--cluster] [server flags]
+
+            Starts one member with an alert that fires and resolves.
+              --cluster  Start three members that monitor a simulated fleet instead.
+
+            """;
 
     private final PrintStream out;
+    private final Path folder;
+    private final boolean cluster;
+    private final List<String> flags;
+    private final List<Integer> webPorts;
+    private final List<Integer> meshPorts;
 
-    private Demo(PrintStream out) {
+    private Demo(PrintStream out, Path folder, List<String> arguments) {
         this.out = out;
+        this.folder = folder;
+        cluster = arguments.contains(CLUSTER);
+        flags = arguments.stream().filter(each -> !each.equals(CLUSTER)).toList();
+        List<Integer> ports =
+                Stream.iterate(firstPort(), _ -> FreePort.find())
+                        .distinct()
+                        .limit(2L * CLUSTER_SIZE)
+                        .toList();
+        webPorts = ports.subList(0, cluster ? CLUSTER_SIZE : 1);
+        meshPorts = ports.subList(CLUSTER_SIZE, ports.size());
     }
 
-    /// Runs until it is stopped.
+    /// Runs until the process is stopped, and returns the exit status.
     ///
-    /// @param arguments flags of the server that win over the demo's
-    /// @return the status to end with
+    /// @param arguments `--cluster`, and flags that are passed to every member
     public static int run(PrintStream out, String... arguments) {
         Logging.configure(LogLevel.WARN, LogFormat.LOGFMT);
         try {
             Path folder = Files.createTempDirectory("tocsin-demo-");
             try {
-                return new Demo(out).live(folder, List.of(arguments));
+                return new Demo(out, folder, List.of(arguments)).start();
             } finally {
                 delete(folder);
             }
         } catch (IOException | StartException e) {
-            System.err.println("tocsin: the demo cannot start: " + e.getMessage());
+            System.err.println("tocsin: cannot start the demo: " + e.getMessage());
             return 1;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -61,100 +91,120 @@ public final class Demo {
         }
     }
 
-    private int live(Path folder, List<String> more)
-            throws IOException, StartException, InterruptedException {
-        int port = freePort();
-        copyExamples(examples(), folder, port);
-        var line = new ArrayList<String>();
-        line.add("--config.file=" + folder.resolve("alertmanager.yml"));
-        line.add("--tocsin.config=" + folder.resolve("tocsin.yml"));
-        line.add("--storage.path=" + folder.resolve("data"));
-        line.add("--web.listen-address=127.0.0.1:" + port);
-        line.add("--cluster.listen-address=");
-        line.addAll(more);
-        Request request = CommandLineReader.read(line.toArray(String[]::new));
-        return switch (request) {
-            case Request.Help(String text) -> {
-                out.print(text);
-                yield 0;
-            }
-            case Request.Print(String text) -> {
-                out.print(text);
-                yield 0;
-            }
-            case Request.Refuse(String text) -> {
-                System.err.println(text);
-                yield 1;
-            }
-            case Request.Serve(Options options) when options.web().configFile().isPresent() -> {
-                System.err.println(
-                        "tocsin: the demo tells its alerts to itself, without TLS and users: start"
-                                + " ./tocsin server with --web.config.file");
-                yield 1;
-            }
-            case Request.Serve(Options options) -> serve(options, port);
-        };
-    }
-
-    private int serve(Options options, int port) throws StartException, InterruptedException {
-        Signals signals = Signals.listen();
-        try (var lifecycle = new Lifecycle()) {
-            Assembly.open(options, lifecycle);
-            String base = "http://127.0.0.1:" + port;
-            introduce(base);
-            lifecycle.opened("narrator", Narrator.start(base, out));
-            while (signals.take() != Signals.Request.STOP) {
-                out.println("tocsin demo: there is nothing to reload here; Ctrl-C ends it");
+    private int start() throws IOException, StartException, InterruptedException {
+        for (String flag : flags) {
+            if (cluster && PER_MEMBER_FLAG.matcher(flag).matches()) {
+                throw new StartException("three members cannot share " + flag);
             }
         }
-        out.println("tocsin demo: ended; nothing is left behind");
+        copyExample();
+        var members = new ArrayList<Options>();
+        for (int member = 0; member < webPorts.size(); member++) {
+            switch (CommandLineReader.read(commandLine(member))) {
+                case Request.Help(String text) -> {
+                    out.print(USAGE + text);
+                    return 0;
+                }
+                case Request.Print(String text) -> {
+                    out.print(text);
+                    return 0;
+                }
+                case Request.Refuse(String text) -> {
+                    System.err.println(text);
+                    return 1;
+                }
+                case Request.Serve(Options options) -> members.add(options);
+            }
+        }
+        if (members.getFirst().web().configFile().isPresent()) {
+            throw new StartException("it does not support --web.config.file; use tocsin server");
+        }
+        serve(members);
         return 0;
     }
 
-    private void introduce(String base) {
-        out.println(
-                """
-                tocsin demo: one member, storing its own metrics and evaluating three rules over them
-
-                  alerts      %1$s/
-                  rules       %1$s/rules
-                  received    %1$s/receivers      what the built-in receiver was told
-                  API         %1$s/api/v2/alerts, %1$s/api/v1/query?query=up
-                  files       config/examples/demo
-
-                In about ten seconds an alert fires and is told; about half a minute later it ends,
-                and that is told too. Ctrl-C ends the demo and removes what it wrote.
-                """
-                        .formatted(base));
+    private String[] commandLine(int member) {
+        var line = new ArrayList<String>();
+        line.add("--config.file=" + folder.resolve("alertmanager.yml"));
+        line.add("--tocsin.config=" + folder.resolve("tocsin.yml"));
+        line.add("--storage.path=" + folder.resolve("data-" + member));
+        line.add("--web.listen-address=" + LOOPBACK + webPorts.get(member));
+        line.add("--cluster.listen-address=" + (cluster ? LOOPBACK + meshPorts.get(member) : ""));
+        if (flags.stream().noneMatch(flag -> flag.startsWith("--web.external-url"))) {
+            line.add("--web.external-url=" + url(member));
+        }
+        if (cluster) {
+            line.add("--cluster.peer-name=demo-" + (member + 1));
+            meshPorts
+                    .subList(0, member)
+                    .forEach(port -> line.add("--cluster.peer=" + LOOPBACK + port));
+        }
+        line.addAll(flags);
+        return line.toArray(String[]::new);
     }
 
-    private static int freePort() {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (var socket = new ServerSocket(USUAL_PORT, 1, loopback)) {
+    private void serve(List<Options> members) throws StartException, InterruptedException {
+        Signals signals = Signals.listen();
+        try (var lifecycle = new Lifecycle()) {
+            for (Options member : members) {
+                Assembly.open(member, lifecycle.opened("member", new Lifecycle()));
+            }
+            introduce();
+            var client = lifecycle.opened("demo client", new DemoClient(url(0), out));
+            client.repeat(Duration.ofMillis(500), new Narrator(client)::report);
+            if (cluster) {
+                client.repeat(Fleet.INTERVAL, new Fleet(client, Instant.now())::writeSamples);
+                client.repeat(Duration.ofSeconds(1), new Responders(client)::respond);
+            }
+            while (signals.take() != Signals.Request.STOP) {
+                out.println("tocsin demo: the demo does not reload; press Ctrl-C to stop it");
+            }
+        }
+        out.println("tocsin demo: stopped");
+    }
+
+    private void introduce() {
+        out.println(
+                cluster
+                        ? "tocsin demo: three members that monitor a simulated fleet. Alerts will fire in about 20 seconds."
+                        : "tocsin demo: one member that monitors itself. An alert will fire in about 10 seconds and resolve 30 seconds later.");
+        for (int member = 0; member < webPorts.size(); member++) {
+            out.println("  console        " + url(member) + "/");
+        }
+        out.println("  notifications  " + url(0) + "/receivers");
+        out.println("  configuration  " + example());
+        out.println("Press Ctrl-C to stop the demo and delete its data.\n");
+    }
+
+    private String url(int member) {
+        return "http://" + LOOPBACK + webPorts.get(member);
+    }
+
+    private static int firstPort() {
+        try (var socket = new ServerSocket(DEFAULT_PORT, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         } catch (IOException _) {
             return FreePort.find();
         }
     }
 
-    private static Path examples() throws IOException {
-        Path folder =
-                Path.of(System.getProperty("tocsin.home", "."))
-                        .resolve("config")
-                        .resolve("examples")
-                        .resolve("demo");
-        if (!Files.isDirectory(folder)) {
-            throw new IOException(
-                    "the examples are not at " + folder.toAbsolutePath() + ": start ./tocsin demo");
-        }
-        return folder;
+    private Path example() {
+        return Path.of(
+                System.getProperty("tocsin.home", "."),
+                "config",
+                "examples",
+                cluster ? "demo-cluster" : "demo");
     }
 
-    private static void copyExamples(Path from, Path to, int port) throws IOException {
+    private void copyExample() throws IOException {
+        if (!Files.isDirectory(example())) {
+            throw new IOException(example().toAbsolutePath() + " is missing; run ./tocsin demo");
+        }
         for (String name : FILES) {
-            String text = Files.readString(from.resolve(name));
+            String text = Files.readString(example().resolve(name));
             Files.writeString(
-                    to.resolve(name), text.replace("127.0.0.1:" + USUAL_PORT, "127.0.0.1:" + port));
+                    folder.resolve(name),
+                    text.replace(LOOPBACK + DEFAULT_PORT, LOOPBACK + webPorts.getFirst()));
         }
     }
 

@@ -1,4 +1,4 @@
-/// `tocsin demo`: a temporary member with an alert that fires and resolves.
+/// `tocsin demo`: temporary members with example alerts.
 @NullMarked
 package tocsin.server.demo;
 

@@ -1,0 +1,95 @@
+package tocsin.server.demo;
+
+import tocsin.labels.Labels;
+import tocsin.storage.codec.ProtoOut;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/// Simulated hosts and services. Their history shows an incident that builds up until the demo
+/// starts.
+final class Fleet {
+    static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Duration HISTORY = Duration.ofMinutes(55);
+    private static final Duration ONSET = Duration.ofMinutes(4);
+    private static final int INSTANCES = 12;
+    private static final List<String> REGIONS = List.of("eu-west", "us-east", "ap-south");
+
+    /// A gauge that moves from `healthy` to `faulty` on the first `affected` instances of a job.
+    private record Metric(String name, String job, double healthy, double faulty, int affected) {}
+
+    private static final List<Metric> METRICS =
+            List.of(
+                    new Metric("up", "node", 1, 0, 1),
+                    new Metric("node_filesystem_used_bytes", "node", 6e11, 9.4e11, 3),
+                    new Metric("node_filesystem_size_bytes", "node", 1e12, 1e12, 0),
+                    new Metric("node_cpu_usage_ratio", "node", 0.35, 0.93, 9),
+                    new Metric("node_memory_usage_ratio", "node", 0.55, 0.94, 5),
+                    new Metric("node_timex_offset_seconds", "node", 0.004, 0.09, 2),
+                    new Metric("http_requests:rate5m", "checkout", 420, 510, 12),
+                    new Metric("http_errors:rate5m", "checkout", 2, 34, 5),
+                    new Metric("http_request_duration_seconds:p99", "checkout", 0.18, 1.3, 11),
+                    new Metric("tls_certificate_remaining_days", "gateway", 60, 9, 2),
+                    new Metric("pg_replication_lag_seconds", "postgres", 2, 85, 1),
+                    new Metric("pg_connections_usage_ratio", "postgres", 0.4, 0.9, 4),
+                    new Metric("backup_age_hours", "postgres", 12, 31, 1),
+                    new Metric("kafka_consumergroup_lag", "kafka", 900, 14_000, 7));
+
+    private final DemoClient client;
+    private final long started;
+    private long next;
+
+    Fleet(DemoClient client, Instant started) {
+        this.client = client;
+        this.started = started.toEpochMilli();
+    }
+
+    /// Writes the samples since the last call; the first call writes the history.
+    void writeSamples() throws IOException, InterruptedException {
+        long now = Instant.now().toEpochMilli();
+        long from = Math.max(next, now - HISTORY.toMillis());
+        long[] times =
+                LongStream.iterate(from, at -> at <= now, at -> at + INTERVAL.toMillis()).toArray();
+        var message = new ProtoOut(1 << 16);
+        for (Metric metric : METRICS) {
+            for (int instance = 0; instance < INSTANCES; instance++) {
+                message.message(1, series(metric, instance, times));
+            }
+        }
+        client.remoteWrite(message.toBytes());
+        next = from + times.length * INTERVAL.toMillis();
+    }
+
+    private ProtoOut series(Metric metric, int instance, long[] times) {
+        var series = new ProtoOut(256);
+        Labels.of(
+                        Labels.METRIC_NAME,
+                        metric.name(),
+                        "job",
+                        metric.job(),
+                        "instance",
+                        metric.job() + "-" + (instance + 1),
+                        "region",
+                        REGIONS.get(instance % REGIONS.size()))
+                .forEachLabel((name, value) ->
+                        series.message(1, new ProtoOut(64).text(1, name).text(2, value)));
+        for (long at : times) {
+            series.message(2, new ProtoOut(32).f64(1, value(metric, instance, at)).varint(2, at));
+        }
+        return series;
+    }
+
+    private double value(Metric metric, int instance, long at) {
+        double progress =
+                instance < metric.affected()
+                        ? Math.exp((double) Math.min(0, at - started) / ONSET.toMillis())
+                        : 0;
+        double noise =
+                0.012 * Math.sin(at / 47e3 + instance) + 0.008 * Math.sin(at / 11e3 + 2 * instance);
+        double value = metric.healthy() + (metric.faulty() - metric.healthy()) * (progress + noise);
+        return metric.name().equals("up") ? Math.abs(Math.rint(value)) : value;
+    }
+}

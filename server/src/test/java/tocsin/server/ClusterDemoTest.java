@@ -1,0 +1,76 @@
+package tocsin.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+
+@Tag("long")
+class ClusterDemoTest {
+    private final HttpClient client = HttpClient.newHttpClient();
+
+    @Test
+    @Timeout(180)
+    void threeMembersShareAlertsAndNotebooks(@TempDir Path folder) throws Exception {
+        Path log = folder.resolve("demo.log");
+        Process demo =
+                new ProcessBuilder(MainProcess.command("demo", "--cluster"))
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        try (client) {
+            await(() -> Files.readString(log), "notified pager");
+            List<String> members =
+                    Pattern.compile("console +(http\\S+)")
+                            .matcher(Files.readString(log))
+                            .results()
+                            .map(found -> found.group(1))
+                            .toList();
+            assertThat(members).hasSize(3);
+            String notebook = "notebooks/" + new UUID(0, 1);
+            var save =
+                    HttpRequest.newBuilder(URI.create(members.getFirst() + notebook))
+                            .headers(
+                                    "Sec-Fetch-Site",
+                                    "same-origin",
+                                    "Content-Type",
+                                    "application/x-www-form-urlencoded")
+                            .POST(BodyPublishers.ofString("title=Outage"));
+            assertThat(client.send(save.build(), BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(303);
+            for (String member : members) {
+                await(() -> get(member), "data-oncall");
+                await(() -> get(member + notebook), "<h1>Outage");
+            }
+            demo.destroy();
+            assertThat(demo.waitFor()).isZero();
+        } finally {
+            demo.destroyForcibly();
+        }
+    }
+
+    private String get(String url) throws Exception {
+        return client.send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString())
+                .body();
+    }
+
+    private static void await(Callable<String> text, String expected) throws Exception {
+        while (!text.call().contains(expected)) {
+            Thread.sleep(200);
+        }
+    }
+}

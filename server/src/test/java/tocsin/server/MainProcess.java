@@ -1,0 +1,25 @@
+package tocsin.server;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The command that runs Tocsin from the tests' class path.
+final class MainProcess {
+    private MainProcess() {}
+
+    static List<String> command(String... arguments) {
+        String root = System.getProperty("tocsin.root");
+        return Stream.concat(
+                        Stream.of(
+                                System.getProperty("java.home") + "/bin/java",
+                                "@" + root + "/tools/jvm.options",
+                                "-XX:TieredStopAtLevel=1",
+                                "-Xmx1g",
+                                "-Dtocsin.home=" + root,
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Main.class.getName()),
+                        Stream.of(arguments))
+                .toList();
+    }
+}
