@@ -18,6 +18,8 @@ const theme = EditorView.theme({
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "var(--mono)", fontSize: ".95rem" },
   ".cm-content": { padding: ".44rem .2rem", caretColor: "var(--ink)" },
+  // The default underline is a data URL, which the content security policy forbids.
+  ".cm-lintRange": { backgroundImage: "none", textDecoration: "underline wavy var(--critical)" },
   ".cm-placeholder": { color: "var(--soft)" },
   ".cm-tooltip": { background: "var(--paper)", border: "1px solid var(--line)", borderRadius: "6px", boxShadow: "var(--shadow)" },
   ".cm-tooltip-autocomplete ul li[aria-selected]": { background: "var(--selected)", color: "var(--ink)" },

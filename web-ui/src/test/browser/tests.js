@@ -189,7 +189,7 @@ scenario("the query page completes, lints, remembers, explores and reads remote 
 scenario("a rule links to its graph, which zooms", async () => {
   await open("rules");
   await loads(page.click(".rule pre a"));
-  await see(".cm-content");
+  await see(".cm-line span", "sin");
   const plot = page.locator(".u-over");
   await plot.hover({ position: { x: 100, y: 50 } });
   await page.mouse.down();
