@@ -213,8 +213,8 @@ record HttpRoutes(
             Inbox inbox, Outgoing outgoing, ReplayMaking making, URI external) {
         var versions = new LinkedHashMap<String, String>();
         versions.put("Tocsin", Version.TOCSIN);
-        versions.put("Speaks Alertmanager", Version.ALERTMANAGER);
-        versions.put("Speaks Prometheus", Version.PROMETHEUS);
+        versions.put("Alertmanager API", Version.ALERTMANAGER);
+        versions.put("Prometheus API", Version.PROMETHEUS);
         versions.put("Java", System.getProperty("java.version"));
         return new UserInterface.Ports(
                 new PipelineAlerting(pipeline),

@@ -1,5 +1,4 @@
-/// The pages that people look at: HTML rendered here, complete without a script and refreshed by a
-/// small one. Open [UserInterface] first.
+/// The console: server-rendered pages that scripts update and enhance. Start at [UserInterface].
 @NullMarked
 package tocsin.server.ui;
 

@@ -7,7 +7,7 @@ import tocsin.server.api.tocsin.RuleStand;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Rules as a test puts them.
+/// Rule state that a test sets.
 public final class FakeRules implements RuleStand {
     private final List<RuleGroupView> groups = new ArrayList<>();
     public final List<List<String>> cycles = new ArrayList<>();

@@ -76,7 +76,7 @@ class PagesTest {
     }
 
     @Test
-    void whatAnAlertSaysIsTextAndNeverMarkup() throws Exception {
+    void escapesLabelsAndAnnotations() throws Exception {
         fires(
                 Labels.of("alertname", "A", "q", "\"'><script>alert(1)</script>"),
                 Labels.of(
@@ -89,7 +89,7 @@ class PagesTest {
     }
 
     @Test
-    void everyPageForbidsScriptsInLineAndHasNone() throws Exception {
+    void pagesForbidInlineScripts() throws Exception {
         fires("alertname", "A");
         for (String path :
                 List.of("/", "/silences", "/silences/new", "/rules", "/cluster", "/status")) {
@@ -105,7 +105,7 @@ class PagesTest {
     }
 
     @Test
-    void aCardSaysOnceWhatItsAlertsShare() throws Exception {
+    void aGroupShowsSharedLabelsOnce() throws Exception {
         fires("alertname", "Slow", "cluster", "eu", "instance", "web-1");
         fires("alertname", "Slow", "cluster", "eu", "instance", "web-2");
 
@@ -139,7 +139,7 @@ class PagesTest {
     }
 
     @Test
-    void theLinksOfThePageAreReadAsTheFilterTheySay() throws Exception {
+    void linksCarryTheirFilter() throws Exception {
         fires("alertname", "A");
 
         assertThat(get("/").body())
@@ -166,7 +166,7 @@ class PagesTest {
     }
 
     @Test
-    void whoLooksAfterAnAlertIsSaidBesideItUntilItIsTakenBack() throws Exception {
+    void showsAnAcknowledgementUntilItIsRemoved() throws Exception {
         fires("alertname", "Slow");
         String alert = "/alerts/" + alerting.alerts.getFirst().fingerprint();
         String[] here = {"Sec-Fetch-Site", "same-origin"};
@@ -194,23 +194,23 @@ class PagesTest {
     }
 
     @Test
-    void theRoutesSayWhoWouldBeTold() throws Exception {
+    void routesShowTheMatchingReceivers() throws Exception {
         assertThat(get("/routes?labels=severity%3Dcritical").body())
-                .contains("told to <b>pager</b>", "grouped by alertname", "depth1 reached");
+                .contains("alert to <b>pager</b>", "grouped by alertname", "depth1 reached");
         assertThat(get("/routes?labels=severity%3Dinfo").body())
-                .contains("told to <b>team-x</b>", "depth0 reached");
+                .contains("alert to <b>team-x</b>", "depth0 reached");
         assertThat(get("/routes?labels=a%3D~b").body())
                 .contains("expected the labels of one alert");
     }
 
     @Test
-    void linksClimbToTheRootWhateverThePrefix() throws Exception {
+    void linksAreRelativeToTheRoot() throws Exception {
         assertThat(get("/").body()).contains("href=\"./assets/tocsin.css?v=");
         assertThat(get("/silences/new").body()).contains("href=\"../assets/tocsin.css?v=");
     }
 
     @Test
-    void theLivePartComesAloneAndIsNotSentAgainUnchanged() throws Exception {
+    void anUnchangedLivePartIsNotSentAgain() throws Exception {
         fires("alertname", "Slow");
 
         HttpResponse<String> live = get("/", "X-Tocsin-Live", "1");
@@ -222,7 +222,7 @@ class PagesTest {
     }
 
     @Test
-    void anAssetNamedByItsContentIsKeptForEver() throws Exception {
+    void versionedAssetsAreCachedIndefinitely() throws Exception {
         String link =
                 Pattern.compile("assets/tocsin\\.js\\?v=\\w+")
                         .matcher(get("/").body())
@@ -242,7 +242,7 @@ class PagesTest {
     }
 
     @Test
-    void aFormOfAnotherSiteIsRefused() throws Exception {
+    void rejectsCrossSiteForms() throws Exception {
         String form = "filter=a%3Db&duration=1h&createdBy=x&comment=y";
 
         assertThat(post("/silences/new", form, "Origin", "https://evil.example").statusCode())
@@ -255,7 +255,7 @@ class PagesTest {
     }
 
     @Test
-    void aFormMakesASilenceAndLeadsToIt() throws Exception {
+    void creatingASilenceRedirectsToIt() throws Exception {
         String form = "filter=a%3D%22b%22&duration=1h30m&createdBy=ada&comment=why+not";
 
         HttpResponse<String> made = post("/silences/new", form, "Origin", "https://alerts.example");
@@ -272,7 +272,7 @@ class PagesTest {
     }
 
     @Test
-    void aFormThatIsWrongComesBackWithTheReasonBesideTheField() throws Exception {
+    void anInvalidFormShowsEachFieldsError() throws Exception {
         String form = "filter=a%3D~%22(%22&duration=soon&createdBy=ada&comment=c&starts=monday";
 
         HttpResponse<String> again = post("/silences/new", form, "Sec-Fetch-Site", "same-origin");
@@ -284,7 +284,7 @@ class PagesTest {
     }
 
     @Test
-    void theFormShowsWhatItWouldMute() throws Exception {
+    void theSilenceFormPreviewsMatchingAlerts() throws Exception {
         fires("alertname", "Slow", "instance", "web-1");
         fires("alertname", "Slow", "instance", "db-1");
 
@@ -316,7 +316,7 @@ class PagesTest {
     }
 
     @Test
-    void rulesAreShownWithTheirAlertsAndWhatFailed() throws Exception {
+    void rulesShowTheirAlertsErrorsAndGraphLink() throws Exception {
         assertThat(get("/rules").body()).contains("No rule files are loaded");
         var spec =
                 new RuleSpec.Alerting(
@@ -346,7 +346,7 @@ class PagesTest {
     }
 
     @Test
-    void theReceiversPageShowsWhatTheDemoGot() throws Exception {
+    void receiversShowHealthAndInboxNotifications() throws Exception {
         received.add(new Received(NOW, "team-x", "firing", "Slow (1)", "{\"a\": 1}"));
 
         assertThat(get("/receivers").body())

@@ -34,9 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// All pages over fakes, below the prefix `/bell`, and a client that asks for them.
+/// Serves all pages from fakes under the prefix `/bell`, and provides a client.
 public final class Site implements AutoCloseable {
-    /// All to `team-x`, and what is critical to `pager` as well.
+    /// Routes critical alerts to `pager` and the rest to `team-x`.
     private static final Route ROUTES =
             Route.tree(spec("team-x", List.of(), spec("pager", List.of("severity=critical"))));
 
@@ -105,7 +105,7 @@ public final class Site implements AutoCloseable {
         server = serving(pages);
     }
 
-    /// A server of some pages below `/bell`.
+    /// Serves the given pages under `/bell`.
     public static HttpServer serving(List<Object> pages) throws Exception {
         return LoopbackServer.start("/bell", pages, new PrometheusRegistry());
     }

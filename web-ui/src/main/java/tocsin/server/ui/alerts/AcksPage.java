@@ -30,6 +30,7 @@ import java.util.stream.Gatherers;
 public final class AcksPage {
     private static final String SELECTED = "selected";
     private static final int MAX_ALERTS = 20_000;
+    private static final int MAX_TEXT = 4_096;
 
     /// Concurrent writes share disk syncs and replication round trips.
     private static final int CONCURRENCY = 200;
@@ -69,6 +70,14 @@ public final class AcksPage {
                     "Alerts",
                     "Name required",
                     "Enter your name to acknowledge an alert.",
+                    uri);
+        }
+        if (Math.max(author.length(), form.get("comment").length()) > MAX_TEXT) {
+            return render.error(
+                    422,
+                    "Alerts",
+                    "Text too long",
+                    "The name and the comment can have at most " + MAX_TEXT + " characters.",
                     uri);
         }
         Word ack;

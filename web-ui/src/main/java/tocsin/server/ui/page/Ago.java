@@ -7,11 +7,11 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
-/// A moment for people: how long ago or how soon, with the exact time beside it.
+/// A time in the forms that pages show.
 ///
-/// @param iso for machines, to the second
-/// @param full for people who point at it
-/// @param text `3m ago`, `in 2h 5m`, `now`
+/// @param iso RFC 3339, to the second
+/// @param full the date and time in UTC
+/// @param text relative to now: `3m ago`, `in 2h 5m` or `now`
 public record Ago(String iso, String full, String text) {
     private static final long COARSE_SECONDS = 300;
     private static final DateTimeFormatter FULL =
@@ -30,7 +30,7 @@ public record Ago(String iso, String full, String text) {
                 moment.truncatedTo(ChronoUnit.SECONDS).toString(), FULL.format(moment), text);
     }
 
-    /// A length of time in its two largest units: `3d 4h`.
+    /// Formats a duration in its two largest units, such as `3d 4h`.
     public static String length(Duration duration) {
         long seconds = duration.toSeconds();
         if (seconds >= 86_400) {

@@ -7,11 +7,11 @@ import tocsin.server.http.JsonAnswer;
 
 import java.util.Set;
 
-/// Refuses what pages of another site make a browser ask of Tocsin's own API, with the login that
-/// the browser remembers. Programs do not say where they come from, and are let through; upstream's
-/// APIs take no types that a page can send without asking first.
+/// Rejects cross-site writes to Tocsin's API, which a browser would send with the user's
+/// credentials. Other clients send no origin and pass. The upstream APIs need no check, because
+/// their content types require a CORS preflight.
 public final class ForeignCalls implements ContainerRequestFilter {
-    private static final Set<String> HARMLESS = Set.of("GET", "HEAD", "OPTIONS");
+    private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     private final SameOrigin origin;
 
@@ -22,9 +22,9 @@ public final class ForeignCalls implements ContainerRequestFilter {
     @Override
     public void filter(ContainerRequestContext request) {
         if (request.getUriInfo().getPath().startsWith("api/tocsin/")
-                && !HARMLESS.contains(request.getMethod())
+                && !SAFE_METHODS.contains(request.getMethod())
                 && origin.isForeign(request::getHeaderString)) {
-            throw JsonAnswer.refused(403, "a page of another site asked for this");
+            throw JsonAnswer.refused(403, "cross-site requests are not allowed");
         }
     }
 }

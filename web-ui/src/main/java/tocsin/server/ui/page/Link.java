@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// A link with a query, made bit by bit; empty values are left out.
+/// Builds a URL with a query string. Empty values are omitted.
 public final class Link {
     private final String path;
     private final List<String> query = new ArrayList<>();
@@ -31,8 +31,7 @@ public final class Link {
         return query.isEmpty() ? path : path + "?" + String.join("&", query);
     }
 
-    /// A link that came with an alert, or nothing when following it could do harm: only http and
-    /// https are let through.
+    /// Returns an untrusted URL if it is HTTP or HTTPS, and otherwise the empty string.
     public static String safe(String url) {
         String text = url.strip();
         String start = text.toLowerCase(Locale.ROOT);

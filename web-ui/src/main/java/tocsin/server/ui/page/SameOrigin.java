@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 
-/// Refuses forms that another site made a browser send. A browser says where a form comes from, by
-/// `Sec-Fetch-Site`, else by `Origin` or `Referer`; a request that says nothing is no form of ours.
+/// Protects forms against cross-site request forgery. Checks `Sec-Fetch-Site`, then `Origin` or
+/// `Referer`, and rejects a request that has none of them.
 public final class SameOrigin {
     private static final String SITE = "Sec-Fetch-Site";
 
@@ -24,28 +24,28 @@ public final class SameOrigin {
         this.external = external.toLowerCase(Locale.ROOT);
     }
 
-    /// Throws an answer of 403 unless the form is ours.
+    /// Responds with 403 unless the form came from this server's pages.
     public void require(HttpHeaders headers) {
-        if (!isOurs(headers)) {
+        if (!isSameOrigin(headers)) {
             throw new WebApplicationException(
                     ErrorShape.plain(
                             403,
                             "this form was not sent by a page of this server: its origin is "
-                                    + said(headers)
+                                    + describeOrigin(headers)
                                     + "\n",
                             List.of()));
         }
     }
 
-    private boolean isOurs(HttpHeaders headers) {
-        boolean says =
+    private boolean isSameOrigin(HttpHeaders headers) {
+        boolean hasOrigin =
                 headers.getHeaderString(SITE) != null || from(headers::getHeaderString) != null;
-        return says && !isForeign(headers::getHeaderString);
+        return hasOrigin && !isForeign(headers::getHeaderString);
     }
 
-    /// Whether a browser says that a page of another site asks.
+    /// Whether the headers identify a cross-site request.
     ///
-    /// @param headers gives the value of a header, null for one that is not there
+    /// @param headers returns a header's value, or null if it is missing
     boolean isForeign(Function<String, @Nullable String> headers) {
         String site = headers.apply(SITE);
         if (site != null) {
@@ -63,7 +63,7 @@ public final class SameOrigin {
         return origin == null ? headers.apply("Referer") : origin;
     }
 
-    private static String said(HttpHeaders headers) {
+    private static String describeOrigin(HttpHeaders headers) {
         String from = from(headers::getHeaderString);
         return from == null ? "not given" : origin(from);
     }

@@ -37,13 +37,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// `/rules/ledger`: for each rule its last evaluations, and what in it deserves a look.
+/// `/rules/ledger`: the recent evaluations of each rule, and any problems with them.
 @Path("/rules/ledger")
 public final class LedgerPage {
     private static final int RULES = 100;
 
-    /// With so few rules on a page there is room for each evaluation in words.
-    private static final int FEW = 12;
+    /// A page with at most this many rules also lists each evaluation.
+    private static final int MAX_DETAILED_RULES = 12;
 
     private final RuleStand rules;
     private final Supplier<Instant> clock;
@@ -55,11 +55,11 @@ public final class LedgerPage {
         this.render = render;
     }
 
-    /// One evaluation, or why there was none.
+    /// One evaluation.
     ///
-    /// @param kind as the bar's
-    /// @param in samples read; empty where that is not known
-    /// @param words the error, or why it was skipped
+    /// @param kind as in [Strip.Bar]
+    /// @param in samples read; empty if unknown
+    /// @param detail the error, or why it was skipped
     record Line(
             String due,
             String kind,
@@ -67,12 +67,12 @@ public final class LedgerPage {
             String took,
             String in,
             String out,
-            String words) {}
+            String detail) {}
 
     /// A rule.
     ///
     /// @param elsewhere whether another member evaluates it
-    /// @param lateness the greatest that is remembered
+    /// @param lateness the maximum delay of its recent evaluations
     record Row(
             String id,
             String name,
@@ -90,12 +90,12 @@ public final class LedgerPage {
             @Nullable Ago lastFired,
             boolean alerting,
             String error,
-            boolean inWords,
+            boolean detailed,
             List<Line> lines) {}
 
     /// A group.
     ///
-    /// @param members who evaluated the slots that are remembered
+    /// @param members the members that evaluated it recently
     record Group(
             String id,
             String name,
@@ -106,7 +106,6 @@ public final class LedgerPage {
             boolean any,
             List<Row> rows) {}
 
-    /// The page.
     record Model(
             boolean none,
             boolean noneMatch,
@@ -119,7 +118,6 @@ public final class LedgerPage {
             String what,
             String summary) {}
 
-    /// The ledger.
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
@@ -129,7 +127,7 @@ public final class LedgerPage {
         int page = Paging.page(parameters.getOrDefault("page", List.of("1")).getFirst());
         Model model = model(rules.groups(), show, search, page);
         return render.answer(
-                new Page("ledger", "Ledger of rules", "Rules", 5, model), uri, headers);
+                new Page("ledger", "Rule evaluations", "Rules", 5, model), uri, headers);
     }
 
     private Model model(List<RuleGroupView> all, String show, String search, int page)
@@ -137,16 +135,17 @@ public final class LedgerPage {
         String sought = search.toLowerCase(Locale.ROOT);
         List<RuleGroupView> named = kept(all, rule -> name(rule).contains(sought), sought);
         List<RuleGroupView> wanted = kept(named, rule -> is(rule, show), "");
-        Cut<Placed> cut =
+        Cut<GroupedRule> cut =
                 Paging.cut(
                         wanted.stream()
                                 .flatMap(group ->
-                                        group.rules().stream().map(rule -> new Placed(group, rule)))
+                                        group.rules().stream()
+                                                .map(rule -> new GroupedRule(group, rule)))
                                 .toList(),
                         page,
                         RULES,
                         number -> link(show, search).with("page", "" + number));
-        boolean few = cut.items().size() <= FEW;
+        boolean few = cut.items().size() <= MAX_DETAILED_RULES;
         Instant now = clock.get();
         return new Model(
                 all.isEmpty(),
@@ -161,11 +160,10 @@ public final class LedgerPage {
                 count(named, Finding.FAILING + "") + " rules failing");
     }
 
-    /// A rule in its group.
-    private record Placed(RuleGroupView group, RuleView rule) {}
+    private record GroupedRule(RuleGroupView group, RuleView rule) {}
 
-    /// The groups of rules that stand one after the other, each with those alone.
-    private static List<RuleGroupView> grouped(List<Placed> rules) {
+    /// Collects consecutive rules of the same group.
+    private static List<RuleGroupView> grouped(List<GroupedRule> rules) {
         var groups = new ArrayList<RuleGroupView>();
         var members = new ArrayList<RuleView>();
         for (int i = 0; i < rules.size(); i++) {
@@ -184,7 +182,7 @@ public final class LedgerPage {
         var warnings = new ArrayList<String>();
         rules.quarantined().forEach(file -> warnings.add(file.told()));
         for (List<String> cycle : rules.cycles()) {
-            warnings.add("Groups read one another in a circle: " + String.join(" → ", cycle));
+            warnings.add("Dependency cycle between groups: " + String.join(" → ", cycle));
         }
         return warnings;
     }
@@ -193,8 +191,7 @@ public final class LedgerPage {
         return rule.spec().name().toLowerCase(Locale.ROOT);
     }
 
-    /// The groups with the rules that a filter keeps; one whose own name holds what is sought keeps
-    /// all.
+    /// Filters the rules of each group. A group whose key contains `sought` keeps all its rules.
     private static List<RuleGroupView> kept(
             List<RuleGroupView> groups, Predicate<RuleView> filter, String sought) {
         return groups.stream()
@@ -245,7 +242,7 @@ public final class LedgerPage {
                 .toList();
     }
 
-    private static Group group(RuleGroupView view, boolean inWords, Instant now) {
+    private static Group group(RuleGroupView view, boolean detailed, Instant now) {
         return new Group(
                 "lg" + Integer.toHexString(view.spec().key().hashCode()),
                 view.spec().name(),
@@ -258,10 +255,10 @@ public final class LedgerPage {
                         .collect(Collectors.joining(", ")),
                 Strip.ofSlots(view.ticks(), view.interval()),
                 !view.ticks().isEmpty(),
-                view.rules().stream().map(rule -> row(view, rule, inWords, now)).toList());
+                view.rules().stream().map(rule -> row(view, rule, detailed, now)).toList());
     }
 
-    private static Row row(RuleGroupView group, RuleView view, boolean inWords, Instant now) {
+    private static Row row(RuleGroupView group, RuleView view, boolean detailed, Instant now) {
         RuleSpec spec = view.spec();
         List<EvaluationView> all = view.history().evaluations();
         Optional<EvaluationView> last =
@@ -291,8 +288,8 @@ public final class LedgerPage {
                 view.history().lastFired().map(at -> Ago.of(at, now)).orElse(null),
                 alerting,
                 view.lastError(),
-                inWords && !all.isEmpty(),
-                inWords
+                detailed && !all.isEmpty(),
+                detailed
                         ? all.stream().map(each -> line(each, group.interval())).toList()
                         : List.of());
     }

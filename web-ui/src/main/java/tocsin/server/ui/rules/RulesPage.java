@@ -37,7 +37,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// `/rules`: the groups, their rules, and the alerts those hold.
+/// `/rules`: rule groups, their rules and active alerts.
 @Path("/rules")
 public final class RulesPage {
     private static final int GROUPS = 25;
@@ -57,7 +57,6 @@ public final class RulesPage {
         this.render = render;
     }
 
-    /// An alert of a rule.
     record Active(
             String state,
             String value,
@@ -89,7 +88,6 @@ public final class RulesPage {
             int count,
             String more) {}
 
-    /// A group.
     record Group(
             String id,
             String name,
@@ -102,7 +100,6 @@ public final class RulesPage {
             int count,
             String replay) {}
 
-    /// The page.
     record Model(
             boolean none,
             boolean noneMatch,
@@ -115,7 +112,6 @@ public final class RulesPage {
             String what,
             String summary) {}
 
-    /// The rules.
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {

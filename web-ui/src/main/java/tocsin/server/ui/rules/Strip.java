@@ -9,24 +9,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// A strip of bars, one for each evaluation, the newest at the right: how long it took by its
-/// height, how it went by its colour.
+/// A bar chart of evaluations, oldest first. Height shows the duration and colour the outcome.
 ///
-/// @param told the same in words, for who cannot see it
-record Strip(int width, List<Bar> bars, String told) {
+/// @param description the text for screen readers
+record Strip(int width, List<Bar> bars, String description) {
     private static final int STEP = 7;
     private static final int HEIGHT = 22;
-    private static final int LEAST = 3;
+    private static final int MIN_HEIGHT = 3;
 
-    /// Later than this share of the interval is late.
+    /// An evaluation is late if its delay exceeds the interval divided by this.
     private static final int LATE_SHARE = 10;
 
     /// A bar.
     ///
-    /// @param kind `well`, `late`, `failed` or `skipped`
+    /// @param kind `ok`, `late`, `failed` or `skipped`
     record Bar(int x, int y, int height, String kind, String title) {}
 
-    /// The same from what is remembered of a rule, newest first.
+    /// The evaluations of a rule.
     static Strip of(List<EvaluationView> newestFirst, Duration interval) {
         double longest = longest(newestFirst.stream().map(EvaluationView::took).toList());
         var bars = new ArrayList<Bar>();
@@ -41,7 +40,7 @@ record Strip(int width, List<Bar> bars, String told) {
         return of(bars);
     }
 
-    /// The slots of a group, newest first.
+    /// The evaluations of a group.
     static Strip ofSlots(List<Tick> newestFirst, Duration interval) {
         double longest = longest(newestFirst.stream().map(Tick::took).toList());
         var bars = new ArrayList<Bar>();
@@ -57,15 +56,15 @@ record Strip(int width, List<Bar> bars, String told) {
     }
 
     private static Strip of(List<Bar> bars) {
-        var words = new ArrayList<String>();
-        for (String kind : List.of("well", "late", "failed", "skipped")) {
+        var counts = new ArrayList<String>();
+        for (String kind : List.of("ok", "late", "failed", "skipped")) {
             long count = bars.stream().filter(bar -> bar.kind().equals(kind)).count();
             if (count > 0) {
-                words.add(count + " " + kind);
+                counts.add(count + " " + kind);
             }
         }
-        String told = bars.size() + " evaluations: " + String.join(", ", words);
-        return new Strip(Math.max(1, bars.size() * STEP), List.copyOf(bars), told);
+        String description = bars.size() + " evaluations: " + String.join(", ", counts);
+        return new Strip(Math.max(1, bars.size() * STEP), List.copyOf(bars), description);
     }
 
     private static double longest(List<Duration> took) {
@@ -76,7 +75,7 @@ record Strip(int width, List<Bar> bars, String told) {
         int height =
                 kind.equals("skipped")
                         ? HEIGHT
-                        : LEAST + (int) Math.round(share * (HEIGHT - LEAST));
+                        : MIN_HEIGHT + (int) Math.round(share * (HEIGHT - MIN_HEIGHT));
         return new Bar(place * STEP, HEIGHT - height, height, kind, title);
     }
 
@@ -87,7 +86,7 @@ record Strip(int width, List<Bar> bars, String told) {
         if (!each.error().isEmpty()) {
             return "failed";
         }
-        return isLate(each.lateness(), interval) ? "late" : "well";
+        return isLate(each.lateness(), interval) ? "late" : "ok";
     }
 
     private static String kind(Tick each, Duration interval) {
@@ -95,8 +94,8 @@ record Strip(int width, List<Bar> bars, String told) {
             case TOO_SLOW, LET_GO -> "skipped";
             case CAUGHT_UP -> "late";
             case IN_TIME -> {
-                String well = isLate(each.lateness(), interval) ? "late" : "well";
-                yield each.failed() > 0 ? "failed" : well;
+                String onTime = isLate(each.lateness(), interval) ? "late" : "ok";
+                yield each.failed() > 0 ? "failed" : onTime;
             }
         };
     }
@@ -118,7 +117,11 @@ record Strip(int width, List<Bar> bars, String told) {
                 + " on "
                 + each.member()
                 + ": "
-                + each.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                + switch (each.kind()) {
+                    case IN_TIME -> "on schedule";
+                    case CAUGHT_UP -> "caught up";
+                    case TOO_SLOW, LET_GO -> "skipped";
+                }
                 + ", "
                 + millis(each.lateness())
                 + " late, took "
@@ -128,7 +131,7 @@ record Strip(int width, List<Bar> bars, String told) {
                 + " failed";
     }
 
-    /// A length of time for people: `1.2 ms`, `850 ms`, `3.4 s`, `12m`.
+    /// Formats a duration, such as `1.2 ms`, `850 ms`, `3.4 s` or `12m`.
     static String millis(Duration duration) {
         double millis = duration.toNanos() / 1e6;
         if (millis < 10) {

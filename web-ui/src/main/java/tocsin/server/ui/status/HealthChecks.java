@@ -22,7 +22,8 @@ public record HealthChecks(
                 this::failingRules,
                 this::failedReload,
                 this::invalidRuleFiles,
-                this::inconsistentCluster);
+                this::inconsistentCluster,
+                this::lowMemory);
     }
 
     /// Outbox entries count too, because another member may be the one that fails to deliver.
@@ -60,6 +61,12 @@ public record HealthChecks(
                 "rule file",
                 rules.quarantined().stream().map(each -> each.file()).toList(),
                 "rules");
+    }
+
+    private Optional<Notice> lowMemory() {
+        return build.overload().get().stream()
+                .findFirst()
+                .map(problem -> Notice.warning(problem, "status"));
     }
 
     private Optional<Notice> failedReload() {

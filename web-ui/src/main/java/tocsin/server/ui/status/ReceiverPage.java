@@ -30,11 +30,10 @@ import tocsin.server.ui.page.SameOrigin;
 import java.time.Instant;
 import java.util.List;
 
-/// `/receiver?name=…`: how its integrations do, what waits for it, a test of it, and what a
-/// template makes of one of its groups.
+/// `/receiver?name=…`: a receiver's health and outbox, test notifications and template previews.
 @Path("/receiver")
 public final class ReceiverPage {
-    private static final int MOST_LETTERS = 100;
+    private static final int MAX_ENTRIES = 100;
 
     private final Outgoing outgoing;
     private final SameOrigin origin;
@@ -46,10 +45,10 @@ public final class ReceiverPage {
         this.render = render;
     }
 
-    /// Something that is not told yet.
+    /// An undelivered notification.
     ///
-    /// @param id its place among all letters, as the form names it
-    record Waiting(
+    /// @param id identifies the outbox entry in forms
+    record OutboxRow(
             String id,
             String place,
             String state,
@@ -58,37 +57,34 @@ public final class ReceiverPage {
             int attempts,
             String cause) {}
 
-    /// What an integration answered to a test.
-    record Answered(String place, String state, String detail) {}
+    record TestResult(String place, String state, String detail) {}
 
-    /// A group to choose.
     record Choice(String key, boolean chosen) {}
 
-    /// A template as it was typed, and what it gives.
-    record Typed(String template, boolean html, List<Choice> groups, String text, String problem) {
+    /// A template and its output.
+    record TemplatePreview(
+            String template, boolean html, List<Choice> groups, String text, String problem) {
         boolean hasGroups() {
             return !groups.isEmpty();
         }
     }
 
-    /// The page.
     record Model(
             String name,
-            List<StatusPages.Way> ways,
-            List<Waiting> letters,
-            boolean waits,
-            List<Answered> answers,
+            List<StatusPages.IntegrationRow> integrations,
+            List<OutboxRow> outbox,
+            boolean hasOutbox,
+            List<TestResult> results,
             boolean tested,
-            Typed typed) {}
+            TemplatePreview preview) {}
 
-    /// The receiver.
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        return answer(new Form(uri.getQueryParameters(), false), List.of(), uri, headers);
+        return respond(new Form(uri.getQueryParameters(), false), List.of(), uri, headers);
     }
 
-    /// Tests it, tries letters again or drops them, or renders a template.
+    /// Sends a test, retries or discards an outbox entry, or renders a template.
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response change(
@@ -98,24 +94,24 @@ public final class ReceiverPage {
             throws InterruptedException {
         origin.require(headers);
         var form = new Form(fields, true);
-        List<Answered> answers = List.of();
+        List<TestResult> results = List.of();
         switch (form.field("do")) {
             case "test" ->
-                    answers =
+                    results =
                             outgoing.test(form.name()).orElse(List.of()).stream()
-                                    .map(ReceiverPage::answered)
+                                    .map(ReceiverPage::testResult)
                                     .toList();
             case "retry" -> decide(form, Letter.State.ASKED);
             case "drop" -> decide(form, Letter.State.DROPPED);
-            default -> {} // a template, which every answer renders
+            default -> {} // respond() renders the template
         }
-        return answer(form, answers, uri, headers);
+        return respond(form, results, uri, headers);
     }
 
-    /// What was sent with the page's address or its forms.
+    /// The fields of a request.
     ///
-    /// @param posted whether it was a form: an address may have been given to its reader by
-    ///   anybody, and does nothing
+    /// @param posted false for a query string, which must not trigger actions because links can
+    ///   come from anywhere
     private record Form(MultivaluedMap<String, String> fields, boolean posted) {
         private String field(String name) {
             String value = fields.getFirst(name);
@@ -127,31 +123,31 @@ public final class ReceiverPage {
         }
     }
 
-    private static Answered answered(Tested test) {
+    private static TestResult testResult(Tested test) {
         String place = test.place().toString();
         return switch (test.delivery()) {
-            case Delivered(var _, String reply) -> new Answered(place, "delivered", reply);
-            case TryLater(_, _, String cause, _) -> new Answered(place, "failed", cause);
-            case Refused(var _, String cause) -> new Answered(place, "refused", cause);
+            case Delivered(var _, String reply) -> new TestResult(place, "delivered", reply);
+            case TryLater(_, _, String cause, _) -> new TestResult(place, "failed", cause);
+            case Refused(var _, String cause) -> new TestResult(place, "refused", cause);
         };
     }
 
     private void decide(Form form, Letter.State as) throws InterruptedException {
         List<LogKey> chosen =
-                letters(form.name()).stream()
+                outboxEntries(form.name()).stream()
                         .map(Letters.Entry::key)
                         .filter(key -> key.toString().equals(form.field("letter")))
                         .toList();
         outgoing.decide(chosen, as);
     }
 
-    private List<Letters.Entry> letters(String receiver) throws InterruptedException {
+    private List<Letters.Entry> outboxEntries(String receiver) throws InterruptedException {
         return outgoing.letters().stream()
                 .filter(entry -> entry.key().receiver().equals(receiver))
                 .toList();
     }
 
-    private Response answer(Form form, List<Answered> answers, UriInfo uri, HttpHeaders headers)
+    private Response respond(Form form, List<TestResult> results, UriInfo uri, HttpHeaders headers)
             throws InterruptedException {
         String name = form.name();
         if (outgoing.receivers().stream().noneMatch(each -> each.name().equals(name))) {
@@ -162,27 +158,30 @@ public final class ReceiverPage {
                     404, Page.still("message", "No such receiver", "Receivers", message), uri);
         }
         Instant now = outgoing.now();
-        List<Waiting> letters =
-                letters(name).stream().limit(MOST_LETTERS).map(each -> waiting(each, now)).toList();
+        List<OutboxRow> outbox =
+                outboxEntries(name).stream()
+                        .limit(MAX_ENTRIES)
+                        .map(each -> outboxRow(each, now))
+                        .toList();
         var model =
                 new Model(
                         name,
                         ReceiverHealth.of(outgoing).stream()
                                 .filter(line -> line.place().receiver().equals(name))
-                                .map(line -> StatusPages.way(line, now))
+                                .map(line -> StatusPages.integrationRow(line, now))
                                 .toList(),
-                        letters,
-                        !letters.isEmpty(),
-                        answers,
-                        !answers.isEmpty(),
-                        typed(form));
+                        outbox,
+                        !outbox.isEmpty(),
+                        results,
+                        !results.isEmpty(),
+                        preview(form));
         return render.answer(
                 Page.still("receiver", "Receiver " + name, "Receivers", model), uri, headers);
     }
 
-    private static Waiting waiting(Letters.Entry entry, Instant now) {
+    private static OutboxRow outboxRow(Letters.Entry entry, Instant now) {
         Letter letter = entry.letter();
-        return new Waiting(
+        return new OutboxRow(
                 entry.key().toString(),
                 entry.key().integration() + "[" + entry.key().index() + "]",
                 letter.state().word(),
@@ -192,7 +191,7 @@ public final class ReceiverPage {
                 letter.cause());
     }
 
-    private Typed typed(Form form) throws InterruptedException {
+    private TemplatePreview preview(Form form) throws InterruptedException {
         String template = form.field("template");
         String group = form.field("group");
         boolean html = form.field("type").equals("html");
@@ -202,16 +201,20 @@ public final class ReceiverPage {
                         .toList();
         boolean renders = form.posted() && form.field("do").equals("render");
         if (template.isEmpty() || group.isEmpty() || !renders) {
-            return new Typed(template, html, groups, "", "");
+            return new TemplatePreview(template, html, groups, "", "");
         }
         try {
             return outgoing.render(group, template, html)
-                    .map(text -> new Typed(template, html, groups, text, ""))
+                    .map(text -> new TemplatePreview(template, html, groups, text, ""))
                     .orElseGet(() ->
-                            new Typed(
-                                    template, html, groups, "", "Nothing is known of this group."));
+                            new TemplatePreview(
+                                    template,
+                                    html,
+                                    groups,
+                                    "",
+                                    "This alert group no longer exists."));
         } catch (WordingException e) {
-            return new Typed(template, html, groups, "", String.valueOf(e.getMessage()));
+            return new TemplatePreview(template, html, groups, "", String.valueOf(e.getMessage()));
         }
     }
 }

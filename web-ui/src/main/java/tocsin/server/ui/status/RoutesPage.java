@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// `/routes`: the routing tree, and who would be told of an alert of these labels.
+/// `/routes`: the routing tree, and the receivers that a set of labels reaches.
 @Path("/routes")
 public final class RoutesPage {
     private final Supplier<Route> root;
@@ -40,10 +40,10 @@ public final class RoutesPage {
         this.render = render;
     }
 
-    /// A route as a line of the tree.
+    /// A route.
     ///
-    /// @param depth below the root, as a style: `depth2`
-    /// @param reached whether the alert that was asked about ends up here
+    /// @param depth a CSS class such as `depth2`
+    /// @param reached whether the tested labels match it
     record Line(
             String depth,
             List<String> matchers,
@@ -57,11 +57,11 @@ public final class RoutesPage {
 
     /// The page.
     ///
-    /// @param asked whether labels were given
-    /// @param told the receivers that would be told, in order
-    record Model(String labels, String problem, boolean asked, String told, List<Line> routes) {}
+    /// @param tested whether labels were given
+    /// @param receivers the receivers that they reach, in order
+    record Model(
+            String labels, String problem, boolean tested, String receivers, List<Line> routes) {}
 
-    /// The tree.
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers) {
         String typed = uri.getQueryParameters().getFirst("labels");
@@ -78,9 +78,9 @@ public final class RoutesPage {
         Set<String> ids = reached.stream().map(Route::id).collect(Collectors.toSet());
         var lines = new ArrayList<Line>();
         add(tree, 0, ids, lines);
-        String told =
+        String receivers =
                 reached.stream().map(Route::receiver).distinct().collect(Collectors.joining(", "));
-        var model = new Model(text, problem, alert.isPresent(), told, lines);
+        var model = new Model(text, problem, alert.isPresent(), receivers, lines);
         return render.answer(Page.still("routes", "Routes", "Routes", model), uri, headers);
     }
 
@@ -124,13 +124,13 @@ public final class RoutesPage {
     }
 
     private static String intervals(Route route) {
-        var said = new ArrayList<String>();
+        var phrases = new ArrayList<String>();
         if (!route.muteTimeIntervals().isEmpty()) {
-            said.add("muted during " + String.join(", ", route.muteTimeIntervals()));
+            phrases.add("muted during " + String.join(", ", route.muteTimeIntervals()));
         }
         if (!route.activeTimeIntervals().isEmpty()) {
-            said.add("only during " + String.join(", ", route.activeTimeIntervals()));
+            phrases.add("only during " + String.join(", ", route.activeTimeIntervals()));
         }
-        return String.join("; ", said);
+        return String.join("; ", phrases);
     }
 }

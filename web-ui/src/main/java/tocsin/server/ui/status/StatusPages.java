@@ -29,10 +29,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// `/cluster`, `/receivers` and `/status`: who we are, whom we tell, how we run.
+/// `/cluster`, `/receivers` and `/status`.
 @Path("/{page: cluster|members|receivers|status}")
 public final class StatusPages {
-    private static final int RECEIVED = 50;
+    private static final int MAX_RECEIVED = 50;
 
     private final Alerting alerting;
     private final Supplier<ClusterOverview> cluster;
@@ -59,20 +59,21 @@ public final class StatusPages {
         this.render = render;
     }
 
-    /// A receiver, with what is on its way to it.
     record Receiver(String name, int groups, int alerts, String alertsHref, String href) {}
 
     /// A notification that the demo's receiver got.
     record Arrival(String id, Ago at, String receiver, String status, String title, String body) {}
 
-    /// The receivers.
     record Receivers(
-            List<Receiver> receivers, List<Way> ways, List<Arrival> arrivals, boolean arrived) {}
+            List<Receiver> receivers,
+            List<IntegrationRow> integrations,
+            List<Arrival> arrivals,
+            boolean arrived) {}
 
-    /// How one integration of a receiver does.
+    /// The health of one integration.
     ///
-    /// @param state a word for its colour
-    record Way(
+    /// @param state `healthy`, `failing` or `idle`
+    record IntegrationRow(
             String place,
             String state,
             @Nullable Ago lastSuccess,
@@ -81,12 +82,11 @@ public final class StatusPages {
             @Nullable Ago failedAt,
             String error) {}
 
-    /// A name and what it is.
     record Fact(String name, String content) {}
 
-    /// How this member runs.
+    /// The status page.
     ///
-    /// @param refused when the last reload was refused, if it was
+    /// @param refused when the last reload failed; empty if it succeeded
     record Status(
             Ago started,
             List<Fact> versions,
@@ -94,7 +94,6 @@ public final class StatusPages {
             List<String> overload,
             String configuration) {}
 
-    /// One of the pages.
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
@@ -119,17 +118,23 @@ public final class StatusPages {
                         .toList();
         Instant now = alerting.now();
         List<Arrival> arrivals =
-                received.get().stream().limit(RECEIVED).map(each -> arrival(each, now)).toList();
-        List<Way> ways = ReceiverHealth.of(outgoing).stream().map(line -> way(line, now)).toList();
-        return new Receivers(receivers, ways, arrivals, !arrivals.isEmpty());
+                received.get().stream()
+                        .limit(MAX_RECEIVED)
+                        .map(each -> arrival(each, now))
+                        .toList();
+        List<IntegrationRow> integrations =
+                ReceiverHealth.of(outgoing).stream()
+                        .map(line -> integrationRow(line, now))
+                        .toList();
+        return new Receivers(receivers, integrations, arrivals, !arrivals.isEmpty());
     }
 
-    static Way way(ReceiverHealth.Line line, Instant now) {
+    static IntegrationRow integrationRow(ReceiverHealth.Line line, Instant now) {
         Optional<Health.Failure> failure = line.health().lastFailure();
         boolean failing = line.health().failures() > 0;
         Optional<Degradation> degraded =
                 line.degradations().stream().findFirst().filter(_ -> !failing);
-        return new Way(
+        return new IntegrationRow(
                 line.place().toString(),
                 failing ? "failing" : line.health().lastSuccess().isPresent() ? "healthy" : "idle",
                 line.health().lastSuccess().map(at -> Ago.of(at, now)).orElse(null),

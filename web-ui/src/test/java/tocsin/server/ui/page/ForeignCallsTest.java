@@ -22,16 +22,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 
 class ForeignCallsTest {
-    /// Something that a page of another site would like to do.
     @Path("/api/tocsin/v1/acks")
     public static final class Acks {
-        /// Looks.
         @GET
         public String look() {
             return "some";
         }
 
-        /// Acts.
         @POST
         public String act(String body) {
             return "done: " + body;
@@ -53,7 +50,7 @@ class ForeignCallsTest {
     }
 
     @Test
-    void pagesOfOtherSitesMayNotActButProgramsAndOurPagesMay() throws Exception {
+    void rejectsOnlyCrossSiteWrites() throws Exception {
         List<Object> pages =
                 List.of(
                         new Errors(List.of()),

@@ -15,7 +15,7 @@ final class TypedMatchersTest {
     }
 
     @Test
-    void linesAndCommasAreTheSame() {
+    void lineBreaksSeparateLikeCommas() {
         String expected = "[a=\"b\", c=~\"d|e\"]";
         assertThat(read("a=b, c=~d|e")).isEqualTo(expected);
         assertThat(read("a=b\r\nc=~\"d|e\"\n")).isEqualTo(expected);
@@ -24,12 +24,12 @@ final class TypedMatchersTest {
     }
 
     @Test
-    void whatIsQuotedStaysAsItIs() {
+    void quotedTextIsUnchanged() {
         assertThat(read("a=\"{ x,  y }\"")).isEqualTo("[a=\"{ x,  y }\"]");
     }
 
     @Test
-    void twoInOneLineNeedAComma() {
+    void matchersOnOneLineNeedAComma() {
         assertThatThrownBy(() -> read("a=b c=d")).hasMessageContaining("a comma before c=d");
     }
 }

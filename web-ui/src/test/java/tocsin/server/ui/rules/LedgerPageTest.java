@@ -169,20 +169,20 @@ class LedgerPageTest {
     }
 
     @Test
-    void eachRuleShowsItsLastEvaluationsAndWhatDeservesALook() throws Exception {
+    void showsRecentEvaluationsAndFindings() throws Exception {
         web();
         HttpResponse<String> page = get("/rules/ledger");
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(page.body())
-                .contains("Slow&lt;b&gt;", "4 evaluations: 1 well, 1 late, 1 failed, 1 skipped")
+                .contains("Slow&lt;b&gt;", "4 evaluations: 1 ok, 1 late, 1 failed, 1 skipped")
                 .contains("9.0 s", "each evaluation", "the one before was slow", "2h ago", "1200")
                 .contains("too many samples", "matches nothing")
-                .contains("on a, b", "3 evaluations: 1 well, 1 late, 1 skipped")
+                .contains("on a, b", "3 evaluations: 1 ok, 1 late, 1 skipped")
                 .doesNotContain("style=", "<script>", "never fired</span>");
     }
 
     @Test
-    void barsStandFromOldToNewAndAreAsHighAsTheirEvaluationTookLong() {
+    void barsAreChronologicalAndScaledByDuration() {
         Strip strip =
                 Strip.of(
                         List.of(ran(0, 0, 40, ""), ran(30, 0, 20, ""), ran(60, 0, 0, "")),
@@ -193,7 +193,7 @@ class LedgerPageTest {
     }
 
     @Test
-    void oneMayLookAtOneKindAlone() throws Exception {
+    void filtersByFindingAndName() throws Exception {
         web();
         group(
                 "quiet",
@@ -217,13 +217,13 @@ class LedgerPageTest {
     }
 
     @Test
-    void aRuleThatAnotherMemberEvaluatesSaysSo() throws Exception {
+    void marksRulesThatAnotherMemberEvaluates() throws Exception {
         group("web", List.of(rule(alert("Slow", 1), "ok", "", History.NONE)));
         assertThat(get("/rules/ledger").body()).contains("on another member");
     }
 
     @Test
-    void whatIsWrongWithFilesAndOrderIsOnTop() throws Exception {
+    void reportsInvalidFilesAndDependencyCycles() throws Exception {
         web();
         rules.cycles.add(List.of("a.yml;a", "b.yml;b"));
         rules.quarantined.add(new RuleStand.Quarantined("bad.yml", NOW, true, "bad.yml:1: no"));
@@ -233,13 +233,13 @@ class LedgerPageTest {
     }
 
     @Test
-    void withoutRulesItSaysHowToNameThem() throws Exception {
+    void explainsHowToLoadRules() throws Exception {
         assertThat(get("/rules/ledger").body()).contains("No rule files are loaded", "--rules=");
         assertThat(get("/rules").body()).contains("--rules=");
     }
 
     @Test
-    void rulesOfOneGroupMayStandOnTwoPages() throws Exception {
+    void aGroupCanSpanTwoPages() throws Exception {
         var members = new ArrayList<RuleView>();
         for (int i = 0; i < 150; i++) {
             members.add(rule(alert("A" + i, i), "ok", "", History.NONE));
@@ -252,7 +252,7 @@ class LedgerPageTest {
     }
 
     @Test
-    void manyRulesComeInPages() throws Exception {
+    void paginatesRules() throws Exception {
         for (int i = 0; i < 250; i++) {
             group(
                     "g" + i,

@@ -74,7 +74,7 @@ class ReceiverPageTest {
     }
 
     @Test
-    void itShowsHowItsIntegrationsDoAndWhatWaits() throws Exception {
+    void showsIntegrationHealthAndOutboxEntries() throws Exception {
         assertThat(page("chat"))
                 .contains("chat/webhook[0]", "failing", "503: &lt;busy&gt;", "pending")
                 .doesNotContain("no such channel");
@@ -83,14 +83,14 @@ class ReceiverPageTest {
     }
 
     @Test
-    void aTestSaysWhatWasAnswered() throws Exception {
+    void aTestShowsTheProvidersResponse() throws Exception {
         assertThat(post("same-origin", "name", "chat", "do", "test").body())
                 .contains("refused 401: who?");
         assertThat(post("cross-site", "name", "chat", "do", "test").statusCode()).isEqualTo(403);
     }
 
     @Test
-    void anAddressRendersNothing() throws Exception {
+    void aQueryStringDoesNotRenderTemplates() throws Exception {
         String group = URLEncoder.encode(FakeOutgoing.GROUP, StandardCharsets.UTF_8);
         assertThat(page("pager&do=render&template=a&group=" + group))
                 .contains("Try a template")
@@ -98,7 +98,7 @@ class ReceiverPageTest {
     }
 
     @Test
-    void lettersAreTriedAgainAndDropped() throws Exception {
+    void retriesAndDiscardsOutboxEntries() throws Exception {
         for (String what : List.of("retry", "drop")) {
             String name = what.equals("retry") ? "chat" : "pager";
             var id = Pattern.compile("name=\"letter\" value=\"([^\"]*)\"").matcher(page(name));
@@ -110,7 +110,7 @@ class ReceiverPageTest {
     }
 
     @Test
-    void aTemplateIsRenderedWithAGroupItWasToldOf() throws Exception {
+    void rendersATemplateWithANotifiedGroup() throws Exception {
         assertThat(page("pager")).contains("<option>{}:{alertname=&quot;Down&quot;}</option>");
         String[] fields = {
             "name", "pager", "do", "render", "group", FakeOutgoing.GROUP, "template", "a"

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Whom a card's links are about, and what the forms that they lead to keep.
-class CardsTest {
+/// Silence forms, filters and the reload status.
+class FormsTest {
     private static final Instant NOW = FakeAlerting.NOW;
 
     private final Site site = new Site();
@@ -49,7 +49,7 @@ class CardsTest {
     }
 
     @Test
-    void aFormThatChangesASilenceKeepsWhatItDoesNotShow() throws Exception {
+    void editingASilenceKeepsItsAnnotations() throws Exception {
         site.post(
                 "/silences/new",
                 "filter=a%3D%22b%22&duration=1h&createdBy=ada&comment=c",
@@ -79,14 +79,14 @@ class CardsTest {
     }
 
     @Test
-    void whoeverLooksAtTheConfigurationSeesThatItIsNotHisOwn() throws Exception {
-        assertThat(site.get("/status").body()).doesNotContain("refused");
+    void theStatusPageReportsAFailedReload() throws Exception {
+        assertThat(site.get("/status").body()).doesNotContain("Reloading failed");
         site.refused = Optional.of(NOW.minusSeconds(60));
-        assertThat(site.get("/status").body()).contains("was refused", "1m ago");
+        assertThat(site.get("/status").body()).contains("Reloading failed", "1m ago");
     }
 
     @Test
-    void matchersStandInLinesOfTheirOwnOrBetweenCommas() throws Exception {
+    void matchersAreSeparatedByLineBreaksOrCommas() throws Exception {
         fires("alertname", "A", "team", "x");
         fires("alertname", "A", "team", "y");
         assertThat(site.get("/silences/new?filter=alertname%3DA%0D%0Ateam%3Dx").body())
@@ -98,7 +98,7 @@ class CardsTest {
     }
 
     @Test
-    void whoeverIsEscalatedToSeesWhatItIsAbout() throws Exception {
+    void theReceiverFilterIncludesEscalations() throws Exception {
         fires("alertname", "A");
         assertThat(site.get("/?receiver=lead").body()).contains("Nothing matches");
         var terms =
