@@ -62,11 +62,13 @@ public final class RulesPart {
             String externalUrl,
             Lifecycle lifecycle,
             PrometheusRegistry registry) {
+        // Platform threads are preempted. On virtual threads, a few large rules would occupy the
+        // carriers that alert posts and notifications need.
         ExecutorService io =
                 lifecycle.opened(
                         "evaluations",
-                        Executors.newThreadPerTaskExecutor(
-                                Thread.ofVirtual().name("rule-", 0).factory()));
+                        Executors.newCachedThreadPool(
+                                Thread.ofPlatform().daemon().name("rule-", 0).factory()));
         LoopThread loop = lifecycle.opened("rules loop", new LoopThread("rules", LOOP_LIMIT));
         ClusterView cluster = with.mesh().cluster(loop);
         RuleManager rules =
