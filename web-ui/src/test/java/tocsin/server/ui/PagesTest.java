@@ -157,7 +157,8 @@ class PagesTest {
         String table = get("/?view=table&page=1000").body();
 
         assertThat(cards)
-                .contains("<b>100000</b> all", "Show all 100000 alerts")
+                .contains("<b>100000</b> all", "Show all 100000 alerts", ">Group by instance<")
+                .doesNotContain("title=\"i-")
                 .hasSizeLessThan(40_000);
         assertThat(table)
                 .contains("99901–100000 of 100000 alerts", "rel=\"prev\"")

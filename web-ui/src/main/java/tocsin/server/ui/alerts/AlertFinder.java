@@ -36,9 +36,7 @@ public record AlertFinder(
             if (receivers.test(group.receiver())) {
                 matching.add(
                         new NotificationGroup(
-                                group.labels(),
-                                group.receiver(),
-                                group.alerts().stream().filter(search::matches).toList()));
+                                group.labels(), group.receiver(), search.filter(group.alerts())));
             }
         }
         return new AlertListing(snapshot, query, search, matching, "");

@@ -29,7 +29,7 @@ final class AlertGroup {
         if (!receivers.contains(receiver)) {
             receivers.add(receiver);
         }
-        if (ListedAlert.URGENT_FIRST.compare(alert, mostUrgent) < 0) {
+        if (ListedAlert.URGENCY.compare(alert, mostUrgent) < 0) {
             mostUrgent = alert;
         }
     }

@@ -101,8 +101,12 @@ public final class AlertsPage {
                 snapshot.alerts().isEmpty(),
                 alerts.isEmpty(),
                 controls,
-                stateCounters(listing.alerts(query.ackFilter()), query),
-                ackCounters(listing.alerts(query.stateFilter()), query),
+                stateCounters(
+                        query.hasOtherFilters() ? listing.alerts(query.ackFilter()) : alerts,
+                        query),
+                ackCounters(
+                        query.hasOtherFilters() ? listing.alerts(query.stateFilter()) : alerts,
+                        query),
                 counts.facets(query),
                 controls.asTable() ? table(alerts, snapshot, query) : groups(listing, query));
     }

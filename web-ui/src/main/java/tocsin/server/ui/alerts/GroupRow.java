@@ -68,7 +68,7 @@ record GroupRow(
                 Phrases.list(group.receivers()),
                 Ago.of(
                         group.alerts().stream()
-                                .map(each -> each.alert().startsAt())
+                                .map(ListedAlert::startsAt)
                                 .min(Comparator.naturalOrder())
                                 .orElseThrow(),
                         snapshot.at()),

@@ -18,6 +18,10 @@ final class LabelCounts {
     private static final int MAX_FACETS = 8;
     private static final int MAX_FACET_VALUES = 5;
     private static final int MAX_NAMES = 1_000;
+
+    /// A label with this many values gets no counts: they cost the most and say the least.
+    private static final int MAX_VALUES = 5_000;
+
     private static final String SEVERITY = "severity";
     static final Comparator<Multiset.Entry<String>> FREQUENT_FIRST =
             Comparator.<Multiset.Entry<String>>comparingInt(entry -> -entry.getCount())
@@ -30,7 +34,14 @@ final class LabelCounts {
     }
 
     private void count(String name, String value) {
-        byName.computeIfAbsent(name, _ -> HashMultiset.create()).add(value);
+        Multiset<String> values = byName.computeIfAbsent(name, _ -> HashMultiset.create());
+        if (isCounted(values)) {
+            values.add(value);
+        }
+    }
+
+    private static boolean isCounted(Multiset<String> values) {
+        return values.elementSet().size() < MAX_VALUES;
     }
 
     /// A label with its most frequent values.
@@ -48,6 +59,7 @@ final class LabelCounts {
     /// Severity, then the labels that most alerts have, then those with the fewest values.
     List<Facet> facets(AlertQuery query) {
         return byName.entrySet().stream()
+                .filter(label -> isCounted(label.getValue()))
                 .sorted(
                         Comparator.comparing((Map.Entry<String, Multiset<String>> label) ->
                                         !label.getKey().equals(SEVERITY))

@@ -5,6 +5,7 @@ import tocsin.incident.Acknowledgement;
 import tocsin.labels.Labels;
 import tocsin.server.api.alertmanager.Alerting.AlertView;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -20,13 +21,15 @@ public record ListedAlert(
         AlertView view,
         DisplayState state,
         Severity severity,
+        Instant startsAt,
         Optional<Acknowledgement> ack) {
     /// Ignores acknowledgements, so that a row stays in place when it is acknowledged.
-    static final Comparator<ListedAlert> URGENT_FIRST =
+    static final Comparator<ListedAlert> URGENCY =
             Comparator.comparing((ListedAlert each) -> each.state().isSuppressed())
                     .thenComparing(ListedAlert::severity)
-                    .thenComparing(each -> each.alert().startsAt(), Comparator.reverseOrder())
-                    .thenComparing(ListedAlert::labels);
+                    .thenComparing(ListedAlert::startsAt, Comparator.reverseOrder());
+
+    static final Comparator<ListedAlert> URGENT_FIRST = URGENCY.thenComparing(ListedAlert::labels);
 
     public Alert alert() {
         return view.alert();

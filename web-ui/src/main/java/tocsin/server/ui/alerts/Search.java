@@ -60,7 +60,13 @@ record Search(List<Matcher> matchers, List<String> phrases) {
         return TERM.matcher(text).results().map(MatchResult::group).toList();
     }
 
-    boolean matches(ListedAlert alert) {
+    List<ListedAlert> filter(List<ListedAlert> alerts) {
+        return matchers.isEmpty() && phrases.isEmpty()
+                ? alerts
+                : alerts.stream().filter(this::matches).toList();
+    }
+
+    private boolean matches(ListedAlert alert) {
         if (!Matcher.all(matchers, alert.labels())) {
             return false;
         }

@@ -43,6 +43,7 @@ public record Snapshot(
                                 view,
                                 DisplayState.of(view.status()),
                                 Severity.of(view.alert().labels()),
+                                view.alert().startsAt(),
                                 Optional.ofNullable(acks.get(fingerprint)));
                 members.add(alert);
                 if (known == null) {
