@@ -38,6 +38,9 @@ public final class AlertLimits {
     /// How much the annotations of a known alert may grow in one update when memory is short.
     private static final int FREE_GROWTH = 2_048;
 
+    /// A name with less than this fraction of the limit is not part of a flood.
+    private static final int RARE_NAME_DIVISOR = 1_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(AlertLimits.class);
 
     /// The number of names with their own metric series. Further names share one.
@@ -150,18 +153,22 @@ public final class AlertLimits {
 
     private boolean fits(Alert alert, int bytes, Admission admission) {
         boolean fits =
-                bounds.memory()
-                        .fits(
-                                alert.name(),
-                                bytes,
-                                alert.name().equals(OVERLOAD_ALERT)
-                                        ? Admission.ESSENTIAL
-                                        : admission);
+                bounds.memory().fits(alert.name(), bytes, priority(alert.name(), bytes, admission));
         if (!fits) {
             limited.inc();
             bounds.memory().reject(alert.name());
         }
         return fits;
+    }
+
+    private Admission priority(String name, int bytes, Admission usual) {
+        if (name.equals(OVERLOAD_ALERT)) {
+            return Admission.OVERLOAD_REPORT;
+        }
+        MemoryPool pool = bounds.memory();
+        return pool.usedBy(name) + bytes <= pool.limit() / RARE_NAME_DIVISOR
+                ? Admission.ESSENTIAL
+                : usual;
     }
 
     private static int size(Alert alert) {

@@ -4,26 +4,37 @@ package tocsin.memory;
 /// equally sized members accept each other's writes and reload their own.
 public enum Admission {
     /// From a client or a rule.
-    NEW(100, 0, 8),
+    NEW(100, 8),
     /// From a peer.
-    REPLICATED(110, 3, 64),
-    /// The alerts of a small rule, or Tocsin's own alert about overload. They must get through
-    /// during a flood.
-    ESSENTIAL(120, 10, 64),
+    REPLICATED(110, 64),
+    /// Alerts of a name or rule that has few. They must get through even after peers have used
+    /// their headroom.
+    ESSENTIAL(120, 64),
+    /// Tocsin's own alert about overload.
+    OVERLOAD_REPORT(125, 64),
     /// From this member's disk.
-    STORED(140, 10, 256);
+    STORED(140, 256);
 
     final int percentOfLimit;
-
-    /// Added to [MemoryUse#shedAt].
-    final int headroom;
 
     /// One owner may hold this many times the memory that it leaves free.
     final int ownerRatio;
 
-    Admission(int percentOfLimit, int headroom, int ownerRatio) {
+    Admission(int percentOfLimit, int ownerRatio) {
         this.percentOfLimit = percentOfLimit;
-        this.headroom = headroom;
+
         this.ownerRatio = ownerRatio;
+    }
+
+    /// The percentage of the budget at which growth stops. Anything above 100 comes from the
+    /// reserve.
+    int shedAt(MemoryUse use) {
+        return switch (this) {
+            case NEW -> use.shedAt;
+            case REPLICATED -> use.shedAt + 3;
+            case STORED -> 100;
+            case ESSENTIAL -> 106;
+            case OVERLOAD_REPORT -> 107;
+        };
     }
 }

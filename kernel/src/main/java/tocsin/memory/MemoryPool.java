@@ -70,8 +70,7 @@ public final class MemoryPool {
     /// cannot cause samples to be dropped.
     private long available(Admission admission) {
         long own = used();
-        long shared =
-                budget.share(use.shedAt + admission.headroom) - budget.committed(use.temporary);
+        long shared = budget.share(admission.shedAt(use)) - budget.committed(use.temporary);
         if (!use.temporary && use != MemoryUse.CACHES) {
             shared += budget.pool(MemoryUse.CACHES).used();
         }

@@ -104,4 +104,18 @@ final class MemoryBudgetTest {
 
         assertThat(larger.pool(MemoryUse.SERIES).fits("one", 499 << 20, Admission.NEW)).isTrue();
     }
+
+    @Test
+    void essentialAlertsFitAfterPeersHaveUsedTheirHeadroom() {
+        flood(series, "flood");
+        flood(budget.pool(MemoryUse.RULE_STATE), "flood");
+        while (alerts.fits("flood", 100, Admission.REPLICATED)) {
+            alerts.add("flood", 100);
+        }
+
+        assertThat(alerts.available()).isZero();
+        assertThat(alerts.fits("canary", 1_000, Admission.ESSENTIAL)).isTrue();
+        assertThat(budget.pool(MemoryUse.RULE_STATE).fits("canary", 1_000, Admission.ESSENTIAL))
+                .isTrue();
+    }
 }
