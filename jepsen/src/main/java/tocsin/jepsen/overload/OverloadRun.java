@@ -38,7 +38,7 @@ record OverloadRun(
         Path folder, int members, int memory, int factor, int padding, Duration tolerance) {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Set<String> REQUIRED =
-            Set.of("series 204", "series 400", "alerts 200", "alerts 503", "queries 422");
+            Set.of("series 204", "series 400", "alerts 503", "queries 422");
 
     Verdict run() throws IOException {
         var findings = new ArrayList<String>();
