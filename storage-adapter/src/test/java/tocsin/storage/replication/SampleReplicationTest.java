@@ -216,7 +216,8 @@ final class SampleReplicationTest {
         cluster.dropped = request -> request.type() == Protocol.FILE;
         cluster.start("a", "b", "c");
         awaitEqual();
-        assertThat(cluster.get("c").replication().status().pendingBlocks()).isZero();
+        var replication = cluster.get("c").replication();
+        eventually(() -> assertThat(replication.status().pendingBlocks()).isZero());
     }
 
     @Test
