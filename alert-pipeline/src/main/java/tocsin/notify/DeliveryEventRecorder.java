@@ -67,7 +67,8 @@ final class DeliveryEventRecorder {
             warn(key, plan.selection(), attempts)
                     .addKeyValue("err", error)
                     .log(
-                            "Notification delivered, but writing the notification log failed; it may be sent again");
+                            "Notification delivered, but writing the notification log failed; it"
+                                    + " may be sent again");
         }
         if (step.state().phase() instanceof DeliveryState.WaitingForPeers(var wait)) {
             waiting(key, plan.selection(), wait);

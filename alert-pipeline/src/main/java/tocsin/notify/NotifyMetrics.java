@@ -69,7 +69,8 @@ public final class NotifyMetrics {
                 own(
                         registry,
                         "outbox_late_alerts_dropped_total",
-                        "Resolved alerts not sent as firing because their group's backlog was full.");
+                        "Resolved alerts not sent as firing because their group's backlog was"
+                                + " full.");
         unheard =
                 own(
                         registry,

@@ -48,7 +48,9 @@ final class MatcherFields {
                                                         map.node(),
                                                         "invalid regexp value for \""
                                                                 + name
-                                                                + "\": it is null, which matches only alerts without this label"));
+                                                                + "\": it is null, which matches"
+                                                                + " only alerts without this"
+                                                                + " label"));
                     }
                 });
         return all;

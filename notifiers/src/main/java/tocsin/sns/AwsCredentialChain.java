@@ -78,7 +78,8 @@ final class AwsCredentialChain {
                                         .flatMap(profile -> profile.property("region")))
                         .orElseThrow(() ->
                                 new UnsendableException(
-                                        "region not configured in sns.sigv4.region or in default credentials chain"));
+                                        "region not configured in sns.sigv4.region or in default"
+                                                + " credentials chain"));
     }
 
     private static ProfileFile read(Path file, ProfileFile.Type type) throws IOException {
@@ -219,7 +220,8 @@ final class AwsCredentialChain {
     private AwsCredentialsProvider fromInstance() throws UnsendableException {
         if (environment.variable("AWS_EC2_METADATA_DISABLED").orElse("").equalsIgnoreCase("true")) {
             throw new UnsendableException(
-                    "no AWS credentials in sigv4, the environment or a profile, and instance metadata is disabled");
+                    "no AWS credentials in sigv4, the environment or a profile, and instance"
+                            + " metadata is disabled");
         }
         return InstanceProfileCredentialsProvider.builder()
                 .profileFile(profiles)

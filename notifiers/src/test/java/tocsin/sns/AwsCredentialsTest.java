@@ -121,7 +121,12 @@ final class AwsCredentialsTest {
     @Test
     void rolesAreChainedFromAProfile() throws Exception {
         config(
-                "[profile p]\nrole_arn=first\nsource_profile=base\n[profile base]\naws_access_key_id=BASE\naws_secret_access_key=s");
+                "[profile p]\n"
+                        + "role_arn=first\n"
+                        + "source_profile=base\n"
+                        + "[profile base]\n"
+                        + "aws_access_key_id=BASE\n"
+                        + "aws_secret_access_key=s");
         aws.then(Sink.text(200, ROLE.formatted("AssumeRole")));
         assertSignsWithTemporaryKeys("profile: p, role_arn: second, external_id: ext");
         assertThat(aws.requests()).hasSize(2);
@@ -180,7 +185,12 @@ final class AwsCredentialsTest {
         Notifier notifier = notifier("", Destinations.DEFAULT);
         assertThat(send(notifier).toString()).contains("no AWS credentials");
         config(
-                "[default]\nrole_arn=a\nsource_profile=b\n[profile b]\nrole_arn=b\nsource_profile=default");
+                "[default]\n"
+                        + "role_arn=a\n"
+                        + "source_profile=b\n"
+                        + "[profile b]\n"
+                        + "role_arn=b\n"
+                        + "source_profile=default");
         assertThat(send(notifier).toString()).contains("forms a cycle");
     }
 

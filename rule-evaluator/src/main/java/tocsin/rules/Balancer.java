@@ -53,7 +53,8 @@ final class Balancer {
                 Gauge.builder()
                         .name("tocsin_rule_groups_load")
                         .help(
-                                "Evaluation seconds per second of the remote-write groups that this member owns.")
+                                "Evaluation seconds per second of the remote-write groups that this"
+                                        + " member owns.")
                         .register(registry);
         moved =
                 Counter.builder()

@@ -33,7 +33,8 @@ final class ConfigDrift {
                 Gauge.builder()
                         .name("tocsin_cluster_config_mismatch_peers")
                         .help(
-                                "Live peers whose rule files or routing configuration differ from this member's.")
+                                "Live peers whose rule files or routing configuration differ from"
+                                        + " this member's.")
                         .labelNames("config")
                         .register(context.metrics().registry());
         this.checks =
@@ -92,7 +93,8 @@ final class ConfigDrift {
                         .addKeyValue("config", config)
                         .addKeyValue("peers", peers)
                         .log(
-                                "Configuration differs between members; deploy the same files to all members and reload");
+                                "Configuration differs between members; deploy the same files to"
+                                        + " all members and reload");
             }
         }
     }

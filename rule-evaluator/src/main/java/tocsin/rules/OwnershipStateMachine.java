@@ -169,7 +169,8 @@ final class OwnershipStateMachine {
             LOG.atWarn()
                     .addKeyValue("group", key)
                     .log(
-                            "Rule group is degraded: no member has all the samples it reads, so the most complete member evaluates it");
+                            "Rule group is degraded: no member has all the samples it reads, so the"
+                                    + " most complete member evaluates it");
         }
     }
 

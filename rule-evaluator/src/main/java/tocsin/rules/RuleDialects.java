@@ -69,7 +69,8 @@ final class RuleDialects {
         if (offsets.size() > 1) {
             group.problem(
                     "query_offset",
-                    "query_offset, Mimir's evaluation_delay and vmalert's eval_delay are one setting; keep one");
+                    "query_offset, Mimir's evaluation_delay and vmalert's eval_delay are one"
+                            + " setting; keep one");
         }
         return offsets.stream().findFirst();
     }

@@ -59,7 +59,8 @@ public final class RuleMetrics {
         withoutInputs =
                 counter(
                         "tocsin_rule_group_inputs_late_total",
-                        "Group evaluations that timed out waiting for the groups that record their input.");
+                        "Group evaluations that timed out waiting for the groups that record their"
+                                + " input.");
         evaluations = counter("prometheus_rule_evaluations_total", "Rule evaluations.");
         failures = counter("prometheus_rule_evaluation_failures_total", "Failed rule evaluations.");
         interval = gauge("interval_seconds", "Evaluation interval of the group.");
@@ -85,7 +86,8 @@ public final class RuleMetrics {
         degraded =
                 groupGauge(
                         "tocsin_rule_group_degraded",
-                        "1 if this member owns the group although it lacks samples that the group reads.");
+                        "1 if this member owns the group although it lacks samples that the group"
+                                + " reads.");
         lateSeries =
                 groupGauge(
                         "tocsin_rule_group_late_series",
@@ -93,7 +95,8 @@ public final class RuleMetrics {
         inputLag =
                 groupGauge(
                         "tocsin_rule_group_input_lag_seconds",
-                        "Largest age of a late input series in the last evaluation; 0 if none was late.");
+                        "Largest age of a late input series in the last evaluation; 0 if none was"
+                                + " late.");
         unsyncedRestores =
                 counter(
                         "tocsin_rule_group_unsynced_restores_total",

@@ -112,7 +112,8 @@ final class RuleQuery {
                         .addKeyValue("rule", spec.name())
                         .addKeyValue("err", e.getMessage())
                         .log(
-                                "Evaluating rule for late samples failed; continuing at the current time");
+                                "Evaluating rule for late samples failed; continuing at the current"
+                                        + " time");
                 break;
             }
         }

@@ -269,7 +269,8 @@ final class RuleRun {
                     .addKeyValue("rule", spec.name())
                     .addKeyValue("err", e)
                     .log(
-                            "Restoring alert state from ALERTS_FOR_STATE failed; pending timers restart");
+                            "Restoring alert state from ALERTS_FOR_STATE failed; pending timers"
+                                    + " restart");
             return Map.of();
         }
     }

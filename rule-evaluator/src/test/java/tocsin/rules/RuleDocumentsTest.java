@@ -61,7 +61,8 @@ class RuleDocumentsTest {
     void keysWithAnEquivalentAreHonoured() {
         var groups =
                 read(
-                        "groups: [{name: g, eval_delay: 30s, type: prometheus, partial_response_strategy: WARN}]");
+                        "groups: [{name: g, eval_delay: 30s, type: prometheus,"
+                                + " partial_response_strategy: WARN}]");
         assertThat(groups.getFirst().queryOffset()).contains(Duration.ofSeconds(30));
         assertThat(problems.report()).isEmpty();
     }

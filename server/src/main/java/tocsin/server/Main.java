@@ -63,7 +63,8 @@ public final class Main {
             case Request.Help(String text) -> {
                 out.print(text + "\nSubcommands, each with its own --help:\n" + Cli.list());
                 out.print(
-                        "  demo: Start a temporary member with example alerts, or three with --cluster.\n");
+                        "  demo: Start a temporary member with example alerts, or three with"
+                                + " --cluster.\n");
                 out.flush();
                 yield 0;
             }

@@ -85,7 +85,8 @@ public final class ReplicationBenchmark {
                 var benchmark = new ReplicationBenchmark(cluster.start(), true, labels, steps);
                 double after = benchmark.ingestCpuSeconds();
                 System.out.printf(
-                        "cluster CPU: %.1f s with one URL, %.1f s for the release with three URLs: %.2fx%n",
+                        "cluster CPU: %.1f s with one URL, %.1f s for the release with three URLs:"
+                                + " %.2fx%n",
                         after, before, after / before);
                 System.out.println("replication lag p99: at most " + benchmark.lagP99() + " s");
                 benchmark.recover(sink);
@@ -111,7 +112,8 @@ public final class ReplicationBenchmark {
                                 .mapToObj(i ->
                                         "- {name: g"
                                                 + i
-                                                + ", interval: 5s, rules: [{alert: A, expr: 'rate(http_requests_total_"
+                                                + ", interval: 5s, rules: [{alert: A, expr:"
+                                                + " 'rate(http_requests_total_"
                                                 + i
                                                 + "{pod=\"app-0-7d9f8b\"}[2h]) < 0'}]}\n")
                                 .collect(Collectors.joining("", "groups:\n", "")));

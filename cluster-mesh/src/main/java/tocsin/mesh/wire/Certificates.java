@@ -107,7 +107,8 @@ public final class Certificates implements Trust {
             LOG.atWarn()
                     .addKeyValue("err", e.getMessage())
                     .log(
-                            "Reloading the cluster TLS certificates failed; the previous ones stay in use");
+                            "Reloading the cluster TLS certificates failed; the previous ones stay"
+                                    + " in use");
             return known;
         }
     }

@@ -371,8 +371,8 @@ public final class Wire {
                         .addKeyValue("supported_version", Message.VERSION)
                         .log(
                                 "Rejected a peer with an incompatible mesh protocol version;"
-                                        + " notifications may be duplicated until the older member is"
-                                        + " upgraded");
+                                    + " notifications may be duplicated until the older member is"
+                                    + " upgraded");
             }
         }
 

@@ -17,7 +17,8 @@ import java.util.concurrent.Callable;
         mixinStandardHelpOptions = true,
         showDefaultValues = true,
         description =
-                "Flood a cluster with series, queries, rules and alerts, and check that it keeps paging.")
+                "Flood a cluster with series, queries, rules and alerts, and check that it keeps"
+                        + " paging.")
 public final class OverloadCommand implements Callable<Integer> {
     @Option(names = "--members", description = "Number of members.")
     int members = 3;
@@ -25,7 +26,8 @@ public final class OverloadCommand implements Callable<Integer> {
     @Option(
             names = "--memory",
             description =
-                    "Resident MiB allowed for each member. Half of it is heap, as in the container image.")
+                    "Resident MiB allowed for each member. Half of it is heap, as in the container"
+                            + " image.")
     int memory = 512;
 
     @Option(names = "--factor", description = "Size of each flood, as a multiple of capacity.")

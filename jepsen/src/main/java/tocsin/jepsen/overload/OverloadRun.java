@@ -152,7 +152,9 @@ receivers: [{name: sink, webhook_configs: [{url: '%s'}]}]
         Path rules =
                 Files.writeString(
                         folder.resolve("rules.yml"),
-                        "groups:\n- {name: canary, interval: 1s, rules: [{alert: RuleCanary, expr: canary > 0}]}\n"
+                        "groups:\n"
+                                + "- {name: canary, interval: 1s, rules: [{alert: RuleCanary, expr:"
+                                + " canary > 0}]}\n"
                                 + Floods.ruleGroups(factor));
         var site =
                 new Site(

@@ -47,9 +47,9 @@ public final class Report {
                 .append("</title>");
         page.append(
                 "<style>body{font:14px"
-                        + " sans-serif;margin:2em}table{border-collapse:collapse}td,th{border:1px solid"
-                        + " #ccc;padding:4px 8px;text-align:left}"
-                        + ".INVALID{color:#b00020}.VALID{color:#1b7837}.UNKNOWN{color:#8a6d00}</style>");
+                    + " sans-serif;margin:2em}table{border-collapse:collapse}td,th{border:1px solid"
+                    + " #ccc;padding:4px 8px;text-align:left}"
+                    + ".INVALID{color:#b00020}.VALID{color:#1b7837}.UNKNOWN{color:#8a6d00}</style>");
         page.append("<h1>")
                 .append(escape(product))
                 .append("</h1><p>")

@@ -158,7 +158,9 @@ public final class RuleTestRun {
                                                 test,
                                                 "input_series from \""
                                                         + line
-                                                        + "\" on were ignored, as in promtool, because an empty line precedes them; use >- instead of > or |")));
+                                                        + "\" on were ignored, as in promtool,"
+                                                        + " because an empty line precedes them;"
+                                                        + " use >- instead of > or |")));
             }
             return run.failures;
         } catch (IllegalArgumentException e) {

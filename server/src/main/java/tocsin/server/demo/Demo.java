@@ -166,8 +166,10 @@ public final class Demo {
     private void introduce() {
         out.println(
                 cluster
-                        ? "tocsin demo: three members that monitor a simulated fleet. Alerts will fire in about 20 seconds."
-                        : "tocsin demo: one member that monitors itself. An alert will fire in about 10 seconds and resolve 30 seconds later.");
+                        ? "tocsin demo: three members that monitor a simulated fleet. Alerts will"
+                                + " fire in about 20 seconds."
+                        : "tocsin demo: one member that monitors itself. An alert will fire in"
+                                + " about 10 seconds and resolve 30 seconds later.");
         for (int member = 0; member < webPorts.size(); member++) {
             out.println("  console        " + url(member) + "/");
         }

@@ -135,7 +135,8 @@ final class OutputQueue {
                         .addKeyValue("output", name)
                         .addKeyValue("err", e.toString())
                         .log(
-                                "Writing events failed; they will be dropped until the output recovers");
+                                "Writing events failed; they will be dropped until the output"
+                                        + " recovers");
             }
         }
         for (Encoded event : batch) {

@@ -14,7 +14,8 @@ final class MemoryFlags {
             names = "--memory.budget",
             paramLabel = "BYTES",
             description =
-                    "Heap for series, queries, rules, requests and alerts together. 0 for 85%% of the heap, less 40MiB.")
+                    "Heap for series, queries, rules, requests and alerts together. 0 for 85%% of"
+                            + " the heap, less 40MiB.")
     long total;
 
     @Option(
@@ -33,14 +34,16 @@ final class MemoryFlags {
             names = "--memory.rule-limit",
             paramLabel = "BYTES",
             description =
-                    "Memory for running rule evaluations, and as much again for rule state. 0 for 30%% and 20%% of the budget.")
+                    "Memory for running rule evaluations, and as much again for rule state. 0 for"
+                            + " 30%% and 20%% of the budget.")
     long rules;
 
     @Option(
             names = "--memory.request-limit",
             paramLabel = "BYTES",
             description =
-                    "Memory for alert posts in progress, and as much again for other request bodies. 0 for 25%% of the budget.")
+                    "Memory for alert posts in progress, and as much again for other request"
+                            + " bodies. 0 for 25%% of the budget.")
     long requests;
 
     @Option(

@@ -63,9 +63,14 @@ public class ServerFlags {
             paramLabel = "LIST",
             description = {
                 "Features, separated by commas.",
-                "Alerts: alert-names-in-metrics, receiver-name-in-metrics, group-key-in-metrics, classic-mode, utf8-strict-mode, event-recorder.",
-                "PromQL: promql-experimental-functions, promql-extended-range-selectors, promql-binop-fill-modifiers, promql-delayed-name-removal, use-start-timestamps, type-and-unit-labels, created-timestamp-zero-ingestion.",
-                "No effect: auto-gomemlimit and auto-gomaxprocs (the JVM follows container limits), promql-duration-expr (always on)."
+                "Alerts: alert-names-in-metrics, receiver-name-in-metrics, group-key-in-metrics,"
+                        + " classic-mode, utf8-strict-mode, event-recorder.",
+                "PromQL: promql-experimental-functions, promql-extended-range-selectors,"
+                        + " promql-binop-fill-modifiers, promql-delayed-name-removal,"
+                        + " use-start-timestamps, type-and-unit-labels,"
+                        + " created-timestamp-zero-ingestion.",
+                "No effect: auto-gomemlimit and auto-gomaxprocs (the JVM follows container limits),"
+                        + " promql-duration-expr (always on)."
             })
     String features = "";
 

@@ -18,7 +18,8 @@ final class StorageFlags {
     @Option(
             names = "--data.maintenance-interval",
             description =
-                    "No effect: each change is written at once, and logs are compacted as they grow.")
+                    "No effect: each change is written at once, and logs are compacted as they"
+                            + " grow.")
     Duration maintenance = Duration.ofMinutes(15);
 
     @Option(

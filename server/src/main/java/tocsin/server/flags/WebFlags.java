@@ -63,7 +63,8 @@ final class WebFlags {
             names = "--web.systemd-socket",
             negatable = true,
             description =
-                    "Listen on the first socket that systemd passes. Without one, --web.listen-address applies.")
+                    "Listen on the first socket that systemd passes. Without one,"
+                            + " --web.listen-address applies.")
     boolean systemdSocket;
 
     @Option(

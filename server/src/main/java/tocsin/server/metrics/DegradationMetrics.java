@@ -22,7 +22,8 @@ final class DegradationMetrics {
                 Counter.builder()
                         .name("tocsin_notification_degradations_total")
                         .help(
-                                "Delivery attempts with a template error, altered content or a rejected recipient.")
+                                "Delivery attempts with a template error, altered content or a"
+                                        + " rejected recipient.")
                         .labelNames("receiver", "integration", "cause")
                         .register(registry);
     }

@@ -68,7 +68,8 @@ public final class RoutedStorages {
             LOG.atWarn()
                     .addKeyValue("storage", storage.name())
                     .log(
-                            "Rules on this query storage cannot read the series that they record; add a write section to send them there");
+                            "Rules on this query storage cannot read the series that they record;"
+                                    + " add a write section to send them there");
         }
     }
 

@@ -78,10 +78,12 @@ final class OverloadMonitor {
         String text =
                 switch (use) {
                     case SERIES ->
-                            "New series of the metric %s are being rejected. Drop the label that has too many values";
+                            "New series of the metric %s are being rejected. Drop the label that"
+                                    + " has too many values";
                     case ALERTS -> "New alerts named %s are being rejected. Fix their source";
                     default ->
-                            "The rule %s is failing because it matches too many series. Narrow its expression";
+                            "The rule %s is failing because it matches too many series. Narrow its"
+                                    + " expression";
                 };
         return text.formatted(Quoting.quote(name)) + ", or add memory";
     }
@@ -169,7 +171,8 @@ final class OverloadMonitor {
         GaugeWithCallback.builder()
                 .name("tocsin_memory_overloaded")
                 .help(
-                        "1 for each metric, rule or alert name that was rejected for lack of memory in the last five minutes.")
+                        "1 for each metric, rule or alert name that was rejected for lack of memory"
+                                + " in the last five minutes.")
                 .labelNames("use", "offender")
                 .callback(out ->
                         active.keySet()

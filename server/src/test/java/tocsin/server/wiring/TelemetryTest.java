@@ -137,10 +137,12 @@ class TelemetryTest {
                     "inhibitionMutedAlert");
             assertThat(call("GET", "/metrics", ""))
                     .contains(
-                            "alertmanager_http_request_duration_seconds_count{code=\"200\",handler=\"/api/v2/silences\",method=\"post\"} 1",
+                            "alertmanager_http_request_duration_seconds_count{code=\"200\",handler=\"/api/v2/silences\",method=\"post\"}"
+                                + " 1",
                             "prometheus_config_last_reload_successful 1",
                             "alertmanager_notifications_total{integration=\"webhook\",receiver_name=\"team\"}",
-                            "alertmanager_alerts{group_key=\"{}:{alertname=\\\"Slow\\\"}\",state=\"suppressed\"} 1");
+                            "alertmanager_alerts{group_key=\"{}:{alertname=\\\"Slow\\\"}\",state=\"suppressed\"}"
+                                + " 1");
 
             configure("client_type: http");
             member.reload();

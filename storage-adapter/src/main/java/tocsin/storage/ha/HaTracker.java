@@ -72,7 +72,8 @@ public final class HaTracker {
                 Counter.builder()
                         .name("tocsin_ha_deduplicated_series_total")
                         .help(
-                                "Series entries of write requests dropped because their replica is not elected.")
+                                "Series entries of write requests dropped because their replica is"
+                                        + " not elected.")
                         .register(registry);
         failovers =
                 Counter.builder()
@@ -174,8 +175,9 @@ public final class HaTracker {
                     .addKeyValue("pair", pair)
                     .addKeyValue("replicas", List.of(elected, other, standby))
                     .log(
-                            "More than two replicas have the same cluster labels, and only one is stored."
-                                    + " If they scrape different targets, set --ha-tracker.cluster-label");
+                            "More than two replicas have the same cluster labels, and only one is"
+                                    + " stored. If they scrape different targets, set"
+                                    + " --ha-tracker.cluster-label");
         }
     }
 
@@ -237,8 +239,9 @@ public final class HaTracker {
                         LOG.atWarn()
                                 .addKeyValue("label", name)
                                 .log(
-                                        "Samples have a replica label, so an HA pair will be counted twice."
-                                                + " Set --ha-tracker.replica-label={} to deduplicate it",
+                                        "Samples have a replica label, so an HA pair will be"
+                                            + " counted twice. Set --ha-tracker.replica-label={} to"
+                                            + " deduplicate it",
                                         name);
                     }
                 }

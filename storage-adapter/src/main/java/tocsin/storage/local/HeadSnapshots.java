@@ -108,7 +108,8 @@ final class HeadSnapshots {
                     .addKeyValue("folder", folder)
                     .addKeyValue("why", cause)
                     .log(
-                            "Writing the head snapshot failed; the next start will replay more of the WAL");
+                            "Writing the head snapshot failed; the next start will replay more of"
+                                    + " the WAL");
         }
     }
 }

@@ -52,7 +52,8 @@ public record StoreSettings(
             throw new IllegalArgumentException(
                     "retention "
                             + retention
-                            + " must be positive, and the out-of-order window must not be negative: "
+                            + " must be positive, and the out-of-order window must not be negative:"
+                            + " "
                             + lateWindow);
         }
     }

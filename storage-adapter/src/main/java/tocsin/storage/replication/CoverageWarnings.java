@@ -45,7 +45,8 @@ public final class CoverageWarnings implements SeriesSource {
 
     private static String warning(long since) {
         if (since == SampleCoverage.OVER_CAPACITY) {
-            return "results may be incomplete: this member does not have enough memory for all series";
+            return "results may be incomplete: this member does not have enough memory for all"
+                    + " series";
         }
         String missing =
                 since == SampleCoverage.NONE

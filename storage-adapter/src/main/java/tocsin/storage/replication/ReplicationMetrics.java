@@ -23,7 +23,8 @@ final class ReplicationMetrics {
                 Histogram.builder()
                         .name("tocsin_sample_replication_lag_seconds")
                         .help(
-                                "Time from accepting a batch of samples until each peer has stored it.")
+                                "Time from accepting a batch of samples until each peer has stored"
+                                        + " it.")
                         .classicOnly()
                         .classicUpperBounds(0.005, 0.025, 0.1, 0.25, 0.5, 1, 2.5, 10)
                         .register(registry);

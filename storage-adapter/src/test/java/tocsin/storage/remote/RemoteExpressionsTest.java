@@ -74,7 +74,7 @@ class RemoteExpressionsTest {
         assertThat(asked)
                 .containsExactly(
                         "a/api/v1/query"
-                                + " query=up+%3D%3D+0&time=1700000000.123&timeout=7000ms&nocache=1");
+                            + " query=up+%3D%3D+0&time=1700000000.123&timeout=7000ms&nocache=1");
     }
 
     @Test

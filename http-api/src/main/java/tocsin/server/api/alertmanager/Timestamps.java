@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
 final class Timestamps {
     private static final Pattern TIME =
             Pattern.compile(
-                    "(?<date>[+-]?\\d{4,9}-\\d\\d-\\d\\d)"
-                            + "(?:(?:T| +)(?<hour>\\d\\d?):(?<minute>\\d\\d)"
-                            + "(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d*))?)?"
-                            + "(?:Z|(?<sign>[+-])(?<offsetHour>[01]\\d|2[0-4])"
-                            + "(?::?(?<offsetMinute>[0-5]\\d|60)(?::(?<offsetSecond>[0-5]\\d))?)?)?)?",
+                    "(?<date>[+-]?\\d{4,9}-\\d\\d-\\d\\d)(?:(?:T|"
+                        + " +)(?<hour>\\d\\d?):(?<minute>\\d\\d)"
+                        + "(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d*))?)?"
+                        + "(?:Z|(?<sign>[+-])(?<offsetHour>[01]\\d|2[0-4])"
+                        + "(?::?(?<offsetMinute>[0-5]\\d|60)(?::(?<offsetSecond>[0-5]\\d))?)?)?)?",
                     Pattern.CASE_INSENSITIVE);
     private static final Instant UNSET = Instant.parse("0001-01-01T00:00:00Z");
 

@@ -133,7 +133,8 @@ final class ResultView {
         for (Point point : series.points()) {
             if (point.histogram()) {
                 infos.add(
-                        "Native histograms are not drawn. Use histogram_quantile or histogram_count.");
+                        "Native histograms are not drawn. Use histogram_quantile or"
+                                + " histogram_count.");
                 continue;
             }
             Double value = Doubles.tryParse(point.value());

@@ -84,7 +84,8 @@ final class Drafts {
             cells.add(
                     new Cell(
                             CellKind.TEXT,
-                            "No loaded rule matches this alert, and its source link has no expression."));
+                            "No loaded rule matches this alert, and its source link has no"
+                                    + " expression."));
             cells.add(new Cell(CellKind.GRAPH, ""));
         }
         return new Notebook(

@@ -182,7 +182,8 @@ public final class NotebooksPage {
             case Outcome.Conflict(Stored current) -> {
                 String reason =
                         current.revisions().isEmpty()
-                                ? "The notebook was deleted while you were editing. Save again to restore it."
+                                ? "The notebook was deleted while you were editing. Save again to"
+                                        + " restore it."
                                 : "The notebook was changed while you were editing.";
                 yield render.answer(
                         409,
@@ -225,7 +226,8 @@ public final class NotebooksPage {
                             409,
                             SECTION,
                             "Not deleted",
-                            "The notebook has changed since you opened it. Reload it and try again.",
+                            "The notebook has changed since you opened it. Reload it and try"
+                                    + " again.",
                             uri);
         };
     }

@@ -306,7 +306,8 @@ public final class SilencesPage {
                 "No such silence",
                 "Silence "
                         + id
-                        + " does not exist. Expired silences are deleted after the retention period.",
+                        + " does not exist. Expired silences are deleted after the retention"
+                        + " period.",
                 uri);
     }
 }

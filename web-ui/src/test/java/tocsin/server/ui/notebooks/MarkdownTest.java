@@ -15,7 +15,8 @@ class MarkdownTest {
     void emitsNoScriptsImagesOrUnsafeLinks() {
         assertThat(
                         Markdown.toHtml(
-                                "a <script>x</script> [a](JavaScript:x) [b](data:text/html,x) ![c](/metrics)"))
+                                "a <script>x</script> [a](JavaScript:x) [b](data:text/html,x)"
+                                        + " ![c](/metrics)"))
                 .contains("&lt;script&gt;")
                 .doesNotContainIgnoringCase("<script", "<img", "javascript:", "data:");
     }
