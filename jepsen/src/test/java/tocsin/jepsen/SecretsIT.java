@@ -164,7 +164,9 @@ class SecretsIT {
         JsonNode letter = Http.get(member.uri("/api/tocsin/v1/outbox")).json().path(0);
         String fingerprint = alert.path("fingerprint").asText();
         var pages = new ArrayList<URI>();
-        for (String path : paths()) {
+        String uuid = "00000000-0000-0000-0000-000000000000";
+        for (String route : paths()) {
+            String path = route.replace("{id: [0-9a-f-]{36}}", uuid);
             String[] choices = path.replaceAll(".*\\{\\w+: *([^}]*)}.*", "$1").split("\\|");
             for (String choice : choices) {
                 pages.add(
