@@ -121,12 +121,14 @@ final class AwsCredentialsTest {
     @Test
     void rolesAreChainedFromAProfile() throws Exception {
         config(
-                "[profile p]\n"
-                        + "role_arn=first\n"
-                        + "source_profile=base\n"
-                        + "[profile base]\n"
-                        + "aws_access_key_id=BASE\n"
-                        + "aws_secret_access_key=s");
+                """
+                [profile p]
+                role_arn=first
+                source_profile=base
+                [profile base]
+                aws_access_key_id=BASE
+                aws_secret_access_key=s
+                """);
         aws.then(Sink.text(200, ROLE.formatted("AssumeRole")));
         assertSignsWithTemporaryKeys("profile: p, role_arn: second, external_id: ext");
         assertThat(aws.requests()).hasSize(2);
@@ -185,12 +187,14 @@ final class AwsCredentialsTest {
         Notifier notifier = notifier("", Destinations.DEFAULT);
         assertThat(send(notifier).toString()).contains("no AWS credentials");
         config(
-                "[default]\n"
-                        + "role_arn=a\n"
-                        + "source_profile=b\n"
-                        + "[profile b]\n"
-                        + "role_arn=b\n"
-                        + "source_profile=default");
+                """
+                [default]
+                role_arn=a
+                source_profile=b
+                [profile b]
+                role_arn=b
+                source_profile=default
+                """);
         assertThat(send(notifier).toString()).contains("forms a cycle");
     }
 
