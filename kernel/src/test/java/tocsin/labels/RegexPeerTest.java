@@ -45,6 +45,13 @@ class RegexPeerTest {
             List.of("*", "+", "?", "*?", "+?", "??", "{2}", "{0}", "{1,}", "{0,2}", "{1,2}?");
     private static final String TEMPLATE = "<$1><$2><$3><$n>";
 
+    /// Marks an alternation, as opposed to a literal `|`.
+    private static final String OR = "¦";
+
+    /// An alternation with an empty prefix. Older Go versions ignore case when they merge the
+    /// common prefixes of alternatives, and this keeps them from merging.
+    private static final String UNMERGED_OR = "|\\b{0}";
+
     private final Random random = new Random(Long.getLong("tocsin.regex.seed", 1));
 
     @Test
@@ -84,9 +91,10 @@ class RegexPeerTest {
 
     private static void expect(String expression, List<String> values, StringBuilder file) {
         String search = "(?s).*?(" + expression + ").*";
-        var pattern = Patterns.compile("^(?:" + search + ")$");
+        var pattern = Patterns.compile("^(?:" + search.replace(OR, "|") + ")$");
         String query =
-                "label_replace(m, 'r', '%s', 'v', %s)".formatted(TEMPLATE, Quoting.quote(search));
+                "label_replace(m, 'r', '%s', 'v', %s)"
+                        .formatted(TEMPLATE, Quoting.quote(search.replace(OR, UNMERGED_OR)));
         file.append("  - expr: ").append(Quoting.quote(query)).append("\n    exp_samples:\n");
         for (String value : values) {
             var match = pattern.matcher(value);
@@ -100,7 +108,7 @@ class RegexPeerTest {
     private String expression(int depth) {
         return some(
                 3,
-                "|",
+                OR,
                 () ->
                         some(
                                 2,
