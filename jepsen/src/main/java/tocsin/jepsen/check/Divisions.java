@@ -25,8 +25,12 @@ final class Divisions {
     private static final Set<String> DEADLY =
             Set.of("kill", "kill-some", "kill-all", "torn-tail", "corrupt-tail");
 
+    /// How long a sender may take to record a delivery, and the harness to kill it.
+    private static final Duration IN_FLIGHT = Duration.ofSeconds(1);
+
     private final List<Span> spans = new ArrayList<>();
     private final List<Span> outages = new ArrayList<>();
+    private final List<Instant> crashes = new ArrayList<>();
 
     private record Span(Instant from, Instant to) {
         /// What two have in common; it ends before it begins when that is nothing.
@@ -69,6 +73,7 @@ final class Divisions {
                     spans.add(span);
                 }
                 if (DEADLY.contains(event.kind())) {
+                    crashes.add(span.from());
                     String victims = event.detail().split(" ", 2)[0];
                     absences.add(new Absence(span, Set.of(victims.split(","))));
                 }
@@ -112,5 +117,17 @@ final class Divisions {
     /// How many there were in a stretch of time.
     long during(Instant start, Instant end) {
         return spans.stream().filter(span -> span.overlaps(start, end)).count();
+    }
+
+    /// The number of crashes that may have hit a sender between one of these deliveries and its log
+    /// entry.
+    long crashesDuring(List<Instant> deliveries) {
+        return crashes.stream()
+                .filter(crash ->
+                        deliveries.stream()
+                                .anyMatch(sent ->
+                                        Duration.between(sent, crash).abs().compareTo(IN_FLIGHT)
+                                                < 0))
+                .count();
     }
 }

@@ -103,7 +103,10 @@ public final class PageChecker {
                     "late", name + " was told " + delayMillis + " ms after its acknowledgement");
         }
         Instant last = episode.toldFiring.getLast();
-        long allowed = divisions.during(fired, last);
+        long allowed =
+                divisions.during(fired, last)
+                        + divisions.crashesDuring(
+                                episode.toldFiring.subList(0, episode.toldFiring.size() - 1));
         long extra = episode.toldFiring.size() - 1L;
         tally.add("duplicates", extra);
         if (extra > allowed) {

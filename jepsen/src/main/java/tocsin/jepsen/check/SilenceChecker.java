@@ -36,7 +36,11 @@ public final class SilenceChecker {
                 String state = read.getValue().getOrDefault(name, "absent");
                 if (expired.contains(name)) {
                     if (!state.equals("expired")) {
-                        revived++;
+                        if (isThere(state)) {
+                            revived++;
+                        } else {
+                            lost++;
+                        }
                         findings.add(
                                 name + " was expired, yet is " + state + " on " + read.getKey());
                     }

@@ -138,7 +138,7 @@ class CheckersTest {
     }
 
     @Test
-    void aCrashExplainsNoDuplicate() {
+    void aLaterCrashExplainsNoDuplicate() {
         page(14, "told-firing", "e0");
         add(3, "faults", "kill", Outcome.INVOKED, "", "");
         add(12, "faults", "kill", Outcome.OK, "", "a");
@@ -173,5 +173,26 @@ class CheckersTest {
         history.write(folder.resolve("history.jsonl"));
         assertThat(History.read(folder.resolve("history.jsonl")).events())
                 .isEqualTo(history.events());
+    }
+
+    @Test
+    void aCrashExplainsADuplicateOnlyIfItHitTheDelivery() {
+        page(25, "told-firing", "e0");
+        page(25, "told-firing", "e1");
+        add(12, "faults", "kill", Outcome.INVOKED, "", "a");
+        add(20, "faults", "kill", Outcome.OK, "", "a");
+        assertThat(PageChecker.check(history).findings())
+                .singleElement()
+                .asString()
+                .startsWith("e0");
+    }
+
+    @Test
+    void anExpiredSilenceThatIsGoneIsLostAndNotRevived() {
+        silence("create", Outcome.OK, "a", "gone", "");
+        silence("expire", Outcome.OK, "a", "gone", "");
+        assertThat(SilenceChecker.check(history).measures())
+                .containsEntry("lost", 2L)
+                .containsEntry("revived", 0L);
     }
 }
