@@ -11,6 +11,9 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 
+import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryLimitException;
+import tocsin.memory.MemoryPool;
 import tocsin.url.WebUrl;
 
 import java.io.ByteArrayOutputStream;
@@ -35,14 +38,19 @@ final class Exchange implements Response.Listener {
     private static final Pattern ACCESS_TOKEN = Pattern.compile("[?&]access_token=([^&]+)");
     private static final int MIN_CREDENTIAL_LENGTH = 4;
 
+    /// A body needs its buffer, which grows by doubling, and the final copy.
+    private static final long BODY_COPIES = 3;
+
     private final CompletableFuture<Raw> done = new CompletableFuture<>();
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private final int limit;
     private final List<String> credentials;
+    private final MemoryLease memory;
     private boolean hasHeaders;
     private boolean full;
 
-    private Exchange(int limit, List<String> credentials) {
+    private Exchange(int limit, List<String> credentials, MemoryLease memory) {
+        this.memory = memory;
         this.limit = limit;
         this.credentials = credentials;
     }
@@ -110,9 +118,9 @@ final class Exchange implements Response.Listener {
         }
     }
 
-    static Raw run(HttpClient client, RawRequest rawRequest, int limit)
+    static Raw run(HttpClient client, RawRequest rawRequest, int limit, MemoryPool memory)
             throws IOException, InterruptedException {
-        var exchange = new Exchange(limit, rawRequest.credentials());
+        var exchange = new Exchange(limit, rawRequest.credentials(), memory.lease());
         Request request;
         try {
             request = request(client, rawRequest.url()).method(rawRequest.method());
@@ -156,6 +164,15 @@ final class Exchange implements Response.Listener {
 
     @Override
     public void onContent(Response response, ByteBuffer content) {
+        try {
+            memory.grow(BODY_COPIES * content.remaining());
+        } catch (MemoryLimitException e) {
+            var _ =
+                    response.abort(
+                            new SayableException(
+                                    "the response is too large: " + e.getMessage(), e));
+            return;
+        }
         int room = limit - body.size();
         var bytes = new byte[Math.min(room, content.remaining())];
         content.get(bytes);
@@ -170,6 +187,7 @@ final class Exchange implements Response.Listener {
 
     @Override
     public void onComplete(Result result) {
+        memory.close();
         Response response = result.getResponse();
         Throwable failure = result.getResponseFailure();
         if (hasHeaders) {

@@ -4,6 +4,9 @@ import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
 
 import tocsin.http.HttpSettings.Authorization;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryPool;
+import tocsin.memory.MemoryUse;
 import tocsin.notify.Delivery;
 import tocsin.url.WebUrl;
 
@@ -36,6 +39,7 @@ public final class HttpSender {
     private static final int MULTIPLE_CHOICES = 300;
     private static final int FOUND = 302;
     private static final int SEE_OTHER = 303;
+    private static final MemoryPool UNLIMITED = MemoryBudget.unlimited().pool(MemoryUse.REQUESTS);
 
     /// How servers reject a `POST` to a page that only supports `GET`.
     private static final Set<Integer> METHOD_UNSUPPORTED = Set.of(404, 405, 501);
@@ -54,6 +58,7 @@ public final class HttpSender {
     private final HttpSettings settings;
     private final Network network;
     private final LiveClient client;
+    private final MemoryPool responseMemory;
     private final Optional<OAuth2Tokens> tokens;
 
     /// The timeout for requests that set none. It doubles after each timeout, because a slow
@@ -76,6 +81,14 @@ public final class HttpSender {
     ///
     /// @throws IllegalArgumentException if the TLS files are invalid
     public HttpSender(HttpSettings settings, Network network) {
+        this(settings, network, UNLIMITED);
+    }
+
+    /// Creates a sender whose responses count against a memory pool while they are received.
+    ///
+    /// @throws IllegalArgumentException if the TLS files are invalid
+    public HttpSender(HttpSettings settings, Network network, MemoryPool responseMemory) {
+        this.responseMemory = responseMemory;
         this.settings = settings;
         this.network = network;
         this.client = new LiveClient(settings, network);
@@ -260,7 +273,8 @@ public final class HttpSender {
                         headers(request, url, hop.trusted()),
                         policy.total(),
                         policy.idle()),
-                network.rules().limits().answerBytes());
+                network.rules().limits().answerBytes(),
+                responseMemory);
     }
 
     private static URI checked(URI url) throws UnsendableException {

@@ -9,6 +9,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryPool;
+import tocsin.memory.MemoryUse;
 import tocsin.url.WebUrl;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
@@ -469,5 +472,26 @@ final class HttpSenderTest {
                                     .body())
                     .contains("x-amz-security-token=<secret>");
         }
+    }
+
+    @Test
+    void aResponseMustFitIntoItsMemoryPool() throws IOException, InterruptedException {
+        MemoryPool pool = new MemoryBudget(100_000, Map.of()).pool(MemoryUse.QUERIES);
+        var sender = new HttpSender(HttpSettings.DEFAULT, TestNetworks.NETWORK, pool);
+        try (var large = new Sink(Sink.text(200, "x".repeat(50_000)));
+                var small = new Sink(Sink.text(200, "x"))) {
+            assertThatThrownBy(() ->
+                            sender.whole(
+                                    HttpSender.Request.json(
+                                            URI.create(large.url()), body(), Duration.ZERO)))
+                    .hasMessageContaining("the response is too large");
+            assertThat(
+                            sender.whole(
+                                            HttpSender.Request.json(
+                                                    URI.create(small.url()), body(), Duration.ZERO))
+                                    .body())
+                    .hasSize(1);
+        }
+        assertThat(pool.used()).isZero();
     }
 }

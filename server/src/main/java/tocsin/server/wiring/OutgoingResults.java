@@ -7,9 +7,6 @@ import org.jspecify.annotations.Nullable;
 import tocsin.config.Storages;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
-import tocsin.http.HttpSender;
-import tocsin.http.HttpSettings;
-import tocsin.http.Network;
 import tocsin.labels.Labels;
 import tocsin.loop.LoopThread;
 import tocsin.rules.SampleSink;
@@ -59,16 +56,9 @@ final class OutgoingResults {
         this.registry = registry;
     }
 
-    static SenderTransport transport(HttpSettings http, Network network) throws StartException {
-        try {
-            return new SenderTransport(new HttpSender(http, network));
-        } catch (IllegalArgumentException e) {
-            throw new StartException("storages: " + e.getMessage(), e);
-        }
-    }
-
     /// The queue of a storage, which sends there from now on.
-    SampleSink to(String name, Storages.Write write, Network network) throws StartException {
+    SampleSink to(String name, Storages.Write write, SenderTransport transport)
+            throws StartException {
         var settings =
                 new RemoteWriteSettings(
                         name,
@@ -79,7 +69,7 @@ final class OutgoingResults {
                         write.shards().min(),
                         write.shards().max(),
                         write.mostPending());
-        SenderTransport transport = transport(write.http(), network);
+
         RemoteWriteSink known = sinks.get(name);
         if (known == null) {
             known = open(settings, transport);

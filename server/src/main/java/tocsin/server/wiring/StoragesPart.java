@@ -13,9 +13,11 @@ import tocsin.config.rules.RuleTemplates;
 import tocsin.config.rules.TemplateQueries;
 import tocsin.http.Destinations;
 import tocsin.http.HttpSender;
+import tocsin.http.HttpSettings;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
@@ -253,28 +255,28 @@ public final class StoragesPart {
 
     private SampleSink sink(Storage storage) throws StartException {
         return storage.write().isPresent()
-                ? outgoing.to(storage.name(), storage.write().get(), network)
+                ? outgoing.to(
+                        storage.name(),
+                        storage.write().get(),
+                        transport(storage.write().get().http(), MemoryUse.REQUESTS))
                 : store.own();
     }
 
     private Side side(Storage storage) throws StartException {
         if (storage.write().isPresent()) {
-            var _ = OutgoingResults.transport(storage.write().get().http(), network);
+            var _ = transport(storage.write().get().http(), MemoryUse.REQUESTS);
         }
         return switch (storage.source()) {
             case Source.Query query -> pushed(query);
             case Source.Read read ->
                     evaluated(
                             storage,
-                            new RemoteReadSource(
-                                    new RemoteReadSource.Settings(
-                                            read.urls(),
-                                            read.timeout(),
-                                            read.chunks(),
-                                            read.sampleLimit()),
-                                    OutgoingResults.transport(read.http(), network),
-                                    InstantSource.system()));
-            case Source.Folder(Path folder) -> evaluated(storage, folder(folder));
+                            remoteRead(read, MemoryUse.RULE_EVALUATION),
+                            remoteRead(read, MemoryUse.QUERIES));
+            case Source.Folder(Path folder) -> {
+                SeriesSource opened = folder(folder);
+                yield evaluated(storage, opened, opened);
+            }
         };
     }
 
@@ -286,26 +288,54 @@ public final class StoragesPart {
         }
     }
 
-    private Side evaluated(Storage storage, SeriesSource external) {
-        SeriesSource from =
-                storage.write().isPresent()
-                        ? external
-                        : new RecordedSeriesOverlay(
-                                external, store.store(), () -> rules.recordedNames(storage.name()));
+    private SeriesSource remoteRead(Source.Read read, MemoryUse use) throws StartException {
+        return new RemoteReadSource(
+                new RemoteReadSource.Settings(
+                        read.urls(), read.timeout(), read.chunks(), read.sampleLimit()),
+                transport(read.http(), use),
+                InstantSource.system());
+    }
+
+    private SenderTransport transport(HttpSettings http, MemoryUse use) throws StartException {
+        try {
+            return new SenderTransport(new HttpSender(http, network, store.memory().pool(use)));
+        } catch (IllegalArgumentException e) {
+            throw new StartException("storages: " + e.getMessage(), e);
+        }
+    }
+
+    private Side evaluated(Storage storage, SeriesSource forRules, SeriesSource forApi) {
         return new Side(
-                sink -> served(engine.over(from, queries.ruleLimits()), sink),
-                Optional.of(from),
+                sink ->
+                        served(
+                                engine.over(
+                                        withRecordedSeries(storage, forRules),
+                                        queries.ruleLimits()),
+                                sink),
+                Optional.of(withRecordedSeries(storage, forApi)),
                 Optional.empty());
     }
 
+    private SeriesSource withRecordedSeries(Storage storage, SeriesSource external) {
+        return storage.write().isPresent()
+                ? external
+                : new RecordedSeriesOverlay(
+                        external, store.store(), () -> rules.recordedNames(storage.name()));
+    }
+
     private Side pushed(Source.Query query) throws StartException {
-        SenderTransport transport = OutgoingResults.transport(query.http(), network);
+        SenderTransport transport = transport(query.http(), MemoryUse.QUERIES);
         var settings =
                 new QuerySettings(
                         query.urls(),
                         query.timeout(),
                         query.acceptsPartial() ? PartialAnswers.ACCEPT : PartialAnswers.FAIL);
-        Expressions expressions = new RemoteExpressions(settings, transport, queries.language());
+        Expressions expressions =
+                new RemoteExpressions(
+                        settings,
+                        transport(query.http(), MemoryUse.RULE_EVALUATION),
+                        queries.language(),
+                        store.memory().pool(MemoryUse.RULE_EVALUATION));
         var target =
                 new Forwarding.Target(
                         query.urls(),

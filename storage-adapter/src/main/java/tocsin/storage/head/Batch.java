@@ -105,6 +105,16 @@ public final class Batch {
         return series;
     }
 
+    /// Returns the selected series, unless the sample is out of order and there is no memory for
+    /// it.
+    private MemSeries admit(long timestamp) throws RefusedSeriesException {
+        MemSeries selected = current();
+        if (!fromPeer && window.keepsOutsideChunks(timestamp, selected)) {
+            head.memory().admitLate(selected);
+        }
+        return selected;
+    }
+
     /// Replaces the selected series after the head has dropped it.
     private MemSeries recreateSeries() throws RefusedSeriesException, IOException {
         MemSeries fresh = head.recreateSeries(LabelKey.of(current().labels()), admission());
@@ -120,7 +130,7 @@ public final class Batch {
     /// Adds a float to the current series.
     public Verdict add(long timestamp, double value) throws RefusedSeriesException, IOException {
         long raw = Double.doubleToRawLongBits(value);
-        MemSeries into = current();
+        MemSeries into = admit(timestamp);
         Verdict verdict = into.append(timestamp, raw, window);
         while (verdict == Verdict.SERIES_GONE) {
             into = recreateSeries();
@@ -135,7 +145,7 @@ public final class Batch {
     /// Adds a histogram with integer counts to the current series.
     public Verdict add(long timestamp, IntHistogram histogram)
             throws RefusedSeriesException, IOException {
-        MemSeries into = current();
+        MemSeries into = admit(timestamp);
         Verdict verdict = into.append(timestamp, histogram, window);
         while (verdict == Verdict.SERIES_GONE) {
             into = recreateSeries();
@@ -152,7 +162,7 @@ public final class Batch {
     /// Adds a histogram with float counts to the current series.
     public Verdict add(long timestamp, FloatHistogram histogram)
             throws RefusedSeriesException, IOException {
-        MemSeries into = current();
+        MemSeries into = admit(timestamp);
         Verdict verdict = into.append(timestamp, histogram, window);
         while (verdict == Verdict.SERIES_GONE) {
             into = recreateSeries();
@@ -182,6 +192,9 @@ public final class Batch {
 
     private Verdict recordResult(MemSeries into, Verdict verdict) {
         head.moveMany(window);
+        if (verdict == Verdict.STORED_LATE) {
+            head.memory().resizeLate(into);
+        }
         boolean own = origin != SampleOrigin.CLIENT;
         if (own) {
             into.isOwn = true;

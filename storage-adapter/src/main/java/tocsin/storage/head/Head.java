@@ -259,6 +259,15 @@ public final class Head {
         memory.addHistogram(series, buckets);
     }
 
+    /// Updates the reservations for the out-of-order samples of all series.
+    public void resizeLate() {
+        table.all().forEach(memory::resizeLate);
+    }
+
+    SeriesMemory memory() {
+        return memory;
+    }
+
     boolean hasRoomFor(Labels labels) {
         try {
             limits.check(labels, count.get());
@@ -367,6 +376,7 @@ public final class Head {
         table.drop(gone);
         index.drop(gone);
         gone.forEach(memory::remove);
+        resizeLate();
         sealed.forgetBefore(timestamp);
         count.set(index.size());
         metrics.removed(gone.size());

@@ -15,6 +15,8 @@ import java.util.Arrays;
 /// The out-of-order samples of one series, in a sorted array because there are few. Guarded by the
 /// series' lock; readers use `copy`.
 final class LateSamples {
+    private static final int SLOT_BYTES = 20;
+
     private long[] timestamps;
     private long[] bits;
     private @Nullable Object[] histograms;
@@ -81,6 +83,11 @@ final class LateSamples {
             }
         }
         return count == 0 ? null : late;
+    }
+
+    /// The approximate memory in use, given the size of one histogram.
+    long bytes(int histogramBytes) {
+        return (long) SLOT_BYTES * timestamps.length + (long) histogramBytes * size;
     }
 
     int size() {

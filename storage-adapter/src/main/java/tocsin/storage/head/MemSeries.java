@@ -47,6 +47,9 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
 
     int histogramBytes;
 
+    /// The bytes reserved for out-of-order samples, in addition. Guarded by the lock.
+    private int lateBytes;
+
     /// Whether the newest samples may come from a peer that evaluates the same rule.
     volatile boolean writtenByPeer;
 
@@ -376,6 +379,18 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
             unlock();
         }
         contents(fromExclusive, toInclusive).last(labels, fromExclusive, toInclusive, into);
+    }
+
+    /// Updates the reservation for out-of-order samples, and returns by how much it changed.
+    int resizeLate() {
+        return readLocked(() -> {
+            int before = lateBytes;
+            lateBytes =
+                    late == null || reservedBytes == 0
+                            ? 0
+                            : Math.clamp(late.bytes(histogramBytes / 4), 0, Integer.MAX_VALUE);
+            return lateBytes - before;
+        });
     }
 
     /// Drops out-of-order samples that were written to blocks.

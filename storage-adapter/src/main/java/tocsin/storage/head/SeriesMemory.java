@@ -7,7 +7,7 @@ import tocsin.memory.MemoryPool;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Accounts for head series in the memory budget, by metric name. A series reserves its eventual
-/// size when it is created, so its samples are never rejected. Thread-safe.
+/// size when it is created, so its in-order samples are never rejected. Thread-safe.
 final class SeriesMemory {
     /// A series with a full open chunk and three hours of mapped ones.
     private static final int SERIES_BYTES = 750;
@@ -92,6 +92,20 @@ final class SeriesMemory {
         pool.add(metric(series.labels()), growth);
     }
 
+    /// Throws unless the series' metric has room for another out-of-order sample.
+    void admitLate(MemSeries series) throws RefusedSeriesException {
+        String metric = metric(series.labels());
+        if (!pool.fits(metric, SERIES_BYTES, Admission.NEW)) {
+            pool.reject(metric);
+            throw new RefusedSeriesException(
+                    "out-of-order sample rejected: " + pool.explain(metric));
+        }
+    }
+
+    void resizeLate(MemSeries series) {
+        pool.add(metric(series.labels()), series.resizeLate());
+    }
+
     void remove(MemSeries series) {
         int bytes =
                 series.readLocked(() -> {
@@ -100,6 +114,7 @@ final class SeriesMemory {
                     return held;
                 });
         pool.add(metric(series.labels()), -bytes);
+        resizeLate(series);
     }
 
     private static String metric(Labels labels) {

@@ -91,6 +91,13 @@ public final class Window {
         return merging && timestamp >= bounds.notBefore();
     }
 
+    /// Whether the out-of-order window would put this sample into [LateSamples].
+    boolean keepsOutsideChunks(long timestamp, MemSeries series) {
+        return lateWindowMillis > 0
+                && !merges(timestamp)
+                && (timestamp < oldestInOrder || !series.endsBefore(timestamp + 1));
+    }
+
     /// The smallest timestamp stored so far; `Long.MAX_VALUE` if there is none.
     long oldest() {
         return first;

@@ -161,6 +161,7 @@ final class Replay implements WalVisitor {
             each.close();
             head.moveAll(each);
         }
+        head.resizeLate();
     }
 
     long seriesRead() {

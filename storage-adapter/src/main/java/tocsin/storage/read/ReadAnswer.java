@@ -5,6 +5,7 @@ import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
+import tocsin.memory.Footprint;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.value.SampleBuffer;
@@ -33,6 +34,12 @@ final class ReadAnswer {
 
     private static final long DECODED = 5;
 
+    /// The memory of a decoded series without its labels, and of a sample in a buffer that grows by
+    /// doubling.
+    private static final long SERIES_BYTES = 400;
+
+    private static final long SAMPLE_BYTES = 24;
+
     private final Map<Labels, SampleBuffer> found = new TreeMap<>();
     private final long mostSamples;
     private final Patience patience;
@@ -48,18 +55,19 @@ final class ReadAnswer {
     /// @throws CorruptDataException if it is malformed or too large
     static List<Series> read(String contentType, byte[] body, long mostSamples, Patience patience)
             throws CorruptDataException {
+        patience.reserve(body.length);
         var answer = new ReadAnswer(mostSamples, patience);
         if (contentType.startsWith(FRAMES)) {
             answer.frames(body);
         } else {
-            answer.results(unpacked(body));
+            answer.results(answer.unpacked(body));
         }
         var series = new ArrayList<Series>(answer.found.size());
         answer.found.forEach((labels, all) -> series.add(new RemoteSeries(labels, all)));
         return series;
     }
 
-    private static byte[] unpacked(byte[] packed) throws CorruptDataException {
+    private byte[] unpacked(byte[] packed) throws CorruptDataException {
         try {
             var snappy = new SnappyJavaDecompressor();
             int length = snappy.getUncompressedLength(packed, 0);
@@ -67,6 +75,7 @@ final class ReadAnswer {
                 throw new CorruptDataException(
                         "invalid uncompressed response size: " + length + " bytes");
             }
+            patience.reserve(length);
             byte[] message = new byte[length];
             int got = snappy.decompress(packed, 0, packed.length, message, 0, length);
             return got == length ? message : Arrays.copyOf(message, got);
@@ -243,6 +252,7 @@ final class ReadAnswer {
     /// A series may come in several frames.
     private void add(Labels labels, SampleBuffer more) throws CorruptDataException {
         patience.spend(SERIES + DECODED * more.size());
+        patience.reserve(SERIES_BYTES + Footprint.of(labels) + SAMPLE_BYTES * more.size());
         samples += more.size();
         if (samples > mostSamples) {
             throw new CorruptDataException("response has more than " + mostSamples + " samples");

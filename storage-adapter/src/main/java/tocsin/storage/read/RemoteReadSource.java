@@ -3,6 +3,7 @@ package tocsin.storage.read;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryLimitException;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
@@ -118,6 +119,9 @@ public final class RemoteReadSource implements SeriesSource {
                 }
                 failure(failures, server, reason);
             } catch (IOException e) {
+                if (e.getCause() instanceof MemoryLimitException) {
+                    throw new SourceException("remote read: " + e.getMessage(), e);
+                }
                 failure(failures, server, String.valueOf(e.getMessage()));
             }
         }

@@ -1,6 +1,11 @@
 package tocsin.storage.remote;
 
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryLimitException;
+import tocsin.memory.MemoryPool;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Printer;
 import tocsin.promql.parse.Parser;
@@ -36,12 +41,23 @@ public final class RemoteExpressions implements Expressions {
     /// servers ignore it.
     private static final String NO_CACHE = "&nocache=1";
 
+    /// The size of parsed JSON, as a multiple of its text.
+    private static final long PARSED_SIZE = 10;
+
     private final QuerySettings settings;
+    private final MemoryPool memory;
     private final Transport transport;
     private final ParserOptions syntax;
 
     /// Expressions that the servers evaluate.
     public RemoteExpressions(QuerySettings settings, Transport transport, ParserOptions syntax) {
+        this(settings, transport, syntax, MemoryBudget.unlimited().pool(MemoryUse.RULE_EVALUATION));
+    }
+
+    /// Expressions whose responses count against a memory pool while they are parsed.
+    public RemoteExpressions(
+            QuerySettings settings, Transport transport, ParserOptions syntax, MemoryPool memory) {
+        this.memory = memory;
         this.settings = settings;
         this.transport = transport;
         this.syntax = syntax;
@@ -85,14 +101,27 @@ public final class RemoteExpressions implements Expressions {
                                     form,
                                     settings.timeout());
                     if (answer.status() / 100 != 5 && answer.status() != 429) {
-                        return QueryAnswer.read(answer, settings.partial());
+                        return parse(answer);
                     }
                     failure(failures, server, "status " + answer.status());
                 } catch (IOException e) {
+                    if (e.getCause() instanceof MemoryLimitException limit) {
+                        throw tooLarge(limit);
+                    }
                     failure(failures, server, String.valueOf(e.getMessage()));
                 }
             }
             throw new EvaluationException("query failed on all servers: " + failures);
+        }
+
+        private List<Sample> parse(Transport.Answer response)
+                throws IOException, EvaluationException {
+            try (MemoryLease lease = memory.lease()) {
+                lease.grow(PARSED_SIZE * response.body().length);
+                return QueryAnswer.read(response, settings.partial());
+            } catch (MemoryLimitException e) {
+                throw tooLarge(e);
+            }
         }
 
         private String form(long atMillis) {
@@ -105,6 +134,10 @@ public final class RemoteExpressions implements Expressions {
                     + "ms"
                     + NO_CACHE;
         }
+    }
+
+    private static EvaluationException tooLarge(MemoryLimitException cause) {
+        return new EvaluationException("the result is too large: " + cause.getMessage(), cause);
     }
 
     private static void failure(StringBuilder failures, URI server, String reason) {

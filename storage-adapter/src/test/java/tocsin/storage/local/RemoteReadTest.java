@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.promql.source.Patience;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.FloatHistogram.CounterResetHint;
 import tocsin.promql.value.FloatHistogram.Spans;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Connects the remote read client to the remote read server.
 class RemoteReadTest {
@@ -47,7 +49,7 @@ class RemoteReadTest {
     @TempDir Path folder;
     private LocalStore store;
     private final List<Integer> statuses = new ArrayList<>();
-    private final List<String> readLocked = new ArrayList<>();
+    private final List<String> hosts = new ArrayList<>();
     private String lastMessage = "";
 
     @BeforeEach
@@ -109,7 +111,7 @@ class RemoteReadTest {
 
     private Answer post(URI target, Map<String, String> headers, byte[] body, Duration timeout)
             throws IOException {
-        readLocked.add(target.getHost());
+        hosts.add(target.getHost());
         int status = statuses.isEmpty() ? 200 : statuses.removeFirst();
         if (status == 0) {
             throw new IOException("connection refused");
@@ -183,14 +185,14 @@ class RemoteReadTest {
 
     @Test
     void aCancelledReadStops() throws Exception {
-        var readLocked = new CountDownLatch(1);
+        var started = new CountDownLatch(1);
         var givenUp = new CountDownLatch(1);
         var slow =
                 new RemoteReadSource(
                         new RemoteReadSource.Settings(
                                 List.of(URI.create("http://a/read")), Duration.ofHours(1), true, 1),
                         (_, _, _, _) -> {
-                            readLocked.countDown();
+                            started.countDown();
                             try {
                                 new CountDownLatch(1).await();
                             } catch (InterruptedException e) {
@@ -199,14 +201,14 @@ class RemoteReadTest {
                             throw new IOException("interrupted");
                         },
                         InstantSource.system());
-        var over = new IllegalStateException("nobody waits");
+        var over = new IllegalStateException("cancelled");
         try (var selector = slow.prepare(List.of(Matcher.equal("__name__", "m")))) {
             assertThatThrownBy(() ->
                             selector.select(
                                     0,
                                     1,
                                     _ -> {
-                                        if (readLocked.getCount() == 0) {
+                                        if (started.getCount() == 0) {
                                             throw over;
                                         }
                                     }))
@@ -219,17 +221,17 @@ class RemoteReadTest {
     void failsOverAndNeverReportsAFailureAsNoData() throws Exception {
         statuses.addAll(List.of(0));
         assertThat(Contents.of(source(true, 1_000_000))).isNotEmpty();
-        assertThat(readLocked).containsExactly("a", "b");
+        assertThat(hosts).containsExactly("a", "b");
         statuses.addAll(List.of(503, 500));
         assertThatThrownBy(() -> Contents.of(source(true, 1_000_000)))
                 .isInstanceOf(SourceException.class)
                 .hasMessage(
                         "remote read failed on all servers: a: status 503: no; b: status 500: no");
-        readLocked.clear();
+        hosts.clear();
         statuses.add(400);
         assertThatThrownBy(() -> Contents.of(source(true, 1_000_000)))
                 .hasMessage("remote read: a: status 400: no");
-        assertThat(readLocked).containsExactly("a");
+        assertThat(hosts).containsExactly("a");
         assertThatThrownBy(() -> Contents.of(source(true, 100)))
                 .hasMessageContaining("more than 100 samples");
     }
@@ -254,5 +256,24 @@ class RemoteReadTest {
         assertThatThrownBy(() -> server(10).read(new byte[] {0x10, 7}))
                 .isInstanceOf(ReadRefusedException.class)
                 .hasMessageContaining("response types: [7]");
+    }
+
+    @Test
+    void decodedSamplesAreReservedFromTheQuerysMemory() throws Exception {
+        var reserved = new AtomicLong();
+        var query =
+                new Patience() {
+                    @Override
+                    public void spend(long work) {}
+
+                    @Override
+                    public void reserve(long bytes) {
+                        reserved.addAndGet(bytes);
+                    }
+                };
+        try (var selector = source(true, 1_000_000).prepare(List.of(Matcher.equal("n", "ü0")))) {
+            assertThat(selector.select(START, START + 9 * HOUR, query).series()).hasSize(1);
+        }
+        assertThat(reserved).hasValueGreaterThan(9 * 60 * 16);
     }
 }

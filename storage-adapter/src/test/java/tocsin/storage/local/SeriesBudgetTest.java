@@ -66,6 +66,27 @@ final class SeriesBudgetTest {
     }
 
     @Test
+    void aBackfillIsLimitedWhileCurrentSamplesAreStored() throws Exception {
+        var budget = new MemoryBudget(SMALL, Map.of());
+        var settings = StoreSettings.of(folder).withLateWindow(Duration.ofHours(1));
+        try (var store =
+                LocalStore.openChecked(settings, new PrometheusRegistry(), new Random(1), budget)) {
+            store.append(samples("old", 10, NOW));
+            List<Sample> backfill =
+                    IntStream.range(1, 2_000)
+                            .boxed()
+                            .flatMap(age -> samples("old", 10, NOW.minusSeconds(age)).stream())
+                            .toList();
+            assertThat(store.append(backfill))
+                    .hasSizeBetween(10_000, 19_000)
+                    .allMatch(each -> each.message().contains("out-of-order sample rejected"));
+            assertThat(store.append(samples("old", 10, NOW.plusSeconds(15)))).isEmpty();
+            store.replica().flushHead(NOW.plusSeconds(4_200).toEpochMilli(), NOW);
+            assertThat(budget.pool(MemoryUse.SERIES).used()).isZero();
+        }
+    }
+
+    @Test
     void truncationReleasesMemory() throws Exception {
         var budget = new MemoryBudget(SMALL, Map.of());
         try (var store = open(budget)) {

@@ -9,6 +9,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryLimitException;
+import tocsin.memory.MemoryPool;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.histogram.BucketView;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.value.FloatHistogram;
@@ -185,5 +189,22 @@ class RemoteExpressionsTest {
         assertThatThrownBy(() -> histogram(buckets))
                 .isInstanceOf(EvaluationException.class)
                 .hasMessageContaining("invalid sample");
+    }
+
+    @Test
+    void aResultThatDoesNotFitIntoMemoryFailsTheRule() {
+        MemoryPool pool = new MemoryBudget(100_000, Map.of()).pool(MemoryUse.RULE_EVALUATION);
+        var settings =
+                new QuerySettings(
+                        List.of(URI.create("http://a/")),
+                        Duration.ofSeconds(7),
+                        PartialAnswers.FAIL);
+        var expression =
+                new RemoteExpressions(settings, this::post, ParserOptions.SERVER, pool)
+                        .compile("up");
+        answers(200, " ".repeat(10_000));
+        assertThatThrownBy(() -> expression.evaluate(0))
+                .hasCauseInstanceOf(MemoryLimitException.class);
+        assertThat(pool.used()).isZero();
     }
 }
