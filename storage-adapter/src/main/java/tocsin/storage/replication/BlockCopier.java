@@ -33,9 +33,6 @@ import java.util.stream.Collectors;
 final class BlockCopier {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCopier.class);
 
-    /// Below 1, because the output of recording rules can differ a little between members.
-    private static final double EQUAL_SHARE = 0.99;
-
     private final ReentrantLock lock = new ReentrantLock();
     private final LocalReplica local;
     private final ReplicationClient client;
@@ -97,7 +94,7 @@ final class BlockCopier {
             var chosen = new ArrayList<Wanted>();
             offered.forEach((peer, blocks) -> {
                 for (BlockInfo block : blocks) {
-                    boolean missing = samplesInRange(own, block) < EQUAL_SHARE * block.samples();
+                    boolean missing = SampleCounts.isMissing(block, blocks, own);
                     if (handled.contains(block.ulid())
                             || sources.containsAll(block.sources())
                             || !isRetained(block, own)) {
@@ -115,20 +112,6 @@ final class BlockCopier {
         } finally {
             lock.unlock();
         }
-    }
-
-    /// An estimate, which assumes that each block's samples are spread evenly.
-    private static double samplesInRange(List<BlockInfo> own, BlockInfo range) {
-        double samples = 0;
-        for (BlockInfo block : own) {
-            long overlap =
-                    Math.min(block.maxTime(), range.maxTime())
-                            - Math.max(block.minTime(), range.minTime());
-            if (overlap > 0) {
-                samples += (double) block.samples() * overlap / (block.maxTime() - block.minTime());
-            }
-        }
-        return samples;
     }
 
     private boolean isRetained(BlockInfo block, List<BlockInfo> own) {
