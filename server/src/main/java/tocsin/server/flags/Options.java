@@ -82,7 +82,8 @@ public record Options(
             int getConcurrency,
             Duration timeout,
             boolean adminApi,
-            boolean otlpReceiver) {}
+            boolean otlpReceiver,
+            Optional<HostPort> probeListen) {}
 
     /// Cluster settings.
     ///

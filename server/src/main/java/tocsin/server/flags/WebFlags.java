@@ -21,6 +21,12 @@ final class WebFlags {
     List<String> listen = new ArrayList<>();
 
     @Option(
+            names = "--web.probe-listen-address",
+            paramLabel = "ADDRESS",
+            description = "Also serve /-/healthy and /-/ready here, without TLS or authentication.")
+    String probeListen = "";
+
+    @Option(
             names = "--web.config.file",
             paramLabel = "FILE",
             description = "Configuration file for TLS and authentication.")
@@ -86,7 +92,8 @@ final class WebFlags {
                 getConcurrency,
                 timeout,
                 adminApi,
-                otlpReceiver);
+                otlpReceiver,
+                text(probeListen).map(HostPort::parse));
     }
 
     /// Java inherits a socket only as standard input, where the launcher moves it.

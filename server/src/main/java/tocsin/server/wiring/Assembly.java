@@ -25,6 +25,7 @@ import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
 import tocsin.server.http.WebSecurity;
 import tocsin.server.http.security.LiveWebConfig;
+import tocsin.server.http.security.ProbeServer;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.GaugeReading;
@@ -143,6 +144,9 @@ public final class Assembly {
                                 security,
                                 pages,
                                 registry));
+        if (options.web().probeListen().isPresent()) {
+            lifecycle.opened("probes", probes(options.web().probeListen().get(), readiness));
+        }
         SelfScraping scraping = scraping(store, registry, http, own.selfScrape());
         var assembly = new Assembly(scraping, config, storages, pipeline, rules, elsewhere, http);
         reloading.of = assembly;
@@ -311,6 +315,20 @@ public final class Assembly {
                             + settings.listen()
                             + ": "
                             + Throwables.getRootCause(e).getMessage(),
+                    e);
+        }
+    }
+
+    private static ProbeServer probes(HostPort address, HealthCheckRegistry readiness)
+            throws StartException {
+        try {
+            var server = ProbeServer.start(socketAddress(address), readiness);
+            LOG.atInfo().addKeyValue("port", server.port()).log("Serving health probes");
+            return server;
+        } catch (IOException e) {
+            throw new StartException(
+                    "--web.probe-listen-address: cannot listen on %s: %s"
+                            .formatted(address, Throwables.getRootCause(e).getMessage()),
                     e);
         }
     }
