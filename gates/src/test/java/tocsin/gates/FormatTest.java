@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Sources look as google-java-format (AOSP) writes them; `tools/format` makes them so. A test and
-/// not a Maven plugin, for the formatter needs a newer Java than the one Maven may be started with.
+/// Sources are formatted by google-java-format (AOSP); run `tools/format`. This is a test, because
+/// the formatter needs a newer JVM than Maven may run on.
 class FormatTest {
     private final Formatter formatter =
             new Formatter(JavaFormatterOptions.builder().style(Style.AOSP).build());

@@ -26,7 +26,7 @@ public record Alert(
         boolean timedOut,
         Offsets offsets) {
 
-    /// Refuses what cannot be: an alert without labels, or one that ends before it starts.
+    /// Rejects an alert that has no labels, or that ends before it starts.
     public Alert {
         if (labels.isEmpty()) {
             throw new IllegalArgumentException("an alert needs at least one label");
@@ -55,7 +55,7 @@ public record Alert(
         this(labels, annotations, startsAt, endsAt, updatedAt, generatorUrl, timedOut, Offsets.UTC);
     }
 
-    /// An alert of this description.
+    /// Creates an alert from a pooled description.
     public Alert(
             AlertPool.Description of,
             Instant startsAt,
@@ -87,26 +87,26 @@ public record Alert(
         return !endsAt.isAfter(at);
     }
 
-    /// The same under other labels.
+    /// Returns a copy with other labels.
     public Alert labelled(Labels others) {
         return new Alert(
                 others, annotations, startsAt, endsAt, updatedAt, generatorUrl, timedOut, offsets);
     }
 
-    /// The same, heard of at another time.
+    /// Returns a copy with another update time.
     public Alert heardAt(Instant time) {
         return new Alert(
                 labels, annotations, startsAt, endsAt, time, generatorUrl, timedOut, offsets);
     }
 
-    /// The same with another end.
+    /// Returns a copy with another end time.
     public Alert endingAt(Instant end) {
         return new Alert(
                 labels, annotations, startsAt, end, updatedAt, generatorUrl, timedOut, offsets);
     }
 
-    /// Whether it has ended at `at` because nobody spoke of it again, and not because somebody said
-    /// so: when it was last heard of, its end was still to come.
+    /// Whether it has ended at `at` because it was not refreshed, as opposed to being resolved by
+    /// its sender.
     public boolean isExpired(Instant at) {
         return isResolved(at) && endsAt.isAfter(updatedAt);
     }

@@ -10,8 +10,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/// The order in which a notification lists alerts, upstream's: by `job`, then `instance`, an alert
-/// that lacks the label after those that have it; then by all labels.
+/// Alertmanager's order of alerts in a notification: by `job`, then `instance`, then all labels. An
+/// alert without one of the two labels comes last.
 public final class AlertOrder {
     /// The order.
     public static final Comparator<Alert> UPSTREAM =
@@ -21,7 +21,7 @@ public final class AlertOrder {
 
     private AlertOrder() {}
 
-    /// An alert with what it is put in order by first; null when it lacks the label.
+    /// An alert with its sort keys, which are null for missing labels.
     private record Ordered(@Nullable String job, @Nullable String instance, Alert alert) {
         static Ordered of(Alert alert) {
             Labels labels = alert.labels();
@@ -44,7 +44,7 @@ public final class AlertOrder {
         }
     }
 
-    /// Alerts in that order; of each, the labels are looked up once.
+    /// Sorts alerts, looking up each one's labels only once.
     public static List<Alert> sorted(Collection<Alert> alerts) {
         var ordered = new ArrayList<Ordered>(alerts.size());
         alerts.forEach(alert -> ordered.add(Ordered.of(alert)));

@@ -5,31 +5,29 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.labels.TextPool;
 
-/// Makes equal descriptions of alerts one object. Senders repeat themselves every minute, each
-/// member keeps what each other was told, and the texts are most of what an alert weighs; so what
-/// comes in is compared with what was seen last of the same label set.
+/// Interns the labels, annotations and URLs of alerts. These take most of an alert's memory, and
+/// senders repeat them every minute.
 ///
-/// A table of fixed size in which a new description takes the place of another: what is not found
-/// is made once more, which costs memory and nothing else. May be used by any thread.
+/// The table has a fixed size, and an eviction only costs memory. Thread-safe.
 public final class AlertPool {
     private static final int WAYS = 4;
     private static final int SLOTS = 1 << 18;
     private static final int FEW = 1 << 10;
 
-    /// Characters of annotations that are kept for others to share: 16 MB for all of them.
-    private static final int MOST_SHARED = 16 << 10;
+    /// The longest annotations that are shared between alerts, in characters. This limits the total
+    /// to 16 MB.
+    private static final int MAX_SHARED = 16 << 10;
 
     private final TextPool texts = new TextPool();
 
-    /// Annotations that came in last.
-    private final @Nullable Labels[] said = new Labels[FEW];
+    private final @Nullable Labels[] recentAnnotations = new Labels[FEW];
 
     private final @Nullable Description[] slots;
 
-    /// Half of the fingerprint of each, so that others are passed over without a look at them.
+    /// Half of each slot's fingerprint, which avoids dereferencing slots that cannot match.
     private final int[] halves;
 
-    /// A pool for the alerts of a member.
+    /// Creates a pool for all alerts of a member.
     public AlertPool() {
         this(SLOTS);
     }
@@ -39,17 +37,15 @@ public final class AlertPool {
         halves = new int[size];
     }
 
-    /// A pool for some alerts beside these.
+    /// Creates a pool for a few alerts.
     public static AlertPool small() {
         return new AlertPool(FEW);
     }
 
-    /// What an alert says beside its times.
+    /// The parts of an alert other than its times.
     public record Description(Labels labels, Labels annotations, String generatorUrl) {}
 
-    /// The description seen last of the labels of a fingerprint, if it is still there.
-    ///
-    /// @param fingerprint the bits of the labels' fingerprint
+    /// Returns the last description with this fingerprint, unless it was evicted.
     public @Nullable Description last(long fingerprint) {
         int slot = find(fingerprint);
         return slot < 0 ? null : slots[slot];
@@ -70,14 +66,13 @@ public final class AlertPool {
         return (int) (fingerprint ^ (fingerprint >>> 32)) & (slots.length - 1) & -WAYS;
     }
 
-    /// Remembers a description in place of the last, and gives the one to use: its parts are those
-    /// already known where they are equal.
+    /// Stores a description and returns it, reusing the equal parts of the previous one.
     public Description keep(Labels labels, Labels annotations, String generatorUrl) {
         int slot = find(labels.fingerprintBits());
         Description last = slot < 0 ? null : slots[slot];
         if (last == null || !last.labels().equals(labels)) {
             var made = new Description(labels, shared(annotations), generatorUrl);
-            int place = slot < 0 ? room(labels.fingerprintBits()) : slot;
+            int place = slot < 0 ? slotFor(labels.fingerprintBits()) : slot;
             slots[place] = made;
             halves[place] = (int) labels.fingerprintBits();
             return made;
@@ -96,17 +91,17 @@ public final class AlertPool {
         return made;
     }
 
-    /// Alerts of one rule often say the same, but for their labels.
+    /// Alerts of one rule often have equal annotations.
     private Labels shared(Labels annotations) {
         if (isLong(annotations)) {
             return annotations;
         }
-        int slot = annotations.hashCode() & (said.length - 1);
-        Labels there = said[slot];
+        int slot = annotations.hashCode() & (recentAnnotations.length - 1);
+        Labels there = recentAnnotations[slot];
         if (there != null && there.equals(annotations)) {
             return there;
         }
-        said[slot] = annotations;
+        recentAnnotations[slot] = annotations;
         return annotations;
     }
 
@@ -115,12 +110,10 @@ public final class AlertPool {
         for (int i = 0; i < annotations.size(); i++) {
             length += annotations.value(i).length();
         }
-        return length > MOST_SHARED;
+        return length > MAX_SHARED;
     }
 
-    /// Lets go of the description of an alert that nobody keeps.
-    ///
-    /// @param fingerprint the bits of its labels' fingerprint
+    /// Removes the description with this fingerprint.
     public void forget(long fingerprint) {
         int slot = find(fingerprint);
         if (slot >= 0) {
@@ -128,8 +121,8 @@ public final class AlertPool {
         }
     }
 
-    /// A place that is free, or else one of those that share it, by chance of the fingerprint.
-    private int room(long fingerprint) {
+    /// A free slot of the bucket, or a pseudo-random one to evict.
+    private int slotFor(long fingerprint) {
         int first = first(fingerprint);
         for (int slot = first; slot < first + WAYS; slot++) {
             if (slots[slot] == null) {
@@ -139,7 +132,7 @@ public final class AlertPool {
         return first + (int) ((fingerprint >>> 40) % WAYS);
     }
 
-    /// The names and values that labels share.
+    /// The pool of label names and values.
     public TextPool texts() {
         return texts;
     }

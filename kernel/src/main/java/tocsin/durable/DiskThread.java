@@ -18,8 +18,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// The one thread that writes logs. Whatever waits is written together and made safe by one fsync
-/// for each log. At the limit of its queue new writes fail at once, and their callers hear why.
+/// The thread that writes all logs. Queued writes are batched, with one fsync for each log. When
+/// the queue is full, new writes fail immediately.
 public final class DiskThread implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskThread.class);
     private static final int LIMIT = 200_000;
@@ -27,16 +27,16 @@ public final class DiskThread implements AutoCloseable {
 
     private final BlockingQueue<Job> jobs = new LinkedBlockingQueue<>(LIMIT);
 
-    /// The records in them, and in those that are being written.
+    /// The records that are queued or being written.
     private final AtomicInteger queued = new AtomicInteger();
 
-    private final ExecutorService beside;
+    private final ExecutorService background;
     private final Thread thread;
     private volatile boolean closing;
 
     sealed interface Job {}
 
-    /// Records; none, where somebody only waits for those before.
+    /// A write without records is a barrier.
     record Write(DurableLog log, List<byte[]> records, RecordLog.Completion completion)
             implements Job {}
 
@@ -46,7 +46,7 @@ public final class DiskThread implements AutoCloseable {
 
     /// Starts the thread.
     public DiskThread(String name) {
-        beside =
+        background =
                 Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().name(name + "-compaction").daemon(true).factory());
         thread = Thread.ofPlatform().name(name).daemon(true).start(this::run);
@@ -55,10 +55,12 @@ public final class DiskThread implements AutoCloseable {
     void submit(Job job) {
         int records = records(job);
         if (closing || queued.get() + records > LIMIT || !jobs.offer(job)) {
-            String why = closing ? "the log is closed" : LIMIT + " records wait for the disk";
+            String reason =
+                    closing ? "the log is closed" : LIMIT + " records are waiting for the disk";
             switch (job) {
-                case Write(var _, var _, var completion) -> completion.done(new IOException(why));
-                case Replace(var log, var _) -> log.notCompacted(new IOException(why));
+                case Write(var _, var _, var completion) ->
+                        completion.done(new IOException(reason));
+                case Replace(var log, var _) -> log.notCompacted(new IOException(reason));
                 case Wake() -> {}
             }
         } else {
@@ -70,9 +72,9 @@ public final class DiskThread implements AutoCloseable {
         return job instanceof Write write ? write.records().size() : 0;
     }
 
-    /// Runs what takes long, one after the other, while writes go on.
-    void beside(Runnable task) {
-        beside.execute(task);
+    /// Runs a slow task in the background, so that writes continue.
+    void background(Runnable task) {
+        background.execute(task);
     }
 
     private void run() {
@@ -131,10 +133,10 @@ public final class DiskThread implements AutoCloseable {
             }
             waiting.computeIfAbsent(log, _ -> new ArrayList<>()).add(completion);
         } catch (IOException e) {
-            tell(List.of(completion), e);
-            // What was buffered before went with it.
+            complete(List.of(completion), e);
+            // The failure also discarded the buffered writes.
             List<RecordLog.Completion> lost = waiting.remove(log);
-            tell(lost == null ? List.of() : lost, e);
+            complete(lost == null ? List.of() : lost, e);
         }
     }
 
@@ -144,34 +146,35 @@ public final class DiskThread implements AutoCloseable {
         }
         try {
             log.force();
-            tell(completions, null);
+            complete(completions, null);
         } catch (IOException e) {
-            tell(completions, e);
+            complete(completions, e);
         }
     }
 
-    private static void tell(List<RecordLog.Completion> all, @Nullable Exception failure) {
+    private static void complete(List<RecordLog.Completion> all, @Nullable Exception failure) {
         for (RecordLog.Completion each : all) {
             try {
                 each.done(failure);
             } catch (RuntimeException e) {
-                LOG.warn("Nobody took the answer of a write", e);
+                LOG.warn("A write completion callback failed", e);
             }
         }
     }
 
-    /// Writes what waits, then closes all logs.
+    /// Writes the queued records, then closes all logs.
     @Override
     public void close() {
         closing = true;
         try {
             if (!jobs.offer(new Wake(), 1, TimeUnit.SECONDS)) {
-                LOG.debug("The disk thread is busy and needs no waking");
+                LOG.debug("The disk queue is full at shutdown");
             }
             thread.join(TimeUnit.SECONDS.toMillis(30));
-            beside.shutdown();
-            if (!beside.awaitTermination(30, TimeUnit.SECONDS)) {
-                LOG.warn("A log was still being made smaller; its old segments stay");
+            background.shutdown();
+            if (!background.awaitTermination(30, TimeUnit.SECONDS)) {
+                LOG.warn(
+                        "Log compaction did not finish before shutdown; the old segments are kept");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -21,12 +21,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// A log in a folder of its own: numbered segments, of which the newest is written. What is torn or
-/// corrupt is reported, set aside, and the rest kept. Written by [DiskThread]; made smaller beside
-/// it, so that no write waits for that.
+/// A log of numbered segments in one directory. [DiskThread] writes it and compacts it in the
+/// background. Corrupt bytes are reported and moved aside, and the other records are kept.
 ///
-/// A disk that refuses is no end: the segment is cut back to what is known to be safe, the writes
-/// fail, and each later batch tries once more.
+/// After a disk error, the segment is truncated to its last synced size and the pending writes
+/// fail. Each later batch tries again.
 public final class DurableLog implements RecordLog {
     private static final Logger LOG = LoggerFactory.getLogger(DurableLog.class);
     private static final long SMALLEST_COMPACTION = 1 << 20;
@@ -38,7 +37,7 @@ public final class DurableLog implements RecordLog {
     private final List<Path> found;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER);
 
-    // Of the disk thread.
+    // Confined to the disk thread.
     private @Nullable FileChannel channel;
     private long number;
     private long inSegment;
@@ -58,10 +57,9 @@ public final class DurableLog implements RecordLog {
         this.number = number;
     }
 
-    /// Opens the log of a folder, which is made when it is not there.
+    /// Opens a log, creating its directory if necessary.
     ///
-    /// @throws IOException when the folder cannot be read or written; records that cannot be read
-    ///   are no failure
+    /// @throws IOException if the directory is inaccessible; corrupt records are not an error
     public static DurableLog open(Path folder, DiskThread disk) throws IOException {
         Files.createDirectories(folder);
         List<Path> found = withoutEmpty(segments(folder));
@@ -109,8 +107,8 @@ public final class DurableLog implements RecordLog {
         }
     }
 
-    /// Each start begins a segment, and one in which nothing was written leaves it empty: who
-    /// starts over and over would use up the files that a disk can have.
+    /// Each start creates a segment. Deleting the empty ones keeps a crash loop from using up the
+    /// inodes.
     private static List<Path> withoutEmpty(List<Path> segments) throws IOException {
         var kept = new ArrayList<Path>();
         for (Path segment : segments) {
@@ -128,7 +126,7 @@ public final class DurableLog implements RecordLog {
         try {
             return Long.parseLong(name.substring(0, name.length() - SUFFIX.length()));
         } catch (NumberFormatException e) {
-            throw new IOException(file + ": no segment of a log, yet it is named like one", e);
+            throw new IOException(file + ": invalid name for a log segment", e);
         }
     }
 
@@ -158,7 +156,10 @@ public final class DurableLog implements RecordLog {
                     report(file, content);
                 }
             } catch (IOException e) {
-                LOG.error("A segment of a log cannot be read; peers may fill the gap", e);
+                LOG.error(
+                        "Reading a log segment failed; its entries will be copied from peers if"
+                                + " possible",
+                        e);
             }
         }
     }
@@ -175,7 +176,9 @@ public final class DurableLog implements RecordLog {
                 .addKeyValue("file", file)
                 .addKeyValue("bytes", content.lost())
                 .addKeyValue("aside", aside)
-                .log("A log was not whole; what was no record was set aside, the rest is kept");
+                .log(
+                        "A log segment is corrupt; the damaged bytes were moved aside and the"
+                                + " other records kept");
     }
 
     @Override
@@ -187,7 +190,7 @@ public final class DurableLog implements RecordLog {
     public void append(List<byte[]> records, Completion completion) {
         for (byte[] record : records) {
             if (record.length > Segment.LARGEST_RECORD) {
-                completion.done(new IOException("a record of " + record.length + " bytes"));
+                completion.done(new IOException("record too large: " + record.length + " bytes"));
                 return;
             }
         }
@@ -215,12 +218,13 @@ public final class DurableLog implements RecordLog {
         return Optional.ofNullable(trouble).map(Throwable::toString);
     }
 
-    /// A new batch may try a disk that refused the last. On the disk thread, as all below.
+    /// Starts a batch, which may retry a failed disk. This and the following methods run on the
+    /// disk thread.
     void begin() {
         tried = false;
     }
 
-    /// Puts a record into the buffer, and the buffer into the file when it is full.
+    /// Buffers a record, flushing the buffer when it is full.
     void write(byte[] record) throws IOException {
         try {
             FileChannel to = ready();
@@ -260,8 +264,8 @@ public final class DurableLog implements RecordLog {
         return java.util.Objects.requireNonNull(channel);
     }
 
-    /// After a failed write nobody knows what the file ends with: it is cut back, and the next
-    /// batch begins a new one.
+    /// The end of the file is unknown after a failed write, so it is truncated and the next batch
+    /// starts a new segment.
     void fail(IOException cause) {
         trouble = cause;
         tried = true;
@@ -276,7 +280,7 @@ public final class DurableLog implements RecordLog {
         channel = null;
     }
 
-    /// Makes everything written so far safe.
+    /// Syncs everything written so far.
     void force() throws IOException {
         try {
             FileChannel to = ready();
@@ -301,7 +305,7 @@ public final class DurableLog implements RecordLog {
         bytes.clear();
     }
 
-    /// Begins a new segment; all before it can be replaced by a snapshot.
+    /// Starts a new segment, so that a snapshot can replace the earlier ones.
     void replace(Iterable<byte[]> records) {
         try {
             force();
@@ -309,7 +313,7 @@ public final class DurableLog implements RecordLog {
             long last = number;
             number++;
             openSegment();
-            disk.beside(() -> replaceUpTo(last, records));
+            disk.background(() -> replaceUpTo(last, records));
         } catch (IOException e) {
             fail(e);
             notCompacted(e);
@@ -346,11 +350,13 @@ public final class DurableLog implements RecordLog {
 
     /// Tries again when the log has grown by a quarter.
     void notCompacted(IOException failure) {
-        LOG.atError().addKeyValue("folder", folder).log("A log could not be made smaller", failure);
+        LOG.atError().addKeyValue("folder", folder).log("Log compaction failed", failure);
         try {
             Files.deleteIfExists(folder.resolve("draft"));
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("folder", folder).log("A draft is left behind", e);
+            LOG.atWarn()
+                    .addKeyValue("folder", folder)
+                    .log("Deleting a temporary compaction file failed", e);
         }
         compactAt = size.get() + size.get() / 4 + SMALLEST_COMPACTION;
         compacting = false;
@@ -369,7 +375,7 @@ public final class DurableLog implements RecordLog {
                     LOG.atError()
                             .addKeyValue("file", file)
                             .addKeyValue("bytes", record.length)
-                            .log("A record is too large for a log, and is left out");
+                            .log("Log compaction skipped a record that is too large");
                     continue;
                 }
                 int framed = Segment.HEADER + record.length;
@@ -395,7 +401,7 @@ public final class DurableLog implements RecordLog {
         return size.get();
     }
 
-    /// Bytes that were found not to be records when the log was recovered.
+    /// The corrupt bytes that recovery found.
     public long lost() {
         return lost.get();
     }

@@ -7,25 +7,23 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/// Records that outlive the process, in the order in which they were appended. A port: the disk's
-/// is [DurableLog], the simulation has its own, which tears.
+/// An ordered log of durable records. [DurableLog] implements it on disk, and the simulation with
+/// injected faults.
 public interface RecordLog {
-    /// Told what became of a write.
+    /// Receives the result of a write.
     @FunctionalInterface
     interface Completion {
-        /// Called once, on any thread; with the failure, or without one when the record is safe.
+        /// Called once, on any thread. The failure is null if the record is durable.
         void done(@Nullable Exception failure);
     }
 
-    /// Hands out what was found at opening, oldest first. Once only, before anything is appended.
+    /// Replays the stored records, oldest first. Call it once, before appending.
     void recover(Consumer<byte[]> each);
 
-    /// Appends a record. It is safe when `completion` hears so, together with all records appended
-    /// before it.
+    /// Appends a record. On success, it and all earlier records are durable.
     void append(byte[] record, Completion completion);
 
-    /// Appends several records with one answer for all, also for none: they are safe, as are all
-    /// appended before them, or at least one of them is not.
+    /// Appends any number of records with one completion, which fails if any of them does.
     default void append(List<byte[]> records, Completion completion) {
         var refused = new AtomicReference<@Nullable Exception>();
         for (byte[] record : records) {
@@ -34,17 +32,16 @@ public interface RecordLog {
         barrier(failure -> completion.done(failure == null ? refused.get() : failure));
     }
 
-    /// Tells once all records appended before are safe.
+    /// Completes once all earlier records are durable.
     void barrier(Completion completion);
 
-    /// Whether so much was appended since the last time that replacing would make it smaller.
+    /// Whether the log has grown enough since the last compaction to justify another.
     boolean isWorthCompacting();
 
-    /// Replaces all records appended so far by these, which say the same in fewer. They are asked
-    /// for later and on another thread, while new records are appended: what they are made of must
-    /// not change.
+    /// Replaces all records so far with a snapshot. It is iterated later on another thread, so it
+    /// must be immutable.
     void compact(Iterable<byte[]> snapshot);
 
-    /// Why records cannot be made safe at present, if so. Any thread.
+    /// The current disk error, if any. Thread-safe.
     Optional<String> trouble();
 }

@@ -12,12 +12,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
-/// One file of records: each is its length, the CRC-32C of length and content, and the content.
+/// A file of records. Each has its length, a CRC-32C of length and content, and the content.
 ///
-/// A record that is not whole costs itself only: reading goes on at the next that is. It is found
-/// by the length that the broken one claims or, where the length itself is broken, by trying byte
-/// for byte; a checksum of 32 bits lets no other bytes pass for a record. What looks like lengths
-/// all the way is given up after some gigabytes of checksums.
+/// After a corrupt record, reading resumes at the next valid one. It is found by the corrupt
+/// record's length or else by a byte-wise scan, which stops after some gigabytes of checksums.
 final class Segment {
     static final int HEADER = 8;
     static final int LARGEST_RECORD = 16 << 20;
@@ -25,14 +23,14 @@ final class Segment {
 
     private Segment() {}
 
-    /// Bytes that are no records.
+    /// A corrupt range.
     record Gap(long from, long to) {
         long size() {
             return to - from;
         }
     }
 
-    /// What was wrong with a file.
+    /// The result of reading a file.
     record Content(long size, List<Gap> gaps) {
         boolean isWhole() {
             return gaps.isEmpty();
@@ -57,7 +55,7 @@ final class Segment {
         return (int) crc.getValue();
     }
 
-    /// Hands out the whole records of a file.
+    /// Reads the valid records of a file.
     static Content read(Path file, Consumer<byte[]> each) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             var window = new Window(channel);
@@ -78,7 +76,7 @@ final class Segment {
         }
     }
 
-    /// Where reading goes on after a record that is not whole.
+    /// The offset of the next valid record after a corrupt one.
     private static long next(Window window, long broken) throws IOException {
         long claimed = window.end(broken);
         if (claimed > 0 && (claimed == window.size() || window.record(claimed) != null)) {
@@ -97,7 +95,7 @@ final class Segment {
         return window.size();
     }
 
-    /// Copies what is no record to a file beside it, and leaves the records.
+    /// Moves the corrupt ranges to a separate file.
     static Path setAside(Path file, Content content) throws IOException {
         Path aside = file.resolveSibling(file.getFileName() + ".torn");
         try (FileChannel from = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -144,7 +142,7 @@ final class Segment {
         }
     }
 
-    /// Makes names in a folder last.
+    /// Makes a directory's entries durable.
     static void syncFolder(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {

@@ -8,8 +8,7 @@ import java.nio.channels.FileChannel;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/// A stretch of a file in memory, moved along as it is read: a million records are not two million
-/// system calls.
+/// A sliding read buffer over a file.
 final class Window {
     private static final int SIZE = 1 << 20;
 
@@ -17,7 +16,7 @@ final class Window {
     private final long size;
     private final CRC32C crc = new CRC32C();
 
-    /// Always on the heap, from the start of its array.
+    /// A heap buffer with an array offset of zero.
     private ByteBuffer bytes = ByteBuffer.allocate(0);
 
     private long from;
@@ -31,7 +30,7 @@ final class Window {
         return size;
     }
 
-    /// The end of the record at a place, by the length it claims; 0 when that cannot be.
+    /// The end of the record at an offset; 0 if its length is invalid.
     long end(long at) throws IOException {
         if (at + Segment.HEADER > size) {
             return 0;
@@ -41,7 +40,7 @@ final class Window {
         return length < 0 || length > Segment.LARGEST_RECORD || end > size ? 0 : end;
     }
 
-    /// The record at a place, if there is a whole one.
+    /// The record at an offset; null if it is corrupt.
     byte @Nullable [] record(long at) throws IOException {
         long end = end(at);
         if (end == 0) {
@@ -60,7 +59,7 @@ final class Window {
         return Arrays.copyOfRange(array, start + Segment.HEADER, start + Segment.HEADER + length);
     }
 
-    /// Bytes of the file, which has them.
+    /// The range must be within the file.
     private ByteBuffer bytes(long at, int count) throws IOException {
         if (at < from || at + count > from + bytes.limit()) {
             int wanted = (int) Math.min(Math.max(SIZE, count), size - at);

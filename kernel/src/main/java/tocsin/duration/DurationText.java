@@ -3,24 +3,24 @@ package tocsin.duration;
 import java.math.BigInteger;
 import java.time.Duration;
 
-/// Prometheus's way to write a duration: whole numbers with the units y w d h m s ms, largest
-/// first, each at most once. `0` stands alone. A year is 365 days.
+/// Prometheus's duration format: integers with the units y, w, d, h, m, s and ms, in that order, or
+/// `0`. A year is 365 days.
 public final class DurationText {
     private static final String[] UNITS = {"y", "w", "d", "h", "m", "s", "ms"};
     private static final long[] MILLIS = {
         31_536_000_000L, 604_800_000L, 86_400_000L, 3_600_000L, 60_000L, 1_000L, 1L
     };
 
-    /// More are out of range anyhow, and a million of them would take a minute to be read.
-    private static final int MOST_DIGITS = 100;
+    /// Longer numbers are out of range, and slow to parse.
+    private static final int MAX_DIGITS = 100;
 
     private static final BigInteger LIMIT = BigInteger.valueOf(Long.MAX_VALUE / 1_000_000L);
 
     private DurationText() {}
 
-    /// Reads a duration.
+    /// Parses a duration.
     ///
-    /// @throws IllegalArgumentException when the text is none, with upstream's words
+    /// @throws IllegalArgumentException with Prometheus's message
     public static Duration parse(String text) {
         if (text.equals("0")) {
             return Duration.ZERO;
@@ -37,7 +37,7 @@ public final class DurationText {
             if (unit < 0) {
                 throw new IllegalArgumentException("not a valid duration string: \"" + text + "\"");
             }
-            if (digits - at > MOST_DIGITS) {
+            if (digits - at > MAX_DIGITS) {
                 throw new IllegalArgumentException("duration out of range");
             }
             var number = new BigInteger(text.substring(at, digits));
@@ -73,8 +73,8 @@ public final class DurationText {
         return -1;
     }
 
-    /// Writes a duration as upstream does: `1h30m`; years, weeks and days only when nothing is left
-    /// over.
+    /// Formats a duration such as `1h30m`. Years, weeks and days are used only if there is no
+    /// remainder.
     public static String format(Duration duration) {
         long left = duration.toMillis();
         if (left == 0) {

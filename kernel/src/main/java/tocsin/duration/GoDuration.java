@@ -3,15 +3,15 @@ package tocsin.duration;
 import java.math.BigDecimal;
 import java.time.Duration;
 
-/// A duration as Go's flags have it: `1h30m`, `1.5h`, `200ms`; no days.
+/// Go's duration format: `1h30m`, `1.5h`, `200ms`. It has no days.
 public final class GoDuration {
     private static final BigDecimal MAX_NANOS = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private GoDuration() {}
 
-    /// Reads a duration.
+    /// Parses a duration.
     ///
-    /// @throws IllegalArgumentException in Go's words when the text is none
+    /// @throws IllegalArgumentException with Go's message
     public static Duration parse(String text) {
         boolean negative = text.startsWith("-");
         String rest = negative || text.startsWith("+") ? text.substring(1) : text;

@@ -9,20 +9,18 @@ import java.util.List;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/// Paths in which `*`, `?` and `[…]` stand for characters of one name, as Go's `filepath.Glob` has
-/// it: braces mean nothing, and a caret negates. Rule files and template files are named so.
+/// File patterns with the syntax of Go's `filepath.Glob`: `*`, `?` and `[…]` match within one name,
+/// a caret negates, and braces are literal.
 public final class Globs {
-    /// How many files one pattern may name.
+    /// The maximum number of files that one pattern may match.
     public static final int MOST = 10_000;
 
     private Globs() {}
 
-    /// The regular files that match, in the order of their names; none is no error, for files may
-    /// come later.
+    /// Returns the matching regular files, sorted by name. The result may be empty.
     ///
-    /// @param folder from which relative patterns count
-    /// @throws IOException with the reason in its message: a folder that cannot be listed, a
-    ///   pattern that is none, too many files
+    /// @param folder the base of relative patterns
+    /// @throws IOException for an unreadable directory, an invalid pattern or too many files
     public static List<Path> matching(String glob, Path folder) throws IOException {
         return matching(glob, folder, MOST);
     }

@@ -1,4 +1,4 @@
-/// Finding files as the peers' configuration files name them.
+/// File patterns and text encodings of configuration files.
 @NullMarked
 package tocsin.files;
 

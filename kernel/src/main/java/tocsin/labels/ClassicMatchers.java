@@ -5,7 +5,7 @@ import com.google.re2j.Pattern;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Alertmanager's first grammar of matchers: legacy names, quotes optional, three escapes.
+/// Alertmanager's classic matcher grammar: legacy names, optional quotes and three escapes.
 final class ClassicMatchers {
     private static final Pattern MATCHER =
             Pattern.compile("(?s)^\\s*([a-zA-Z_:][a-zA-Z0-9_:]*)\\s*(=~|=|!=|!~)\\s*(.*?)\\s*$");
@@ -22,8 +22,7 @@ final class ClassicMatchers {
         return matchers;
     }
 
-    /// At commas outside of quotes; what is left after the last comma counts only if there is
-    /// something.
+    /// Splits at commas outside quotes, and allows a trailing comma.
     private static List<String> split(String text) {
         var parts = new ArrayList<String>();
         var part = new StringBuilder();

@@ -3,10 +3,9 @@ package tocsin.labels;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/// A 64-bit hash of a label set: equal labels give equal fingerprints on every member, and the same
-/// ones that Alertmanager gives, for integrations deduplicate on them.
+/// A 64-bit hash of a label set. It equals Alertmanager's, because integrations deduplicate by it.
 ///
-/// FNV-1a over each name and value in order of names, each followed by the byte 0xff.
+/// It is FNV-1a over the sorted names and values, each followed by the byte 0xff.
 public record Fingerprint(long bits) implements Comparable<Fingerprint> {
     private static final long OFFSET = 0xcbf29ce484222325L;
     private static final long PRIME = 0x100000001b3L;

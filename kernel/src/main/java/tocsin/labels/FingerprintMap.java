@@ -2,11 +2,10 @@ package tocsin.labels;
 
 import org.jspecify.annotations.Nullable;
 
-/// Something for each of very many label sets, by the bits of their fingerprints: two arrays, and
-/// no object for an entry. Open addressing with linear probing; what follows a removed entry moves
-/// up. Confined to one loop.
+/// A hash map with primitive fingerprint keys, using linear probing and backward-shift deletion.
+/// Not thread-safe.
 ///
-/// @param <V> what is remembered
+/// @param <V> the value
 public final class FingerprintMap<V> {
     private static final int SMALLEST = 16;
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
@@ -27,13 +26,13 @@ public final class FingerprintMap<V> {
         return at;
     }
 
-    /// What is remembered of a fingerprint, if anything.
-    @SuppressWarnings("unchecked") // only a V is ever put there
+    /// Returns the value, or null.
+    @SuppressWarnings("unchecked") // only values of type V are stored
     public @Nullable V get(long bits) {
         return (V) values[find(bits)];
     }
 
-    /// Remembers something in place of what was there.
+    /// Adds or replaces a value.
     public void put(long bits, V value) {
         int at = find(bits);
         if (values[at] == null) {
@@ -60,7 +59,7 @@ public final class FingerprintMap<V> {
         }
     }
 
-    /// Forgets what is remembered of a fingerprint.
+    /// Removes a value.
     public void remove(long bits) {
         int gap = find(bits);
         if (values[gap] == null) {
@@ -84,14 +83,14 @@ public final class FingerprintMap<V> {
         }
     }
 
-    /// Forgets everything.
+    /// Removes all values.
     public void clear() {
         keys = new long[SMALLEST];
         values = new Object[SMALLEST];
         size = 0;
     }
 
-    /// For how many fingerprints something is remembered.
+    /// The number of entries.
     public int size() {
         return size;
     }

@@ -3,25 +3,22 @@ package tocsin.labels;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 
-/// A text with places for the groups of a regular expression, in Go's notation (`Regexp.Expand`):
-/// `$1`, `${1}`, `$name`, `${name}`, and `$$` for the sign itself. A group that is not there is
-/// empty; a sign with no name behind it stands for itself.
+/// Expands references to capture groups, in the syntax of Go's `Regexp.Expand`: `$1`, `${1}`,
+/// `$name`, `${name}` and `$$`. A missing group is empty, and a `$` without a name is literal.
 public final class GroupTemplate {
-    private static final int MOST_DIGITS = 4;
+    private static final int MAX_DIGITS = 4;
 
     private GroupTemplate() {}
 
-    /// The text with the groups of a match filled in.
-    ///
-    /// @param match one that has been found
+    /// Expands a template for a successful match.
     public static String expand(String template, Matcher match, Pattern pattern) {
         return expand(template, match, pattern, Integer.MAX_VALUE);
     }
 
-    /// The same for templates that anybody may write: two places make a text twice as long.
+    /// Expands an untrusted template.
     ///
-    /// @param longest what the text may have, in characters
-    /// @throws IllegalArgumentException when it would be longer
+    /// @param longest the maximum length of the result, in characters
+    /// @throws IllegalArgumentException if it would be longer
     public static String expand(String template, Matcher match, Pattern pattern, int longest) {
         var out = new StringBuilder();
         int i = 0;
@@ -69,7 +66,7 @@ public final class GroupTemplate {
     private static String group(String name, Matcher match, Pattern pattern) {
         String found = null;
         if (name.chars().allMatch(Character::isDigit)
-                && name.length() <= MOST_DIGITS
+                && name.length() <= MAX_DIGITS
                 && (name.length() == 1 || name.charAt(0) != '0')) {
             int number = Integer.parseInt(name);
             found = number <= match.groupCount() ? match.group(number) : null;

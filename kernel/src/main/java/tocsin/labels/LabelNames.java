@@ -1,9 +1,8 @@
 package tocsin.labels;
 
-/// What may stand as a label's or a metric's name.
+/// Validates label and metric names.
 ///
-/// Since Prometheus 3 any non-empty UTF-8 string may; the legacy form is what may be written
-/// without quotes.
+/// Prometheus 3 accepts any non-empty UTF-8 string. Legacy names are those that need no quotes.
 public final class LabelNames {
     private LabelNames() {}
 

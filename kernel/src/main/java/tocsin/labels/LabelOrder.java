@@ -2,13 +2,13 @@ package tocsin.labels;
 
 import java.util.Comparator;
 
-/// The order in which upstream lists label sets: fewer labels first; among equally many, the first
-/// difference decides, and a set that lacks a name the other has comes before it.
+/// Upstream's order of label sets: smaller sets first, then by the first difference, where a set
+/// that lacks a name comes first.
 ///
-/// So `{b="1"}` stands before `{a="1"}`, for it lacks `a`: upstream's own order, which is not the
-/// alphabet's, and messages that are cut to a number of alerts depend on it.
+/// `{b="1"}` therefore precedes `{a="1"}`. The order decides which alerts a truncated notification
+/// keeps.
 public final class LabelOrder implements Comparator<Labels> {
-    /// The one there is.
+    /// The single instance.
     public static final Comparator<Labels> UPSTREAM = new LabelOrder();
 
     private LabelOrder() {}

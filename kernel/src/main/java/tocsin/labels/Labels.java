@@ -34,7 +34,7 @@ public final class Labels implements Comparable<Labels> {
     private final String[] pairs;
     private final int hash;
 
-    /// Computed when first asked for; two threads that both compute it come to the same.
+    /// Computed lazily. The race is harmless.
     private long fingerprint;
 
     private Labels(String[] pairs) {
@@ -42,7 +42,7 @@ public final class Labels implements Comparable<Labels> {
         this.hash = Arrays.hashCode(pairs);
     }
 
-    /// Labels from names and values in turn: `of("job", "node", "env", "prod")`.
+    /// Labels from alternating names and values: `of("job", "node", "env", "prod")`.
     public static Labels of(String... namesAndValues) {
         if (namesAndValues.length % 2 != 0) {
             throw new IllegalArgumentException(
@@ -90,9 +90,7 @@ public final class Labels implements Comparable<Labels> {
         return sortedPairs.length == 0 ? EMPTY : new Labels(sortedPairs);
     }
 
-    /// The same, of labels whose fingerprint may be known.
-    ///
-    /// @param fingerprint its bits; 0 when it is not known yet
+    /// Like [#ofSorted(String\[\])], with a precomputed fingerprint, or 0 if it is unknown.
     public static Labels ofSorted(String[] sortedPairs, long fingerprint) {
         Labels labels = ofSorted(sortedPairs);
         if (!labels.isEmpty()) {
@@ -121,19 +119,19 @@ public final class Labels implements Comparable<Labels> {
         return pairs[2 * index + 1];
     }
 
-    /// The value of a label; the empty string when there is none, as matching demands.
+    /// The value of a label; empty if it is absent.
     public String get(String name) {
         int index = indexOf(name);
         return index < 0 ? "" : pairs[index + 1];
     }
 
-    /// The value of a label, if it is there.
+    /// The value of a label, if present.
     public Optional<String> find(String name) {
         int index = indexOf(name);
         return index < 0 ? Optional.empty() : Optional.of(pairs[index + 1]);
     }
 
-    /// Whether a label of this name is there.
+    /// Whether the label is present.
     public boolean has(String name) {
         return indexOf(name) >= 0;
     }
@@ -179,7 +177,7 @@ public final class Labels implements Comparable<Labels> {
         return ofSorted(value.isEmpty() ? replaced(index, 2) : replaced(index, 2, name, value));
     }
 
-    /// Where a name that is not there would stand.
+    /// The insertion index of an absent name.
     private int placeOf(String name) {
         int place = 0;
         while (place < pairs.length && compareUtf8(pairs[place], name) < 0) {
@@ -218,12 +216,12 @@ public final class Labels implements Comparable<Labels> {
         return map;
     }
 
-    /// The hash by which integrations and upstream know this label set.
+    /// The hash that identifies this label set in the API and in notifications.
     public Fingerprint fingerprint() {
         return new Fingerprint(fingerprintBits());
     }
 
-    /// The bits of the fingerprint, for those who ask too often to make an object each time.
+    /// The fingerprint, without allocation.
     public long fingerprintBits() {
         long bits = fingerprint;
         if (bits == 0) {

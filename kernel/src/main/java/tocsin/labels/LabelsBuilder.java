@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Map.Entry;
 import java.util.TreeMap;
 
-/// Gathers labels in any order; the last value set for a name wins, an empty one removes it.
+/// Builds a label set. The last value of a name wins, and an empty one removes it.
 public final class LabelsBuilder {
     private final Map<String, String> values = new TreeMap<>(Labels.BYTE_ORDER);
 
@@ -18,7 +18,7 @@ public final class LabelsBuilder {
         return this;
     }
 
-    /// Removes a label; harmless when it is not there.
+    /// Removes a label, if present.
     public LabelsBuilder remove(String name) {
         values.remove(name);
         return this;

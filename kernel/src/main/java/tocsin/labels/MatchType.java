@@ -26,7 +26,7 @@ public enum MatchType {
             case "!=" -> NOT_EQUAL;
             case "=~" -> MATCHES;
             case "!~" -> NOT_MATCHES;
-            default -> throw new IllegalArgumentException("no matcher operator: " + operator);
+            default -> throw new IllegalArgumentException("invalid matcher operator: " + operator);
         };
     }
 

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Set;
 
-/// A test on one label's value. A label that is not there counts as empty. Expressions are RE2 and
-/// always match the whole value; they run in linear time, so that no text can stall a member.
+/// A condition on a label's value. A missing label counts as empty. Regular expressions are
+/// anchored, use RE2 syntax and run in linear time.
 public final class Matcher {
     private final MatchType type;
     private final String name;
@@ -22,16 +22,16 @@ public final class Matcher {
         this.expression = expression;
     }
 
-    /// A matcher as Alertmanager has it: `.` does not match a line break.
+    /// Creates an Alertmanager matcher, in which `.` does not match a line break.
     ///
-    /// @throws IllegalArgumentException when the expression is not RE2; the message says where
+    /// @throws IllegalArgumentException if the expression is invalid
     public static Matcher of(MatchType type, String name, String value) {
         return compile(type, name, value, "^(?:");
     }
 
-    /// A matcher as PromQL has it: `.` matches a line break too.
+    /// Creates a PromQL matcher, in which `.` matches a line break.
     ///
-    /// @throws IllegalArgumentException when the expression is not RE2; the message says where
+    /// @throws IllegalArgumentException if the expression is invalid
     public static Matcher promql(MatchType type, String name, String value) {
         return compile(type, name, value, "^(?s:");
     }
@@ -57,19 +57,19 @@ public final class Matcher {
         return type;
     }
 
-    /// The label this looks at.
+    /// The label name.
     public String name() {
         return name;
     }
 
-    /// What it is compared with: a plain value, or the expression as written.
+    /// The literal value or the regular expression.
     public String value() {
         return value;
     }
 
-    /// Whether a value passes; give the empty string for a label that is not there. None passes an
-    /// expression that needs more of the stack than there is, whatever its operator: a silence of
-    /// which that cannot be said must keep nobody from being paged.
+    /// Whether a value matches. Pass the empty string for a missing label. An expression that
+    /// overflows the stack matches nothing, even when negated, so that such a silence cannot
+    /// suppress a page.
     public boolean matches(String actual) {
         return switch (type) {
             case EQUAL -> value.equals(actual);
@@ -85,26 +85,25 @@ public final class Matcher {
         };
     }
 
-    /// Whether a label set passes.
+    /// Whether a label set matches.
     public boolean matches(Labels labels) {
         return matches(labels.get(name));
     }
 
-    /// How much work [#matches(String)] may be at most: the states of the expression for each
-    /// character; nothing where the expression need not run.
+    /// An upper bound on the work of [#matches(String)]: states times characters, or zero if no
+    /// automaton runs.
     public long mostSteps(String actual) {
         return expression == null ? 0 : expression.mostSteps(actual);
     }
 
-    /// What can be told of the expression without running it; a plain value is a list of one word.
+    /// The literals or prefix of the expression. A plain value is one literal.
     public RegexShape shape() {
         return expression == null
                 ? new RegexShape(Set.of(value), "", RegexShape.Rest.EXPRESSION)
                 : expression.shape();
     }
 
-    /// The only values that pass, when there are few and they can be told from the expression; else
-    /// empty.
+    /// The matching values if they are a known finite set; otherwise empty.
     public Set<String> onlyValues() {
         return switch (type) {
             case EQUAL -> Set.of(value);
@@ -113,7 +112,7 @@ public final class Matcher {
         };
     }
 
-    /// Whether every matcher passes.
+    /// Whether all matchers match.
     public static boolean all(Iterable<Matcher> matchers, Labels labels) {
         for (Matcher matcher : matchers) {
             if (!matcher.matches(labels)) {

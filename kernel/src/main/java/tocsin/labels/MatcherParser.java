@@ -6,18 +6,17 @@ import org.slf4j.LoggerFactory;
 
 import java.util.List;
 
-/// Reads matchers as people write them in `alertmanager.yml`, in filters and for silences, in one
-/// of upstream's three modes.
+/// Parses matchers in one of Alertmanager's three modes.
 ///
-/// The fallback mode reads with both parsers: where only the classic one understands, or the two
-/// disagree, the classic meaning holds and a warning says so.
+/// The fallback mode runs both parsers. If they disagree, it logs a warning and uses the classic
+/// result.
 public final class MatcherParser {
     private static final Logger LOG = LoggerFactory.getLogger(MatcherParser.class);
 
     private final Mode mode;
     private final String origin;
 
-    /// Which grammar is read.
+    /// The grammar to use.
     public enum Mode {
         /// UTF-8 first, classic where that fails.
         FALLBACK,
@@ -35,7 +34,7 @@ public final class MatcherParser {
         this.origin = origin;
     }
 
-    /// Whether labels may have this name: in the classic mode as ever, else any UTF-8 text.
+    /// Whether a label name is valid in this mode.
     public boolean accepts(String name) {
         return mode == Mode.CLASSIC ? LabelNames.isLegacy(name) : LabelNames.isUtf8(name);
     }
@@ -44,16 +43,16 @@ public final class MatcherParser {
         List<Matcher> read(String text);
     }
 
-    /// The matchers of a text such as `{a="b", c!~"d|e"}`, the braces optional.
+    /// Parses a list such as `{a="b", c!~"d|e"}`. The braces are optional.
     ///
-    /// @throws IllegalArgumentException in upstream's words
+    /// @throws IllegalArgumentException with Alertmanager's message
     public List<Matcher> list(String text) {
         return read(text, Utf8Matchers::list, ClassicMatchers::list);
     }
 
-    /// The one matcher of a text such as `a=~"b.*"`.
+    /// Parses one matcher, such as `a=~"b.*"`.
     ///
-    /// @throws IllegalArgumentException in upstream's words
+    /// @throws IllegalArgumentException with Alertmanager's message
     public Matcher one(String text) {
         if (mode != Mode.CLASSIC && (text.startsWith("{") || text.endsWith("}"))) {
             throw new IllegalArgumentException("unexpected open or close brace: " + text);

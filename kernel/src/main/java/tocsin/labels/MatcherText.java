@@ -3,10 +3,10 @@ package tocsin.labels;
 import java.util.Comparator;
 import java.util.List;
 
-/// Matchers as Alertmanager writes them: group keys, which integrations deduplicate on, contain
-/// this text byte for byte.
+/// Formats matchers exactly as Alertmanager does. Group keys contain this text, and integrations
+/// deduplicate by them.
 public final class MatcherText {
-    /// By name, then value, then operator: the order in which a route's matchers stand in its key.
+    /// The order of matchers in a route key: by name, value and operator.
     public static final Comparator<Matcher> ORDER =
             Comparator.comparing(Matcher::name, Labels.BYTE_ORDER)
                     .thenComparing(Matcher::value, Labels.BYTE_ORDER)
@@ -23,8 +23,8 @@ public final class MatcherText {
         return text.append('}').toString();
     }
 
-    /// One matcher. The name is quoted only when it could not be read otherwise; beside a quoted
-    /// name, the value has all of Go's escapes, else only three.
+    /// Formats one matcher. If the name needs quotes, the value uses all of Go's escapes; otherwise
+    /// only the three classic ones.
     public static String of(Matcher matcher) {
         String operator = matcher.type().operator();
         if (matcher.name().codePoints().anyMatch(MatcherText::isReserved)) {

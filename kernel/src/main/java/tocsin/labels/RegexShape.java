@@ -6,26 +6,25 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 
-/// What can be told of a regular expression without running it, for most of those in use say little
-/// more than a list of words or a beginning.
+/// The literal parts of a regular expression, which often make running it unnecessary.
 ///
-/// @param words all that it matches, when that is a list of words
-/// @param prefix what everything it matches begins with
-/// @param rest what stands behind the prefix
+/// @param words all matching values, if the expression is a list of literals
+/// @param prefix the literal prefix of every match
+/// @param rest what follows the prefix
 public record RegexShape(@Nullable Set<String> words, String prefix, Rest rest) {
     private static final String SPECIAL = "\\.+*?()|[]{}^$";
 
     /// What may follow the prefix.
     public enum Rest {
-        /// Whatever the expression says: it must be run.
+        /// The expression must be run.
         EXPRESSION,
         /// Anything: `.*`.
         ANYTHING,
-        /// Anything but nothing: `.+`.
+        /// At least one character: `.+`.
         SOMETHING
     }
 
-    /// Looks at an expression, which need not be anchored.
+    /// Analyses an expression, which need not be anchored.
     public static RegexShape of(String expression) {
         String inner = withoutGroup(expression);
         Set<String> words = words(inner);
@@ -45,14 +44,15 @@ public record RegexShape(@Nullable Set<String> words, String prefix, Rest rest) 
                     default -> Rest.EXPRESSION;
                 };
         if (mayRepeat(tail) && !prefix.isEmpty()) {
-            // The last letter may be there any number of times.
+            // The last character is repeated, so it is not part of the prefix.
             int last = prefix.length() - (Character.isLowSurrogate(lastOf(prefix)) ? 2 : 1);
             prefix.setLength(last);
         }
         return new RegexShape(null, prefix.toString(), rest);
     }
 
-    /// Whether a repeat comes first. One behind flags belongs to what stands before them.
+    /// Whether the text starts with a repetition. One that follows a flag group applies to the text
+    /// before it.
     private static boolean mayRepeat(String tail) {
         boolean repeat = !tail.isEmpty() && "*?{+".indexOf(tail.charAt(0)) >= 0;
         return repeat || (tail.startsWith("(?") && !tail.startsWith("(?:"));
@@ -62,7 +62,7 @@ public record RegexShape(@Nullable Set<String> words, String prefix, Rest rest) 
         return text.charAt(text.length() - 1);
     }
 
-    /// What stands inside one pair of parentheses around everything.
+    /// Removes a group that encloses the whole expression.
     private static String withoutGroup(String expression) {
         if (!expression.startsWith("(") || !expression.endsWith(")")) {
             return expression;
@@ -90,7 +90,7 @@ public record RegexShape(@Nullable Set<String> words, String prefix, Rest rest) 
         }
     }
 
-    /// Reads plain letters, escaped ones too, up to the first that is special.
+    /// Reads literal and escaped characters, up to the first metacharacter.
     private static int literal(String expression, int from, StringBuilder into) {
         int at = from;
         while (at < expression.length()) {
@@ -112,8 +112,8 @@ public record RegexShape(@Nullable Set<String> words, String prefix, Rest rest) 
         return at;
     }
 
-    /// Whether one thing comes after the other: no alternatives, no end of a group that stands
-    /// around the expression, and no quotation, in which these would be letters.
+    /// Whether the expression is a plain concatenation, without top-level alternatives, unbalanced
+    /// parentheses or `\Q`.
     private static boolean isSequence(String expression) {
         int depth = 0;
         boolean inClass = false;

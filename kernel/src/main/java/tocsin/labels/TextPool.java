@@ -8,12 +8,10 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Makes equal short texts one object: names of labels, and the values that alerts share. A table
-/// of fixed size in which a text takes the place of another. It gets one only when it is met for
-/// the second time, so that values that are never seen again cost nothing but their own string.
+/// Interns short strings, such as label names and common values, in a fixed-size table. A string
+/// enters the table on its second occurrence, so unique values evict nothing.
 ///
-/// May be used by any thread. A text that another thread has just put there may not be seen yet; it
-/// is then made once more, which costs memory and nothing else.
+/// Thread-safe. A race only creates a duplicate string.
 public final class TextPool {
     private static final int SLOTS = 1 << 13;
     private static final int LONGEST = 256;
@@ -23,10 +21,10 @@ public final class TextPool {
 
     private final @Nullable Known[] known = new Known[SLOTS];
 
-    /// The hashes of texts that were met last, whether they are known or not.
+    /// The hashes of recently seen strings, interned or not.
     private final int[] met = new int[SLOTS];
 
-    /// A text beside its bytes: those are compared many at a time.
+    /// The bytes allow a vectorized comparison.
     private record Known(String text, byte[] ascii) {}
 
     /// The text of these ASCII bytes.
@@ -58,7 +56,7 @@ public final class TextPool {
         }
     }
 
-    /// The text that stands for all that are equal to this one.
+    /// Returns the canonical instance of a string.
     public String of(String text) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         if (utf8.length > LONGEST) {
@@ -73,7 +71,7 @@ public final class TextPool {
         return text;
     }
 
-    /// Eight bytes at a time; those of a last, shorter step are looked at with some before them.
+    /// Hashes eight bytes at a time. The last word overlaps the previous one.
     private static int hash(byte[] bytes, int from, int to) {
         long hash = (long) to - from;
         if (to - from < Long.BYTES) {
@@ -88,8 +86,7 @@ public final class TextPool {
         return (int) mixed(mixed(hash ^ (long) LONGS.get(bytes, to - Long.BYTES)));
     }
 
-    /// What differs in any bit differs in the upper half of the product, which then meets the
-    /// lower.
+    /// The product's upper half depends on all input bits, so it is folded into the lower half.
     private static long mixed(long bits) {
         long product = bits * SPREAD;
         return product ^ (product >>> 32);

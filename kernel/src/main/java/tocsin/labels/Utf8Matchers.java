@@ -183,7 +183,7 @@ final class Utf8Matchers {
         return new Token(kind, text(), text(), tokenStart, at);
     }
 
-    /// Go's escapes; bytes written by number must make UTF-8 together.
+    /// Decodes Go's escapes. Numeric byte escapes must form valid UTF-8.
     private static String unquote(String inner) {
         var bytes = new ByteArrayOutputStream();
         for (int i = 0; i < inner.length(); ) {

@@ -7,15 +7,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
-/// The single writer's home: everything handed to a loop runs one at a time, in order.
+/// Runs tasks one at a time, in order, and owns the state that they use.
 ///
-/// A loop is also the only clock and the only timer, so replacing the loop replaces time. Timers
-/// follow monotonic time: a wall clock that jumps neither fires nor delays them.
+/// The loop also provides the clock and timers, so tests can replace time. Timers use monotonic
+/// time, and ignore changes of the wall clock.
 public interface EventLoop extends Executor {
-    /// Wall time, read once per turn: the same for everything that one task does.
+    /// The wall time, which is constant during a task.
     Instant now();
 
-    /// Time that never jumps, for leases and latencies; only differences mean anything.
+    /// Monotonic time, for leases and latencies. Only differences are meaningful.
     long monotonicNanos();
 
     /// Runs a task once, no sooner than after `delay`.
@@ -27,8 +27,8 @@ public interface EventLoop extends Executor {
     @Override
     void execute(Runnable task);
 
-    /// Runs a task however full the loop is: its timers have no limit. For news that nobody brings
-    /// again; a loop that is closed forgets it.
+    /// Runs a task even if the queue is full, for events that will not be repeated. A closed loop
+    /// drops it.
     default void surely(Runnable task) {
         try {
             execute(task);
@@ -37,14 +37,14 @@ public interface EventLoop extends Executor {
         }
     }
 
-    /// Asks the owner a question from another thread; what comes back must be immutable.
+    /// Computes a value on the loop. The result must be immutable.
     default <T> CompletableFuture<T> ask(Supplier<T> question) {
         return CompletableFuture.supplyAsync(question, this);
     }
 
-    /// A task that has not run yet. Cancelling one that has is harmless.
+    /// A scheduled task. Cancelling it after it has run is harmless.
     interface Timer {
-        /// Forgets the task.
+        /// Cancels the task.
         void cancel();
     }
 }

@@ -5,34 +5,32 @@ import tocsin.cluster.ClusterTiming;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Notices that a member stood still: its process was stopped, or the machine under it. Nothing
-/// that was to happen meanwhile has, and others know what it could not hear. Confined to the loop
-/// that beats.
+/// Detects that this process or its machine was paused, and may have missed updates. Confined to
+/// one loop.
 public final class Heartbeat {
-    /// A loop that is only busy is never so late.
-    private static final Duration STANDSTILL = ClusterTiming.DEFAULT.pauseThreshold();
+    private static final Duration PAUSE_THRESHOLD = ClusterTiming.DEFAULT.pauseThreshold();
 
     private final EventLoop loop;
     private long beatNanos;
     private Instant beatAt;
 
-    /// It beats now, and is to beat each second or so.
+    /// Starts with a beat. Call [#beat] about once a second.
     public Heartbeat(EventLoop loop) {
         this.loop = loop;
         this.beatNanos = loop.monotonicNanos();
         this.beatAt = loop.now();
     }
 
-    /// Beats.
+    /// Records that the process is running.
     public void beat() {
         beatNanos = loop.monotonicNanos();
         beatAt = loop.now();
     }
 
-    /// Whether the last beat is longer ago than it can be while the member runs. Some machines stop
-    /// the one clock and some the other while they stand still.
+    /// Whether the last beat is older than the pause threshold. Both clocks are checked, because
+    /// either may stop during a suspension.
     public boolean isMissed() {
-        return loop.monotonicNanos() - beatNanos > STANDSTILL.toNanos()
-                || Duration.between(beatAt, loop.now()).compareTo(STANDSTILL) > 0;
+        return loop.monotonicNanos() - beatNanos > PAUSE_THRESHOLD.toNanos()
+                || Duration.between(beatAt, loop.now()).compareTo(PAUSE_THRESHOLD) > 0;
     }
 }

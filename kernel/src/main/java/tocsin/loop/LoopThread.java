@@ -16,19 +16,16 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/// A loop on one platform thread: a bounded queue of tasks and a tree of timers under one lock, for
-/// most timers are forgotten before they are due, and a heap would have to look for each. Tasks run
-/// outside the lock. A task that throws is logged and counted, and the loop goes on: one bad alert
-/// must not stop the paging of all others.
+/// An event loop on a platform thread, with a bounded queue. Timers are kept in a tree, because
+/// most are cancelled. A task that throws is logged and counted, and the loop continues.
 ///
-/// Tasks run one at a time, each in a turn of its own. Who asks a question while nobody is before
-/// him takes the turn himself: to wake the loop and to be woken by it costs several times what most
-/// answers do. Not so a virtual thread: one that has to wait in its turn might find every processor
-/// taken by others that do not give way, and hold up the loop for as long.
+/// A platform thread that calls `ask` on an idle loop runs the task itself, which saves two context
+/// switches. A virtual thread does not: if it blocked, it could wait long for a carrier and stall
+/// the loop.
 public final class LoopThread implements EventLoop, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LoopThread.class);
 
-    /// Held for the length of a turn, and always taken before `lock`.
+    /// Held while a task runs. Always acquired before `lock`.
     private final ReentrantLock turns = new ReentrantLock();
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -43,13 +40,12 @@ public final class LoopThread implements EventLoop, AutoCloseable {
     private volatile long failed;
     private volatile long busyNanos;
 
-    // Of whose turn it is.
+    // Guarded by `turns`.
     private Instant turn = Instant.now();
     private long failures;
     private long busy;
 
-    /// What a loop has to show: tasks that wait and how many may, timers that are set, what was
-    /// refused because it was full, tasks that threw, and the time spent in tasks.
+    /// Queue and task statistics, for metrics.
     public record Load(
             String name,
             int waiting,
@@ -59,7 +55,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
             long failed,
             long busyNanos) {}
 
-    /// Starts a loop. `limit` bounds the tasks that wait, timers aside.
+    /// Starts a loop. `limit` bounds the queued tasks, but not the timers.
     public LoopThread(String name, int limit) {
         this.limit = limit;
         this.thread = Thread.ofPlatform().name(name).daemon().start(this::run);
@@ -124,7 +120,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
         }
     }
 
-    /// What the loop has done and has to do.
+    /// Returns the current statistics.
     public Load load() {
         lock.lock();
         try {
@@ -193,7 +189,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
         busyNanos = busy;
     }
 
-    /// Whether there is something to do, which may take a while to come; not so at the end.
+    /// Blocks until a task is ready. Returns false once the loop has finished.
     private boolean awaitTask() {
         lock.lock();
         try {
@@ -216,7 +212,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
         }
     }
 
-    /// Timers that are due come first. None when what was waited for was cancelled.
+    /// Due timers come first. Null if the awaited timer was cancelled.
     private @Nullable Runnable next() {
         lock.lock();
         try {
@@ -231,7 +227,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
         }
     }
 
-    /// Runs what was queued, forgets the timers, and waits up to five seconds for the end.
+    /// Runs the queued tasks, cancels the timers, and waits up to five seconds for the thread.
     @Override
     public void close() {
         lock.lock();

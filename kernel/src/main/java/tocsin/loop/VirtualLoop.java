@@ -4,9 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.PriorityQueue;
 
-/// A loop in virtual time: nothing runs until `advance`, and then in order of due time, ties in
-/// order of arrival. An hour passes in no time, which is how history is replayed and how rules and
-/// routes are tested. Confined to one thread.
+/// An event loop in virtual time, for replays and tests. `advance` runs tasks by due time, then in
+/// order of submission. Confined to one thread.
 public final class VirtualLoop implements EventLoop {
     private final PriorityQueue<Due> queue = new PriorityQueue<>();
     private final Instant start;
@@ -60,7 +59,7 @@ public final class VirtualLoop implements EventLoop {
         now = until;
     }
 
-    /// Runs what is due now, and what that makes due.
+    /// Runs all tasks that are due now, including those that they submit.
     public void settle() {
         advanceTo(now);
     }

@@ -6,28 +6,27 @@ import java.net.BindException;
 import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A TCP port for a listener that must know its number before it listens.
+/// Finds a TCP port for a listener that needs the number before it binds.
 ///
-/// Who asks the system for a port, closes it and hands on the number has a port that the system may
-/// give to the next outgoing connection of any process. So ports are taken from below the ranges
-/// that systems use for those (from 32768 on Linux, from 49152 elsewhere, RFC 6335 section 6).
+/// Ports come from below the ephemeral ranges (32768 on Linux, 49152 in RFC 6335), so that no
+/// outgoing connection takes one in the meantime.
 public final class FreePort {
     private static final int FIRST = 10_000;
     private static final int COUNT = 32_768 - FIRST;
 
-    /// How far apart two processes begin that were started one after the other.
+    /// The distance between the first ports of consecutive process ids.
     private static final long STRIDE = 997;
 
-    /// Goes round, so that a process does not get a port twice before it listens at it; begins
-    /// where its id says, so that two processes seldom meet.
+    /// Cycles through the range, so that a process does not get a port twice. The start depends on
+    /// the process id, to avoid other processes.
     private static final AtomicInteger NEXT =
             new AtomicInteger((int) (ProcessHandle.current().pid() * STRIDE % COUNT));
 
     private FreePort() {}
 
-    /// A port at which nobody listens on any address of this machine.
+    /// Returns a port that is free on all local addresses.
     ///
-    /// @throws UncheckedIOException if all are taken
+    /// @throws UncheckedIOException if there is none
     public static int find() {
         for (int tries = 0; tries < COUNT; tries++) {
             int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);

@@ -1,4 +1,4 @@
-/// Choosing a port for who must be told it before it listens.
+/// Finds free TCP ports.
 @NullMarked
 package tocsin.ports;
 

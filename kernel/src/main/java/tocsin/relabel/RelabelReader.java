@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Reads lists of relabelling steps, with upstream's defaults and refusals.
+/// Reads relabelling rules, with Prometheus's defaults and validation.
 public final class RelabelReader {
-    private static final int MOST = 1_000;
+    private static final int MAX_RULES = 1_000;
     private static final List<String> NOT_OF_EQUAL =
             List.of("regex", "modulus", "separator", "replacement");
     private static final List<String> NOT_OF_NAMES =
@@ -23,11 +23,11 @@ public final class RelabelReader {
 
     private RelabelReader() {}
 
-    /// The steps under a key; none when it is not there.
+    /// Reads the rules under a key, which may be absent.
     public static List<RelabelRule> read(Fields owner, String key) {
         List<YamlNode> items = owner.items(key);
-        if (items.size() > MOST) {
-            owner.problem(key, "has " + items.size() + " items, at most " + MOST);
+        if (items.size() > MAX_RULES) {
+            owner.problem(key, "has " + items.size() + " items, at most " + MAX_RULES);
             return List.of();
         }
         var rules = new ArrayList<RelabelRule>();
@@ -106,7 +106,7 @@ public final class RelabelReader {
             case LABELDROP, LABELKEEP -> checkOnly(fields, NOT_OF_NAMES, terms, "'regex'");
             case LABELMAP -> checkName(fields, terms);
             case KEEP, DROP -> {
-                // Whatever else is said has no effect, and upstream allows it.
+                // Prometheus accepts the other fields here.
             }
         }
     }

@@ -53,14 +53,14 @@ public final class RelabelRule {
         /// Sets the target to the sources in upper case.
         UPPERCASE;
 
-        /// As configuration has it.
+        /// The name in configuration files.
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /// What a step is made of.
+    /// The settings of a rule.
     ///
     /// @param sources labels whose values are joined by the separator
     /// @param regex not yet anchored
@@ -72,7 +72,7 @@ public final class RelabelRule {
             long modulus,
             Result result,
             Action action) {
-        /// What holds for what is not said.
+        /// The defaults.
         public static final Terms DEFAULT =
                 new Terms(List.of(), ";", "(.*)", 0, Result.DEFAULT, Action.REPLACE);
 
@@ -82,14 +82,14 @@ public final class RelabelRule {
         }
     }
 
-    /// What is set.
+    /// The target label and its replacement.
     public record Result(String target, String replacement) {
         static final Result DEFAULT = new Result("", "$1");
     }
 
-    /// A step.
+    /// Compiles a rule.
     ///
-    /// @throws IllegalArgumentException when the expression is not RE2; the message says where
+    /// @throws IllegalArgumentException if the expression is invalid
     public RelabelRule(Terms terms) {
         this.terms = terms;
         try {
@@ -101,12 +101,12 @@ public final class RelabelRule {
         }
     }
 
-    /// What it is made of.
+    /// The rule's settings.
     public Terms terms() {
         return terms;
     }
 
-    /// What the steps make of a label set, one after the other; empty when one drops it.
+    /// Applies rules in order. The result is empty if one drops the label set.
     public static Optional<Labels> apply(List<RelabelRule> rules, Labels labels) {
         Optional<Labels> kept = Optional.of(labels);
         for (RelabelRule rule : rules) {
@@ -115,7 +115,7 @@ public final class RelabelRule {
         return kept;
     }
 
-    /// What this step makes of a label set; empty when it drops it.
+    /// Applies this rule. The result is empty if it drops the label set.
     public Optional<Labels> apply(Labels labels) {
         String value =
                 terms.sources().stream()
@@ -161,7 +161,7 @@ public final class RelabelRule {
         return copies.build();
     }
 
-    /// The last eight bytes of the MD5, as upstream has it: what was sharded so stays where it is.
+    /// Uses the last eight bytes of the MD5 hash, so that shards match Prometheus's.
     private String hash(String value) {
         try {
             byte[] digest =
@@ -169,11 +169,11 @@ public final class RelabelRule {
             long bits = ByteBuffer.wrap(digest).getLong(Long.BYTES);
             return Long.toUnsignedString(Long.remainderUnsigned(bits, terms.modulus()));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has MD5", e);
+            throw new IllegalStateException("MD5 is unavailable", e);
         }
     }
 
-    /// A character at a time, as Go has it: none becomes two.
+    /// Maps each code point to exactly one, as Go does.
     private static String each(String text, IntUnaryOperator change) {
         return text.codePoints()
                 .map(change)

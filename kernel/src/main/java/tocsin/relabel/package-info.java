@@ -1,4 +1,4 @@
-/// Relabelling as Prometheus has it: rules that change, keep or drop label sets.
+/// Prometheus's relabelling rules, which change, keep or drop label sets.
 @NullMarked
 package tocsin.relabel;
 

@@ -2,11 +2,10 @@ package tocsin.replica;
 
 import java.nio.charset.StandardCharsets;
 
-/// Turns a value into bytes and back. Equal values must give equal bytes on every member, for ties
-/// and digests go by content; and a value that is read and written again must give the bytes that
-/// it was read from, for an entry's place in a digest is taken from either.
+/// Encodes and decodes values. The encoding must be canonical, because digests and tie-breaks use
+/// the bytes: equal values give equal bytes, and a decoded value encodes to its original bytes.
 public interface Codec<T> {
-    /// Texts as their UTF-8, for keys that are names.
+    /// Strings in UTF-8.
     Codec<String> TEXT =
             new Codec<>() {
                 @Override
@@ -23,8 +22,7 @@ public interface Codec<T> {
     /// The bytes of a value.
     byte[] encode(T value);
 
-    /// Writes the bytes of a value as a block behind what is there. For values that come by the
-    /// hundred thousand it is worth the while not to make them first.
+    /// Appends a value as a length-prefixed block. Override it to avoid the intermediate array.
     default void write(T value, FieldWriter into) {
         into.block(encode(value));
     }

@@ -12,9 +12,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Reads what [FieldWriter] wrote. Bytes come from disks and peers, so every length is held against
-/// the bytes that are really there before anything is made of it, and every complaint is an
-/// `IllegalArgumentException`.
+/// Reads what [FieldWriter] wrote. Lengths are checked before anything is allocated. Invalid input
+/// causes an `IllegalArgumentException`.
 public final class FieldReader {
     private final byte[] bytes;
     private final int version;
@@ -64,12 +63,12 @@ public final class FieldReader {
         return value;
     }
 
-    /// Yes or no.
+    /// A boolean.
     public boolean flag() {
         return switch (take()) {
             case 0 -> false;
             case 1 -> true;
-            default -> throw new IllegalArgumentException("neither yes nor no at " + (next - 1));
+            default -> throw new IllegalArgumentException("invalid boolean at " + (next - 1));
         };
     }
 
@@ -83,7 +82,7 @@ public final class FieldReader {
         return (int) count;
     }
 
-    /// A text.
+    /// A string.
     public String text() {
         int size = count(1);
         String text =
@@ -94,7 +93,7 @@ public final class FieldReader {
         return text;
     }
 
-    /// A text that is probably in a pool.
+    /// A string, interned in the pool.
     public String text(TextPool pool) {
         int size = count(1);
         String text =
@@ -119,11 +118,11 @@ public final class FieldReader {
                     .decode(ByteBuffer.wrap(bytes, next, size))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("no UTF-8 at " + next, e);
+            throw new IllegalArgumentException("invalid UTF-8 at " + next, e);
         }
     }
 
-    /// A label set, written as such or as texts by name; its texts are those of the pool.
+    /// A label set or string map, with its strings interned in the pool.
     public Labels labels(TextPool pool) {
         int count = count(2);
         String[] pairs = new String[2 * count];
@@ -144,7 +143,7 @@ public final class FieldReader {
         return builder.build();
     }
 
-    /// Bytes behind their length.
+    /// Length-prefixed bytes.
     public byte[] block() {
         int size = count(1);
         byte[] value = java.util.Arrays.copyOfRange(bytes, next, next + size);
@@ -152,18 +151,18 @@ public final class FieldReader {
         return value;
     }
 
-    /// A moment.
+    /// An instant.
     public Instant instant() {
         long second = signed();
         long nano = number();
         try {
             return Instant.ofEpochSecond(second, nano);
         } catch (DateTimeException | ArithmeticException e) {
-            throw new IllegalArgumentException("no moment: " + second + " s " + nano + " ns", e);
+            throw new IllegalArgumentException("invalid time: " + second + " s " + nano + " ns", e);
         }
     }
 
-    /// Texts by name.
+    /// A string map.
     public Map<String, String> texts() {
         int count = count(2);
         Map<String, String> values = HashMap.newHashMap(count);
@@ -173,7 +172,7 @@ public final class FieldReader {
         return Map.copyOf(values);
     }
 
-    /// Makes sure that nothing is left.
+    /// Checks that all bytes were read.
     public void end() {
         if (next != bytes.length) {
             throw new IllegalArgumentException((bytes.length - next) + " bytes too many");

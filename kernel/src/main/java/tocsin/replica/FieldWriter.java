@@ -9,15 +9,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Writes the fields of a replicated value one after the other, compactly: a version first, then
-/// numbers seven bits to the byte and texts behind their length. [FieldReader] reads them back.
+/// Encodes a replicated value: a version byte, then varints and length-prefixed strings.
+/// [FieldReader] decodes it.
 public final class FieldWriter {
     private static final int EXPECTED = 96;
 
-    /// Longer texts are encoded faster by the JDK, many characters at a time.
+    /// The JDK's encoder is faster for longer strings.
     private static final int SHORT = 16;
 
-    /// What the length of a block takes that has a few hundred bytes.
+    /// The size of a typical block's length prefix.
     private static final int USUAL_DIGITS = 2;
 
     private byte[] bytes;
@@ -28,13 +28,13 @@ public final class FieldWriter {
         this(version, EXPECTED);
     }
 
-    /// Begins a value of this version that will take about so many bytes.
+    /// Begins a value of this version, with an initial capacity in bytes.
     public FieldWriter(int version, int expected) {
         bytes = new byte[expected];
         add(version);
     }
 
-    /// Begins anew, in the same memory.
+    /// Begins another value in the same buffer.
     public FieldWriter restart(int version) {
         length = 0;
         return add(version);
@@ -63,12 +63,12 @@ public final class FieldWriter {
         return this;
     }
 
-    /// Yes or no.
+    /// A boolean.
     public FieldWriter flag(boolean value) {
         return add(value ? 1 : 0);
     }
 
-    /// A text. Nearly all are ASCII, and short ones need not be encoded first.
+    /// A string. Short ASCII strings are copied directly.
     public FieldWriter text(String value) {
         int begun = length;
         int size = value.length();
@@ -89,7 +89,7 @@ public final class FieldWriter {
         return this;
     }
 
-    /// Bytes behind their length.
+    /// Length-prefixed bytes.
     public FieldWriter block(byte[] value) {
         number(value.length);
         reserve(value.length);
@@ -98,7 +98,7 @@ public final class FieldWriter {
         return this;
     }
 
-    /// What [#block] writes of the bytes of a writer of its own, without making them.
+    /// Writes a nested value in place, in the format of [#block].
     public FieldWriter inner(int version, Consumer<FieldWriter> content) {
         int begun = length;
         reserve(USUAL_DIGITS);
@@ -115,19 +115,19 @@ public final class FieldWriter {
         return this;
     }
 
-    /// A moment, to the nanosecond.
+    /// An instant, with nanoseconds.
     public FieldWriter instant(Instant value) {
         return signed(value.getEpochSecond()).number(value.getNano());
     }
 
-    /// Texts by name, in order of names, so that equal maps give equal bytes.
+    /// A string map, sorted so that equal maps give equal bytes.
     public FieldWriter texts(Map<String, String> values) {
         number(values.size());
         new TreeMap<>(values).forEach((name, value) -> text(name).text(value));
         return this;
     }
 
-    /// A label set. Read back by [FieldReader#labels], or as texts by name.
+    /// A label set, in the format of a string map.
     public FieldWriter labels(Labels labels) {
         number(labels.size());
         for (int i = 0; i < labels.size(); i++) {
@@ -141,8 +141,7 @@ public final class FieldWriter {
         return Arrays.copyOf(bytes, length);
     }
 
-    /// The memory that is written to, for those who look at it before the next field: so much of it
-    /// counts as [#length] says.
+    /// The internal buffer, valid up to [#length] and until the next write.
     public byte[] array() {
         return bytes;
     }

@@ -11,8 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
-/// Maps of somebody who is alone and forgets everything at the end: for replays and tests of rules,
-/// where nothing may leave the process. Entries are never expired.
+/// In-memory maps without peers, for replays and rule tests. Entries never expire.
 public final class LoneReplication implements Replication {
     @Override
     public <K, V> ReplicatedMap<K, V> open(MapSchema<K, V> schema, EventLoop owner) {

@@ -2,8 +2,7 @@ package tocsin.replica;
 
 import java.time.Instant;
 
-/// What a replicated map holds, how two writes to one key become one, and how long an entry is
-/// kept.
+/// The encoding, merge function and retention of a replicated map.
 ///
 /// @param <K> the key
 /// @param <V> the value, immutable
@@ -11,15 +10,14 @@ public interface MapSchema<K, V> {
     /// The map's name, the same on all members and in all versions.
     String name();
 
-    /// The bytes of keys.
+    /// The key codec.
     Codec<K> keys();
 
-    /// The bytes of values.
+    /// The value codec.
     Codec<V> values();
 
-    /// Joins two writes to one key. Must be commutative, associative and idempotent. Members call
-    /// it with the stamps compared first, so that the default is "the newest wins, ties fall to
-    /// content".
+    /// Merges two writes to one key. It must be commutative, associative and idempotent. By default
+    /// the newest wins, and the encoded value breaks ties.
     default Versioned<V> merge(Versioned<V> a, Versioned<V> b) {
         int order = a.stamp().compareTo(b.stamp());
         if (order == 0) {
@@ -30,17 +28,17 @@ public interface MapSchema<K, V> {
         return order >= 0 ? a : b;
     }
 
-    /// From when on an entry may be forgotten, by wall time; `Instant.MAX` for never.
+    /// The wall time from which an entry may be removed; `Instant.MAX` for never.
     Instant expiresAt(K key, V value);
 
-    /// Whether a member tells nobody anything before it knows what others hold of the map. Older
-    /// members, which do not know a new one, would be waited for in vain.
+    /// Whether notifications wait until this map is in sync with peers. A new map must return
+    /// false, because older members never sync it.
     default boolean isAwaited() {
         return true;
     }
 
-    /// Whether a write is refused, and has no effect, while the disk takes none. An alert is worth
-    /// having in memory alone; a silence whose author is told that it failed must not mute.
+    /// Whether writes are rejected while the disk fails. An alert is still useful in memory, but a
+    /// silence whose creation failed must not mute anything.
     default boolean isRefusedWithoutDisk() {
         return false;
     }

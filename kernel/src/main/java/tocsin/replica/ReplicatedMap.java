@@ -6,11 +6,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 
-/// A map that all members share. Confined to the loop of the one who opened it: every method is
-/// called there, and watchers are called there.
+/// A map that all members share. Its methods and watchers run on the loop that opened it.
 ///
-/// A write is visible here at once, and stamped above everything seen for its key, so that a member
-/// whose clock is behind is never ignored in silence.
+/// A write is visible locally at once. Its timestamp exceeds all seen for the key, so a slow clock
+/// cannot lose it.
 ///
 /// @param <K> the key
 /// @param <V> the value, immutable
@@ -21,8 +20,7 @@ public interface ReplicatedMap<K, V> {
     /// The value of a key with its stamp, if there is one.
     Optional<Versioned<V>> versioned(K key);
 
-    /// Calls back for each entry, in no order that means anything; the map must not be written
-    /// meanwhile.
+    /// Visits the entries in no particular order. The map must not be modified meanwhile.
     void forEach(BiConsumer<K, V> each);
 
     /// The number of entries.
@@ -43,8 +41,7 @@ public interface ReplicatedMap<K, V> {
                                 : new WriteResult.Failed(String.valueOf(error.getMessage())));
     }
 
-    /// Several writes that are to be safe together; each is visible at once. One answer for all
-    /// costs less than one for each.
+    /// Starts a batch of writes with one acknowledgement. Each is visible at once.
     default Writes<K, V> writes() {
         return new Writes<>() {
             private CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
@@ -63,7 +60,7 @@ public interface ReplicatedMap<K, V> {
         };
     }
 
-    /// Writes that are answered together.
+    /// A batch of writes.
     ///
     /// @param <K> the key
     /// @param <V> the value
@@ -71,25 +68,24 @@ public interface ReplicatedMap<K, V> {
         /// Writes a value.
         void put(K key, V value);
 
-        /// Completes as that of a single write does, once all of them are safe. Asked for once,
-        /// after the last of them.
+        /// Completes once all writes are acknowledged. Call it once, after the last write.
         CompletionStage<Void> done();
     }
 
-    /// Adds someone to be told of every change, of this member's and of others', after it was made.
+    /// Adds a watcher, which is called after each local or replicated change.
     void watch(Watcher<K, V> watcher);
 
     /// Sets a test that a peer's entry must pass if its key is new here. A rejected entry is not
     /// acknowledged, and anti-entropy offers it again.
     default void admitFromPeers(BiPredicate<K, V> test) {}
 
-    /// Told of changes.
+    /// Observes changes.
     ///
     /// @param <K> the key
     /// @param <V> the value
     @FunctionalInterface
     interface Watcher<K, V> {
-        /// An entry changed. `before` is empty for a new one, `after` for one that was forgotten.
+        /// An entry changed. `before` is empty for a new one, and `after` for a removed one.
         void changed(K key, Optional<V> before, Optional<V> after);
     }
 }

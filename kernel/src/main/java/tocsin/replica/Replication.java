@@ -5,16 +5,16 @@ import tocsin.loop.EventLoop;
 
 import java.time.Duration;
 
-/// Opens replicated maps. The product's is the mesh; a single member's keeps everything at home.
+/// Opens replicated maps.
 public interface Replication {
-    /// How far the clocks of members may be apart without harm: NTP keeps them within a fraction of
-    /// that. What depends on the order of what two members heard allows for it.
+    /// The tolerated clock skew between members. Comparisons of two members' timestamps allow for
+    /// it.
     Duration CLOCKS_APART = ClusterTiming.DEFAULT.maxMemberClockSkew();
 
-    /// How long a member may be away and still count what it holds. What was ended early is
-    /// remembered at least as long, or who comes back would bring it back to life.
+    /// How long a member may be absent and keep its entries. Deletions are retained at least this
+    /// long, so that a returning member cannot undo them.
     Duration LONGEST_ABSENCE = Duration.ofDays(5);
 
-    /// Opens a map, recovered from disk, on the loop that shall own it. Once per schema.
+    /// Opens a map and recovers it from disk. Call it once for each schema.
     <K, V> ReplicatedMap<K, V> open(MapSchema<K, V> schema, EventLoop owner);
 }

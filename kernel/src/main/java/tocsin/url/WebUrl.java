@@ -10,18 +10,15 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// URLs as Go's `net/url` takes them, for that is what configurations were written for: with hosts
-/// that have a `_`, as tools for containers name them, with hosts in any script, and with
-/// characters in paths and queries that [URI] refuses. Parsed, they are URIs that lead to the same
-/// place.
+/// Parses URLs as leniently as Go's `net/url`: hosts may have underscores or be international, and
+/// paths and queries may have characters that [URI] rejects.
 ///
-/// Of a host with a `_`, [URI#getHost] knows nothing, nor of the port and the login beside it: ask
-/// here.
+/// [URI#getHost] and its siblings fail for a host with an underscore. Use the accessors here.
 public final class WebUrl {
     private static final Pattern WITH_AUTHORITY =
             Pattern.compile("([a-zA-Z][a-zA-Z0-9+.-]*://)([^/?#]*)(.*)", Pattern.DOTALL);
 
-    /// Login, host and port. A host in brackets is an address of IPv6.
+    /// User information, host and port. A host in brackets is an IPv6 address.
     private static final Pattern AUTHORITY =
             Pattern.compile("(?:(.*)@)?(\\[[^\\]]*]|[^:\\[\\]@]*)(?::([0-9]*))?", Pattern.DOTALL);
 
@@ -30,13 +27,13 @@ public final class WebUrl {
 
     private WebUrl() {}
 
-    /// The URI that stands for the same as a text, relative ones too.
+    /// Parses an absolute or relative URL.
     ///
-    /// @throws IllegalArgumentException when it is no URL. Why is in the message, the text is not,
-    ///   for it may be a secret
+    /// @throws IllegalArgumentException if it is invalid. The message omits the URL, which may be a
+    ///   secret
     public static URI parse(String text) {
         if (text.chars().anyMatch(each -> each < ' ' || each == 0x7f)) {
-            throw new IllegalArgumentException("no URL: invalid control character");
+            throw new IllegalArgumentException("invalid URL: invalid control character");
         }
         Matcher parts = WITH_AUTHORITY.matcher(text);
         String escaped =
@@ -46,13 +43,13 @@ public final class WebUrl {
         try {
             return new URI(escaped);
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("no URL: " + e.getReason());
+            throw new IllegalArgumentException("invalid URL: " + e.getReason());
         }
     }
 
-    /// The URL of a server of HTTP.
+    /// Parses an HTTP or HTTPS URL.
     ///
-    /// @throws IllegalArgumentException when it is none, as [#parse] does
+    /// @throws IllegalArgumentException as [#parse] does
     public static URI http(String text) {
         URI url = parse(text);
         if (!isHttp(url)) {
@@ -65,7 +62,7 @@ public final class WebUrl {
         return url;
     }
 
-    /// What keeps a text from being such a URL, without showing it; empty when nothing does.
+    /// Returns why a text is not a valid HTTP URL, without quoting it.
     public static Optional<String> problem(String text) {
         try {
             http(text);
@@ -81,7 +78,7 @@ public final class WebUrl {
         return scheme.equals("http") || scheme.equals("https");
     }
 
-    /// The host, an address of IPv6 in brackets.
+    /// The host. An IPv6 address has brackets.
     public static Optional<String> host(URI url) {
         return part(url, 2);
     }
@@ -91,12 +88,12 @@ public final class WebUrl {
         return part(url, 3).map(Integer::parseInt).orElse(-1);
     }
 
-    /// User and password as they stand before the `@`, escaped.
+    /// The raw user information before the `@`.
     public static Optional<String> login(URI url) {
         return part(url, 1);
     }
 
-    /// The same without user and password.
+    /// Returns the URL without user information.
     public static URI withoutLogin(URI url) {
         Optional<String> login = login(url);
         if (login.isEmpty()) {
@@ -120,7 +117,7 @@ public final class WebUrl {
     private static String authority(String text) {
         Matcher parts = AUTHORITY.matcher(text);
         if (!parts.matches() || !isPort(parts.group(3))) {
-            throw new IllegalArgumentException("no URL: invalid host or port");
+            throw new IllegalArgumentException("invalid URL: invalid host or port");
         }
         String host = parts.group(2);
         if (host.chars().allMatch(each -> each < 0x80)) {
@@ -131,7 +128,7 @@ public final class WebUrl {
                     + IDN.toASCII(host)
                     + text.substring(parts.end(2));
         } catch (IllegalArgumentException _) {
-            throw new IllegalArgumentException("no URL: invalid host");
+            throw new IllegalArgumentException("invalid URL: invalid host");
         }
     }
 
@@ -141,7 +138,7 @@ public final class WebUrl {
                 || (digits.length() <= 5 && Integer.parseInt(digits) <= 0xffff);
     }
 
-    /// A path, its query and its fragment with the characters escaped that may not stand there.
+    /// Escapes the illegal characters of a path, query and fragment.
     private static String escaped(String text) {
         var escaped = new StringBuilder(text.length());
         String allowed = IN_PATHS;

@@ -1,4 +1,4 @@
-/// URLs as operators write them.
+/// Lenient URL parsing.
 @NullMarked
 package tocsin.url;
 

@@ -17,9 +17,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Reads the fields of one mapping. Each read notes its key; `done` reports the keys that nobody
-/// asked for, so that a typing error cannot pass in silence. A value of the wrong kind is a
-/// problem, and reads as absent.
+/// Reads the fields of a YAML mapping. `done` reports the keys that were never read, which catches
+/// typos. A value of the wrong type is reported, and reads as absent.
 public final class Fields {
     private final Mapping mapping;
     private final Problems problems;
@@ -30,7 +29,7 @@ public final class Fields {
         this.problems = problems;
     }
 
-    /// The fields of a node; a node that is no mapping is a problem, and has none.
+    /// Returns a node's fields. If it is not a mapping, that is reported and the result is empty.
     public static Fields of(YamlNode node, Problems problems) {
         return switch (node) {
             case Mapping mapping -> new Fields(mapping, problems);
@@ -46,17 +45,17 @@ public final class Fields {
         return new Mapping(at.file(), at.line(), at.path(), new LinkedHashMap<>());
     }
 
-    /// The mapping itself, as a place for problems.
+    /// The mapping, as a location for problems.
     public YamlNode node() {
         return mapping;
     }
 
-    /// Where problems go.
+    /// The collected problems.
     public Problems problems() {
         return problems;
     }
 
-    /// Whether a key is written, even with nothing behind it.
+    /// Whether a key is present, even with a null value.
     public boolean has(String key) {
         known.add(key);
         return mapping.entries().containsKey(key);
@@ -87,7 +86,7 @@ public final class Fields {
         return Optional.empty();
     }
 
-    /// A value that `parse` turns into something; what it throws becomes the problem.
+    /// Parses a scalar, and reports the parser's exception as a problem.
     public <T> Optional<T> parsed(String key, Function<String, T> parse) {
         return node(key).flatMap(this::scalar).flatMap(scalar -> parsed(scalar, parse));
     }
@@ -115,7 +114,7 @@ public final class Fields {
         }
     }
 
-    /// `true` or `false`, in any of YAML 1.1's words without quotes, as Go's reader has it.
+    /// A boolean, in any spelling of YAML 1.1.
     public Optional<Boolean> bool(String key) {
         return parsed(key, Fields::parseBool);
     }
@@ -185,7 +184,7 @@ public final class Fields {
         return map;
     }
 
-    /// The fields of a mapping below this one, if it is there.
+    /// The fields of a nested mapping, if present.
     public Optional<Fields> fields(String key) {
         return node(key).map(node -> of(node, problems));
     }
@@ -213,8 +212,7 @@ public final class Fields {
                                         "has no effect: " + reason)));
     }
 
-    /// Reports every key that was never asked for. `what` names the thing as users know it:
-    /// `route`.
+    /// Reports every key that was not read. `what` names the section, such as `route`.
     public void done(String what) {
         mapping.entries()
                 .forEach((key, entry) -> {

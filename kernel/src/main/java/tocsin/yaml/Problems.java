@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/// Every problem of a reading, gathered so that one report names them all.
+/// Collects the problems of configuration files, so that they are reported together.
 public final class Problems {
     private final List<Problem> problems = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
@@ -40,7 +40,7 @@ public final class Problems {
         return problems.isEmpty();
     }
 
-    /// All of them, by file and line, those of one line in the order found.
+    /// All problems, sorted by file and line.
     public List<Problem> all() {
         var sorted = new ArrayList<>(problems);
         sorted.sort(Comparator.comparing(Problem::file).thenComparingInt(Problem::line));

@@ -4,14 +4,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// Guesses what a mistyped key was meant to be.
+/// Suggests a correction for a mistyped key.
 final class Spelling {
     private static final int LONGEST = 64;
 
     private Spelling() {}
 
-    /// The known word nearest to the one written: at most one edit in three letters away, two at
-    /// the most (insertions, deletions, substitutions: Levenshtein 1966); empty when none is near.
+    /// The nearest known word by Levenshtein distance, if it is within one edit for every three
+    /// letters and two in total.
     static Optional<String> nearest(String written, Collection<String> known) {
         if (written.length() > LONGEST) {
             return Optional.empty();

@@ -4,19 +4,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// A part of a YAML file that remembers where it stood, so that a problem can be told by line and
-/// field.
+/// A YAML node with its location, for error messages.
 public sealed interface YamlNode {
     /// The file as the user named it.
     String file();
 
-    /// The line, from 1 on.
+    /// The line, starting at 1.
     int line();
 
     /// The dotted path from the top: `route.routes[0].matchers`; empty at the top.
     String path();
 
-    /// What kind of thing this is, in the user's words.
+    /// The type of node, for messages.
     String kind();
 
     /// Whether this is YAML's null.
@@ -24,8 +23,8 @@ public sealed interface YamlNode {
         return false;
     }
 
-    /// One value. `text` is as written without quotes; `plain` says that there were none, so that
-    /// `yes` and `null` may be meant.
+    /// A scalar. `plain` means that it was unquoted, so `yes` and `null` have their special
+    /// meanings.
     record Scalar(String file, int line, String path, String text, boolean plain)
             implements YamlNode {
         @Override
@@ -33,7 +32,7 @@ public sealed interface YamlNode {
             return "a single value";
         }
 
-        /// Whether nothing was written: empty, `~` or `null` without quotes.
+        /// Whether it is unquoted and empty, `~` or `null`.
         @Override
         public boolean isNull() {
             return plain

@@ -33,7 +33,7 @@ final class AlertOrderTest {
                     alert("a", "2"));
 
     @Test
-    void alertsAreSortedAsTheirComparatorHasIt() {
+    void sortingAgreesWithTheComparator() {
         for (int seed = 0; seed < 50; seed++) {
             var shuffled = new ArrayList<>(ORDER);
             Collections.shuffle(shuffled, new Random(seed));

@@ -13,7 +13,7 @@ final class AlertPoolTest {
     private final AlertPool pool = new AlertPool();
 
     @Test
-    void whatIsForgottenIsNotHeldAnyLonger() {
+    void aRemovedDescriptionIsReleased() {
         pool.keep(ONE, Labels.of("summary", "a"), "");
         pool.keep(OTHER, Labels.of("summary", "b"), "");
         pool.forget(ONE.fingerprintBits());
@@ -21,7 +21,7 @@ final class AlertPoolTest {
         assertThat(pool.last(OTHER.fingerprintBits())).isNotNull();
     }
 
-    /// Or a thousand that nobody keeps would take a quarter of a gigabyte.
+    /// Otherwise the pool could retain a quarter of a gigabyte.
     @Test
     void alertsShareAnnotationsUnlessTheyAreVeryLong() {
         assertThat(isShared("x".repeat(1_000))).isTrue();

@@ -25,7 +25,7 @@ class AlertTest {
     }
 
     @Test
-    void whatCannotBeIsRefused() {
+    void invalidAlertsAreRejected() {
         assertThatThrownBy(() -> alert(Labels.EMPTY, NOON))
                 .hasMessageContaining("at least one label");
         assertThatThrownBy(() -> alert(Labels.of("a", "b"), NOON.minusSeconds(1)))

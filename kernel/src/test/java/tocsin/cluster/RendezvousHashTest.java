@@ -23,14 +23,14 @@ class RendezvousHashTest {
     }
 
     @Test
-    void oneselfIsAlwaysThere() {
+    void theLocalMemberIsAlwaysIncluded() {
         assertThat(RendezvousHash.order(List.of(), "a", "key")).containsExactly("a");
         assertThat(RendezvousHash.order(List.of("b"), "a", "key"))
                 .containsExactlyInAnyOrder("a", "b");
     }
 
     @Test
-    void whoGoesLeavesTheOrderOfTheOthers() {
+    void removingAMemberKeepsTheOrderOfTheOthers() {
         for (String key : IntStream.range(0, 50).mapToObj(i -> "g" + i).toList()) {
             List<String> before = RendezvousHash.order(MEMBERS, "a", key);
             List<String> after = RendezvousHash.order(List.of("a", "b", "d"), "a", key);

@@ -20,7 +20,7 @@ final class DurableLogTest {
     @TempDir private Path folder;
 
     @Test
-    void whatWasAcknowledgedIsThereAgain() throws Exception {
+    void acknowledgedRecordsAreRecovered() throws Exception {
         write("one", "two", "three");
         assertThat(read()).containsExactly("one", "two", "three");
         write("four");
@@ -28,7 +28,7 @@ final class DurableLogTest {
     }
 
     @Test
-    void startsThatWriteNothingLeaveNothing() throws Exception {
+    void emptySegmentsAreDeleted() throws Exception {
         write("one");
         for (int i = 0; i < 5; i++) {
             write();
@@ -51,7 +51,7 @@ final class DurableLogTest {
     }
 
     @Test
-    void aLongHoleCostsWhatWasInItOnly() throws Exception {
+    void recordsAfterALongCorruptRangeAreRecovered() throws Exception {
         write("one");
         Path last = newest();
         byte[] one = Files.readAllBytes(last);
@@ -61,7 +61,7 @@ final class DurableLogTest {
     }
 
     @Test
-    void aFlippedBitCostsTheRecordItIsInOnly() throws Exception {
+    void aFlippedBitLosesOnlyItsRecord() throws Exception {
         write("one", "two", "three");
         Path file = newest();
         byte[] whole = Files.readAllBytes(file);
@@ -80,7 +80,7 @@ final class DurableLogTest {
     }
 
     @Test
-    void theDiskThatIsFullIsTriedAgainAndWhatWasRefusedIsNotThere() throws Exception {
+    void aFullDiskIsRetriedAndFailedWritesAreDiscarded() throws Exception {
         try (var disk = new DiskThread("disk")) {
             var log = DurableLog.open(folder, disk);
             append(log, "one").join();
@@ -100,7 +100,7 @@ final class DurableLogTest {
     }
 
     @Test
-    void anEveryByteCutNeverGivesWhatWasNotWritten() throws Exception {
+    void truncationAtAnyByteRecoversAPrefix() throws Exception {
         write("alpha", "beta");
         Path file = newest();
         byte[] whole = Files.readAllBytes(file);
@@ -113,7 +113,7 @@ final class DurableLogTest {
     }
 
     @Test
-    void compactingKeepsWhatTheSnapshotSaysAndWhatFollows() throws Exception {
+    void compactionKeepsTheSnapshotAndLaterRecords() throws Exception {
         try (var disk = new DiskThread("disk")) {
             var log = DurableLog.open(folder, disk);
             IntStream.range(0, 50).forEach(i -> log.append(bytes("old" + i), _ -> {}));
@@ -125,7 +125,7 @@ final class DurableLogTest {
     }
 
     @Test
-    void aLogThatIsClosedRefuses() throws Exception {
+    void aClosedLogRejectsWrites() throws Exception {
         var disk = new DiskThread("disk");
         var log = DurableLog.open(folder, disk);
         disk.close();

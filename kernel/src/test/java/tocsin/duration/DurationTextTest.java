@@ -33,22 +33,21 @@ class DurationTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "m", "1m1h", "1m1m", "-1m", "1.5h", "1 m", "1M", "10ss"})
-    void whatIsNoDurationIsRefusedWithItsText(String text) {
+    void anInvalidDurationIsQuotedInTheError(String text) {
         assertThatThrownBy(() -> DurationText.parse(text))
                 .hasMessage("not a valid duration string: \"" + text + "\"");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"300y", "99999999999999999999w"})
-    void whatDoesNotFitIsOutOfRange(String text) {
+    void overflowIsOutOfRange(String text) {
         assertThatThrownBy(() -> DurationText.parse(text)).hasMessage("duration out of range");
     }
 
     @Test
     void aMillionDigitsAreOutOfRangeAtOnce() {
         assertTimeoutPreemptively(
-                Duration.ofSeconds(20),
-                () -> whatDoesNotFitIsOutOfRange("9".repeat(1_000_000) + "s"));
+                Duration.ofSeconds(20), () -> overflowIsOutOfRange("9".repeat(1_000_000) + "s"));
     }
 
     @ParameterizedTest
@@ -65,7 +64,8 @@ class DurationTextTest {
     }
 
     @Property(seed = "1")
-    void whatIsWrittenReadsBack(@ForAll @LongRange(min = 0, max = 9_000_000_000_000L) long millis) {
+    void formattingAndParsingRoundTrip(
+            @ForAll @LongRange(min = 0, max = 9_000_000_000_000L) long millis) {
         Duration duration = Duration.ofMillis(millis);
         assertThat(DurationText.parse(DurationText.format(duration))).isEqualTo(duration);
     }

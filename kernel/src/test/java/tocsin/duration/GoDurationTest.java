@@ -26,7 +26,7 @@ class GoDurationTest {
     }
 
     @Test
-    void whatIsNoneIsRefusedInGosWords() {
+    void invalidDurationsGiveGosMessages() {
         assertThatThrownBy(() -> GoDuration.parse("5d"))
                 .hasMessage("time: unknown unit \"d\" in duration \"5d\"");
         assertThatThrownBy(() -> GoDuration.parse("5"))

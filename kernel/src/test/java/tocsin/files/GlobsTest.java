@@ -32,7 +32,7 @@ class GlobsTest {
     }
 
     @Test
-    void charactersStandForThoseOfOneName() throws IOException {
+    void wildcardsMatchWithinOneName() throws IOException {
         assertThat(matching("*.yml")).containsExactly("top.yml");
         assertThat(matching("*/?.yml")).containsExactly("a/x.yml", "b/y.yml");
         assertThat(matching("[^a]/*.yml")).containsExactly("b/y.yml");
@@ -40,21 +40,21 @@ class GlobsTest {
     }
 
     @Test
-    void bracesMeanThemselvesAndHiddenFilesAreFilesLikeOthers() throws IOException {
+    void bracesAreLiteralAndHiddenFilesMatch() throws IOException {
         assertThat(matching("a/{*}.yml")).containsExactly("a/{1}.yml");
         assertThat(matching("a/{x,y}.yml")).isEmpty();
         assertThat(matching("a/*.yml")).containsExactly("a/.hidden.yml", "a/x.yml", "a/{1}.yml");
     }
 
     @Test
-    void aPathIsFromTheRootOrFromTheFolder() throws IOException {
+    void patternsMayBeAbsoluteOrRelative() throws IOException {
         assertThat(matching(folder + "/*/x.yml")).containsExactly("a/x.yml");
         assertThat(matching("a//x.yml")).containsExactly("a/x.yml");
         assertThat(matching("nowhere/*.yml")).isEmpty();
     }
 
     @Test
-    void whatCannotBeReadOrIsTooMuchIsTold() {
+    void invalidPatternsAndTooManyFilesAreErrors() {
         assertThatThrownBy(() -> matching("[a")).hasMessage("syntax error in pattern");
         assertThatThrownBy(() -> Globs.matching("*/*", folder, 2))
                 .hasMessage("names more than 2 files");

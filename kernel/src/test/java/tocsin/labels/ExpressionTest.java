@@ -39,9 +39,8 @@ final class ExpressionTest {
         "\n"
     };
 
-    /// The short ways and the automaton are of one mind.
     @Test
-    void whatIsComparedMatchesWhatTheAutomatonMatches() {
+    void literalComparisonsAgreeWithTheAutomaton() {
         int compared = 0;
         for (int seed = 0; seed < 20_000; seed++) {
             var random = new Random(seed);
@@ -77,7 +76,7 @@ final class ExpressionTest {
     }
 
     @Test
-    void aListOfWordsIsAListOfWords() {
+    void literalsAndPrefixesAreRecognized() {
         assertThat(Expression.of("^(?:", "a|bc|").literals())
                 .containsExactlyInAnyOrder("a", "bc", "");
         assertThat(Expression.of("^(?:", "(a\\.org:9100|b\\.org:9100)").literals())
@@ -86,7 +85,7 @@ final class ExpressionTest {
         assertThat(Expression.of("^(?:", "nodes?-.*").shape().prefix()).isEqualTo("node");
     }
 
-    /// As dashboards ask for all hosts by name.
+    /// Dashboards generate such lists of hosts.
     @Test
     void aListMayBeLong() {
         String hosts =

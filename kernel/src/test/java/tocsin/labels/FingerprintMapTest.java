@@ -10,7 +10,7 @@ import java.util.Random;
 
 final class FingerprintMapTest {
     @Test
-    void holdsWhatAMapWouldHoldWhateverIsAddedAndRemoved() {
+    void behavesLikeAHashMap() {
         for (int seed = 0; seed < 50; seed++) {
             var random = new Random(seed);
             int distinct = 1 + random.nextInt(300);

@@ -75,7 +75,7 @@ class LabelsTest {
     }
 
     @Property(seed = "1")
-    void oneLabelChangedIsAsIfItHadBeenSetAtFirst(
+    void changingOneLabelEqualsBuildingTheResult(
             @ForAll Map<String, String> values,
             @ForAll String name,
             @ForAll String value,

@@ -45,7 +45,7 @@ final class MatcherParserTest {
                 "{foo=\"bar\\w\"}|5:12: \"bar\\w\": invalid input",
                 "foo=|4:5: end of input: expected label value",
             })
-    void whatIsNoUtf8MatcherIsToldWithItsPlace(String text, String expected) {
+    void syntaxErrorsHaveTheirPosition(String text, String expected) {
         assertThatThrownBy(() -> utf8.list(text)).hasMessage(expected);
     }
 

@@ -32,7 +32,7 @@ class PatternsTest {
                 "a{0,3}|(b|c){2,4}",
                 "(a?){900}"
             })
-    void whatGoTakesIsTaken(String text) {
+    void validGoExpressionsCompile(String text) {
         assertThat(Patterns.compile(text).programSize()).isPositive();
     }
 
@@ -42,21 +42,21 @@ class PatternsTest {
         "'(a{2,}){501}', invalid repeat count",
         "'(a{33}b{5}c){1,40}', invalid repeat count"
     })
-    void whatWouldTakeAllMemoryIsRefused(String text, String why) {
+    void expressionsThatWouldExhaustMemoryAreRejected(String text, String why) {
         assertThatThrownBy(() -> Patterns.compile(text))
                 .isInstanceOf(PatternSyntaxException.class)
                 .hasMessageContaining(why);
     }
 
     @Test
-    void soIsWhatIsTooDeepOrTooLong() {
+    void deepOrLongExpressionsAreRejected() {
         assertThatThrownBy(() -> Patterns.compile("(".repeat(3_000) + ")".repeat(3_000)))
                 .hasMessageContaining("nests too deeply");
         assertThatThrownBy(() -> Patterns.compile("(" + "a".repeat(10_000) + "){1000}"))
                 .hasMessageContaining("too large");
     }
 
-    /// Many repeats in a row take the stack, and many groups the heap, once for each value.
+    /// Long chains of repetitions use stack, and many groups use heap, for each match.
     @ParameterizedTest
     @CsvSource({
         "(x*)*, 2000",
@@ -67,14 +67,14 @@ class PatternsTest {
         "(a)|, 2000",
         "(?P<a>)|b, 2000"
     })
-    void soIsWhatWouldTakeAllStackOrMemoryToMatch(String part, int times) {
+    void expressionsThatAreTooCostlyToMatchAreRejected(String part, int times) {
         assertThatThrownBy(() -> Patterns.compile(part.repeat(times)))
                 .isInstanceOf(PatternSyntaxException.class)
                 .hasMessageContaining("expression too large");
     }
 
     @Test
-    void aLongListIsTaken() {
+    void aLongListCompiles() {
         String hosts =
                 IntStream.range(0, 5_000)
                         .mapToObj(i -> "10\\.0\\.%d\\.%d:.+".formatted(i / 250, i % 250))
@@ -82,9 +82,9 @@ class PatternsTest {
         assertThat(Patterns.compile("(" + hosts + ")").matches("10.0.19.249:9100")).isTrue();
     }
 
-    /// Of a silence nobody can say whether it holds: so the page goes out.
+    /// A silence that cannot be evaluated must not suppress a page.
     @Test
-    void aMatcherThatCannotBeTriedMatchesNothing() throws Exception {
+    void aMatcherThatOverflowsTheStackMatchesNothing() throws Exception {
         String optional =
                 IntStream.range(0, 10_000)
                         .mapToObj(i -> Character.toString(0x4e00 + i) + ".")

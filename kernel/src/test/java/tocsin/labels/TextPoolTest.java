@@ -15,7 +15,7 @@ final class TextPoolTest {
     }
 
     @Test
-    void textsThatComeAgainBecomeOneWhereverTheyDiffer() {
+    void repeatedStringsAreInterned() {
         int same = 0;
         for (int i = 0; i < 1_000; i++) {
             String text =
@@ -40,7 +40,7 @@ final class TextPoolTest {
         assertThat(kept).as("of 250, few share a slot with one of the others").isGreaterThan(200);
     }
 
-    @SuppressWarnings("ReferenceEquality") // that is the question
+    @SuppressWarnings("ReferenceEquality") // the test is about identity
     private static boolean isSame(String a, String b) {
         return a == b;
     }

@@ -26,8 +26,8 @@ class LoopThreadTest {
     }
 
     @Test
-    void newsComeThroughHoweverFullTheLoopIs() {
-        var told = new CompletableFuture<String>();
+    void essentialTasksRunOnAFullLoop() {
+        var result = new CompletableFuture<String>();
         var hold = new CountDownLatch(1);
         try (var loop = new LoopThread("test", 1)) {
             var held = new CountDownLatch(1);
@@ -39,9 +39,9 @@ class LoopThreadTest {
             loop.execute(() -> {});
             assertThatThrownBy(() -> loop.execute(() -> {}))
                     .isInstanceOf(RejectedExecutionException.class);
-            loop.surely(() -> told.complete("news"));
+            loop.surely(() -> result.complete("news"));
             hold.countDown();
-            assertThat(told.join()).isEqualTo("news");
+            assertThat(result.join()).isEqualTo("news");
         }
     }
 
@@ -50,7 +50,7 @@ class LoopThreadTest {
         var seen = new ArrayList<String>();
         var last = new CompletableFuture<List<String>>();
         try (var loop = new LoopThread("test", 10)) {
-            // Far apart: this thread may stand still between two lines.
+            // The delays are far apart, because this thread may be descheduled.
             loop.after(
                     Duration.ofSeconds(2),
                     () -> {
@@ -64,7 +64,7 @@ class LoopThreadTest {
     }
 
     @Test
-    void timersForgottenAmongManyLeaveTheOthersInOrder() {
+    void cancellingTimersKeepsTheOthersInOrder() {
         var seen = new ArrayList<Integer>();
         try (var loop = new LoopThread("test", 10)) {
             var hold = new CountDownLatch(1);
@@ -103,7 +103,7 @@ class LoopThreadTest {
     }
 
     @Test
-    void aFullLoopRefusesAndSaysSo() {
+    void aFullLoopRejectsTasks() {
         var gate = new CountDownLatch(1);
         try (var loop = new LoopThread("full", 1)) {
             var busy = new CountDownLatch(1);
@@ -136,14 +136,14 @@ class LoopThreadTest {
     }
 
     @Test
-    void timeStandsStillWithinATurn() {
+    void timeIsConstantDuringATask() {
         try (var loop = new LoopThread("test", 10)) {
             assertThat(loop.ask(() -> loop.now().equals(loop.now())).join()).isTrue();
         }
     }
 
     @Test
-    void whoAsksWhenNobodyIsBeforeHimTakesTheTurnHimself() {
+    void anIdleLoopRunsARequestOnTheCallersThread() {
         try (var loop = new LoopThread("test", 10)) {
             assertThat(loop.ask(Thread::currentThread).join()).isEqualTo(Thread.currentThread());
         }
@@ -162,7 +162,7 @@ class LoopThreadTest {
     }
 
     @Test
-    void whoAsksBehindOthersWaitsForThem() {
+    void aRequestWaitsForQueuedTasks() {
         var seen = new ArrayList<String>();
         var hold = new CountDownLatch(1);
         var held = new CountDownLatch(1);
@@ -182,7 +182,7 @@ class LoopThreadTest {
     }
 
     @Test
-    void whatIsAskedWithinATurnIsAnsweredAfterIt() {
+    void aNestedRequestRunsAfterTheCurrentTask() {
         try (var loop = new LoopThread("test", 10)) {
             CompletableFuture<Boolean> inner =
                     loop.ask(
@@ -196,7 +196,7 @@ class LoopThreadTest {
     }
 
     @Test
-    void turnsTakenByManyNeverOverlap() {
+    void tasksOfManyCallersNeverOverlap() {
         var count = new int[1];
         try (var loop = new LoopThread("test", 100_000)) {
             var threads = new ArrayList<Thread>();

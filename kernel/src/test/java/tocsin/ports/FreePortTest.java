@@ -21,11 +21,11 @@ class FreePortTest {
     }
 
     @Test
-    void aPortAtWhichSomebodyListensOnOneAddressIsPassedOver() throws IOException {
+    void aPortInUseOnOneAddressIsSkipped() throws IOException {
         int port = FreePort.find();
         try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             int next = FreePort.find();
-            // Once round, over all ports.
+            // Cycle through all ports.
             while (next > port) {
                 next = FreePort.find();
             }

@@ -14,7 +14,6 @@ import tocsin.yaml.YamlReader;
 import java.util.List;
 import java.util.Optional;
 
-/// Steps as people write them, what they make of a label set, and what is refused.
 final class RelabelTest {
     private static final Labels DISK =
             Labels.of("alertname", "DiskFull", "instance", "db1:9100", "env", "Prod");
@@ -65,7 +64,7 @@ final class RelabelTest {
     }
 
     @Test
-    void whatDoesNotMatchIsLeftAndAnEmptyReplacementRemoves() {
+    void aMismatchChangesNothingAndAnEmptyReplacementRemoves() {
         assertThat(made("- {source_labels: [env], regex: 'prod', target_label: env}"))
                 .isEqualTo(DISK);
         assertThat(made("- {target_label: env, replacement: ''}").has("env")).isFalse();
@@ -88,7 +87,7 @@ final class RelabelTest {
     }
 
     @Test
-    void whatIsDroppedIsNotLookedAtAgain() {
+    void laterRulesCannotUndoADrop() {
         String steps =
                 """
                 - {action: drop, source_labels: [env], regex: Prod}
@@ -97,7 +96,7 @@ final class RelabelTest {
         assertThat(relabelled(steps, DISK)).isEmpty();
     }
 
-    /// The values are those of a Prometheus.
+    /// The expected values come from Prometheus.
     @Test
     void hashesAsUpstream() {
         String step = "- {action: hashmod, source_labels: [c], target_label: d, modulus: 1000}";
@@ -107,7 +106,7 @@ final class RelabelTest {
     }
 
     @Test
-    void dealsWithNames() {
+    void mapsDropsAndKeepsLabelNames() {
         assertThat(made("- {action: labelmap, regex: 'e(n)v', replacement: 'x_$1'}").get("x_n"))
                 .isEqualTo("Prod");
         assertThat(made("- {action: labeldrop, regex: 'e.*|instance'}"))

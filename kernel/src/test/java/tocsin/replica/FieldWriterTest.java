@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 class FieldWriterTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 124, 125, 126, 127, 128, 16_378, 16_379, 16_380, 16_381, 3_000_000})
-    void whatIsWrittenInPlaceIsTheBlockOfItsBytes(int length) {
+    void aNestedValueEqualsABlockOfItsBytes(int length) {
         String text = "x".repeat(length);
         byte[] apart = new FieldWriter(3).text(text).flag(true).bytes();
         byte[] expected = new FieldWriter(0).number(7).block(apart).number(8).bytes();

@@ -24,7 +24,7 @@ class WebUrlTest {
                 "http://bot/x?rate=5%&x=%2 -> http://bot/x?rate=5%25&x=%252",
                 "/api/v1?x=| -> /api/v1?x=%7C",
             })
-    void whatGoTakesIsTaken(String text, String uri) {
+    void urlsThatGoAcceptsAreParsed(String text, String uri) {
         assertThat(WebUrl.parse(text)).hasToString(uri);
     }
 
@@ -45,7 +45,7 @@ class WebUrlTest {
     }
 
     @Test
-    void loginsStandBeforeTheLastAt() {
+    void userInformationEndsAtTheLastAtSign() {
         URI url = WebUrl.http("http://me:p@ss@alert_bot/x?to=p@ss@");
 
         assertThat(WebUrl.login(url)).hasValue("me:p@ss");
@@ -66,7 +66,7 @@ class WebUrlTest {
                 "ftp://host/secret",
                 "http://::1:80/secret",
             })
-    void whatIsNoneIsRefusedWithoutBeingShown(String text) {
+    void anInvalidUrlIsRejectedWithoutBeingQuoted(String text) {
         assertThatThrownBy(() -> WebUrl.http(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasNoCause()

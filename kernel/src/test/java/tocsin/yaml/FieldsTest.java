@@ -43,7 +43,7 @@ class FieldsTest {
     }
 
     @Test
-    void aMarkerAtTheEndIsNoSecondDocument() {
+    void aTrailingMarkerIsNotASecondDocument() {
         assertThat(read("---\na: 1\n---\n").text("a")).contains("1");
         assertThat(read("a: 1\n---\n# the end\n...\n").text("a")).contains("1");
         assertThat(problems.report()).isEmpty();
@@ -53,14 +53,14 @@ class FieldsTest {
     }
 
     @Test
-    void aTemplateWithoutQuotesIsToldByItsLine() {
+    void anUnquotedTemplateIsReportedWithItsLine() {
         var found = new Problems();
         YamlReader.read("a.yml", "a: 1\nb: {{ .Status }}\n", found);
         assertThat(found.report()).contains("a.yml:2", "needs quotes");
     }
 
     @Test
-    void aMistypedFieldIsToldWhatItWasNear() {
+    void aMistypedFieldGetsASuggestion() {
         Fields fields = read("recievers: 1\nroute: x\nfar_off: 2\n");
         fields.text("receivers");
         fields.text("route");
@@ -102,7 +102,7 @@ class FieldsTest {
     }
 
     @Test
-    void whatIsNotYamlIsOneProblemWithItsLine() {
+    void aSyntaxErrorIsOneProblemWithItsLine() {
         assertThat(YamlReader.read("a.yml", "a: 1\nb: [1, 2\n", problems)).isEmpty();
         assertThat(problems.all()).hasSize(1);
         assertThat(problems.report()).startsWith("a.yml:3: not valid YAML:");

@@ -17,12 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
-/// Replication that stays at home: maps in memory, merged by their schema as the mesh would. Values
-/// take the way through their codec, so that a test of a map also tests its bytes.
+/// In-memory maps that merge by their schema. Values pass through their codec, so tests also cover
+/// the encoding.
 public final class HomeReplication implements Replication {
     private final String member;
 
-    /// A home for the member of this name.
+    /// Creates the maps of one member.
     public HomeReplication(String member) {
         this.member = member;
     }
@@ -88,7 +88,7 @@ public final class HomeReplication implements Replication {
             watchers.forEach(watcher -> watcher.changed(key, was, Optional.of(after.value())));
         }
 
-        /// Forgets what is over, as the mesh does each minute.
+        /// Removes expired entries, as the mesh does each minute.
         void forget() {
             Instant now = loop.now();
             for (var entry : List.copyOf(entries.entrySet())) {

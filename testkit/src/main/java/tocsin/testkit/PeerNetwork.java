@@ -23,27 +23,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
-/// Members that share maps over a network in virtual time, without the mesh: every write reaches
-/// every live member after a fixed delay, what a member wrote survives its crash, and who comes
-/// back is brought up to date. For tests of what stands on the maps; the mesh has its own.
+/// A fake cluster in virtual time, for tests of code that uses replicated maps. Writes reach live
+/// members after a fixed delay and survive crashes. A returning member is brought up to date.
 public final class PeerNetwork {
-    /// As the mesh: a write that no peer confirms is answered all the same.
-    private static final Duration GIVEN_UP_AFTER = Duration.ofMillis(1_250);
+    /// As in the mesh, an unconfirmed write completes after this time.
+    private static final Duration ACK_TIMEOUT = Duration.ofMillis(1_250);
 
     private final SimLoop loop;
     private final Duration latency;
-    private final Map<String, Home> homes = new HashMap<>();
+    private final Map<String, Node> nodes = new HashMap<>();
     private final Set<String> live = new TreeSet<>();
     private final Set<String> cutOff = new HashSet<>();
     private final Set<String> unheard = new HashSet<>();
     private final Map<String, Duration> slow = new HashMap<>();
     private final List<Runnable> watchers = new ArrayList<>();
 
-    private static final class Home {
+    private static final class Node {
         private final Map<String, HomeMap<?, ?>> maps = new HashMap<>();
         private HomeReplication replication;
 
-        private Home(String member) {
+        private Node(String member) {
             replication = new HomeReplication(member);
         }
     }
@@ -54,19 +53,19 @@ public final class PeerNetwork {
         this.latency = latency;
     }
 
-    /// Starts a member, with what it wrote before.
+    /// Starts a member with its stored entries.
     public Replication start(String member) {
-        Home home = home(member);
-        Map<String, HomeMap<?, ?>> disk = Map.copyOf(home.maps);
-        home.maps.clear();
-        home.replication = new HomeReplication(member);
+        Node node = node(member);
+        Map<String, HomeMap<?, ?>> disk = Map.copyOf(node.maps);
+        node.maps.clear();
+        node.replication = new HomeReplication(member);
         live.add(member);
-        tellAll();
+        notifyWatchers();
         return new Replication() {
             @Override
             public <K, V> ReplicatedMap<K, V> open(MapSchema<K, V> schema, EventLoop owner) {
-                HomeMap<K, V> map = home.replication.open(schema, owner);
-                home.maps.put(schema.name(), map);
+                HomeMap<K, V> map = node.replication.open(schema, owner);
+                node.maps.put(schema.name(), map);
                 copy(disk.get(schema.name()), map);
                 loop.after(
                         latency,
@@ -79,17 +78,17 @@ public final class PeerNetwork {
     /// Stops a member at once.
     public void crash(String member) {
         live.remove(member);
-        tellAll();
+        notifyWatchers();
     }
 
-    /// Cuts a member off, or lets it back and brings all up to date. The others see it as gone.
+    /// Isolates a member, which the others see as dead, or reconnects and syncs it.
     public void cutOff(String member, boolean cut) {
         if (cut) {
             cutOff.add(member);
         } else {
             cutOff.remove(member);
             for (String peer : peers(member)) {
-                home(member)
+                node(member)
                         .maps
                         .keySet()
                         .forEach(map -> {
@@ -98,10 +97,10 @@ public final class PeerNetwork {
                         });
             }
         }
-        tellAll();
+        notifyWatchers();
     }
 
-    /// Lets nobody hear a member, which nobody has noticed yet, or lets them hear it again.
+    /// Drops or restores a member's outgoing messages, without changing the membership.
     public void silence(String member, boolean silenced) {
         if (silenced) {
             unheard.add(member);
@@ -110,14 +109,14 @@ public final class PeerNetwork {
         }
     }
 
-    /// Writes to one map take this much longer, and so come after later ones to others.
+    /// Delays the writes to one map, so that writes to others overtake them.
     public void delay(String map, Duration by) {
         slow.put(map, by);
     }
 
-    /// Lets all members forget what is over, as the mesh does each minute.
+    /// Removes expired entries on all members.
     public void forget() {
-        live.forEach(member -> List.copyOf(home(member).maps.values()).forEach(HomeMap::forget));
+        live.forEach(member -> List.copyOf(node(member).maps.values()).forEach(HomeMap::forget));
     }
 
     /// The members that a member sees, itself included.
@@ -129,19 +128,19 @@ public final class PeerNetwork {
 
     /// How many members there are, dead ones included.
     public int size() {
-        return homes.size();
+        return nodes.size();
     }
 
-    /// Adds someone to be told when members come and go.
+    /// Adds a listener for membership changes.
     public void watch(Runnable watcher) {
         watchers.add(watcher);
     }
 
-    private Home home(String member) {
-        return homes.computeIfAbsent(member, Home::new);
+    private Node node(String member) {
+        return nodes.computeIfAbsent(member, Node::new);
     }
 
-    private void tellAll() {
+    private void notifyWatchers() {
         List.copyOf(watchers).forEach(Runnable::run);
     }
 
@@ -153,7 +152,7 @@ public final class PeerNetwork {
     }
 
     private void sync(String from, String to, String map) {
-        copy(home(from).maps.get(map), home(to).maps.get(map));
+        copy(node(from).maps.get(map), node(to).maps.get(map));
     }
 
     @SuppressWarnings("unchecked") // maps of one name have one schema
@@ -218,7 +217,7 @@ public final class PeerNetwork {
             Versioned<V> written = map.versioned(key).orElseThrow();
             var heard = new CompletableFuture<Void>();
             if (unheard.contains(member)) {
-                loop.after(GIVEN_UP_AFTER, () -> heard.complete(null));
+                loop.after(ACK_TIMEOUT, () -> heard.complete(null));
                 return heard;
             }
             loop.after(
@@ -230,7 +229,7 @@ public final class PeerNetwork {
 
         @SuppressWarnings("unchecked") // maps of one name have one schema
         private void deliver(String peer, K key, Versioned<V> written) {
-            HomeMap<K, V> theirs = (HomeMap<K, V>) home(peer).maps.get(name);
+            HomeMap<K, V> theirs = (HomeMap<K, V>) node(peer).maps.get(name);
             if (theirs != null && peers(member).contains(peer)) {
                 theirs.receive(key, written);
             }

@@ -6,7 +6,7 @@ import tocsin.loop.VirtualLoop;
 import java.time.Duration;
 import java.time.Instant;
 
-/// A loop in virtual time for tests, which starts at a day that all of them know.
+/// An event loop in virtual time, with a fixed default start.
 public final class SimLoop implements EventLoop {
     private final VirtualLoop loop;
 
@@ -45,7 +45,7 @@ public final class SimLoop implements EventLoop {
         loop.advance(span);
     }
 
-    /// Runs what is due now, and what that makes due.
+    /// Runs all tasks that are due now, including those that they submit.
     public void settle() {
         loop.settle();
     }

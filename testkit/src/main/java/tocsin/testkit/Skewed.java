@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.LongConsumer;
 
-/// A member's own loop: its wall clock may be wrong, and once it is dead nothing of it runs.
+/// One member's view of a shared loop, with clock skew, pauses and crashes.
 public final class Skewed implements EventLoop {
     private final SimLoop loop;
     private Duration skew = Duration.ZERO;
@@ -17,23 +17,23 @@ public final class Skewed implements EventLoop {
     private Runnable atLast = () -> {};
     private LongConsumer after = _ -> {};
 
-    /// A loop whose clock is wrong by so much.
+    /// Creates a loop with this clock skew.
     public Skewed(SimLoop loop, Duration skew) {
         this.loop = loop;
         this.skew = skew;
     }
 
-    /// Sets by how much the clock is wrong.
+    /// Sets the clock skew.
     public void skew(Duration by) {
         skew = by;
     }
 
-    /// Nothing runs for a while, as under SIGSTOP; then everything that came due.
+    /// Defers all tasks for a while, like SIGSTOP.
     public void pause(Duration span) {
         pausedUntil = loop.now().plus(span);
     }
 
-    /// Nothing runs any more.
+    /// Drops all current and future tasks.
     public void die() {
         dead = true;
     }
