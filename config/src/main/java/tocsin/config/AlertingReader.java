@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// Reads `alerting`, in the form that a `prometheus.yml` has it.
+/// Reads `alerting`, which has the format of `prometheus.yml`.
 final class AlertingReader {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration DNS_REFRESH = Duration.ofSeconds(30);
@@ -35,7 +35,7 @@ final class AlertingReader {
     private final Path folder;
     private final HttpConfigReader http;
 
-    /// A reader; relative paths count from `folder`.
+    /// Relative paths are resolved against `folder`.
     AlertingReader(Path folder) {
         this.folder = folder;
         this.http = new HttpConfigReader(folder);
@@ -55,8 +55,8 @@ final class AlertingReader {
         if (!own && sets.isEmpty()) {
             fields.problem(
                     "own_pipeline",
-                    "without the own pipeline and without alertmanagers, alerts of rules would go"
-                            + " nowhere");
+                    "own_pipeline is false and no alertmanagers are configured, so alerts"
+                            + " from rules would go nowhere");
         }
         fields.done("alerting");
         return new Alerting(relabel, sets, own);
@@ -65,7 +65,7 @@ final class AlertingReader {
     private AlertmanagerSet set(Fields fields) {
         checkVersion(fields);
         if (fields.has("sigv4")) {
-            fields.problem("sigv4", "requests to Alertmanagers are not signed for AWS here");
+            fields.problem("sigv4", "sigv4 is not supported for Alertmanagers");
         }
         var endpoint =
                 new Endpoint(
@@ -103,7 +103,7 @@ final class AlertingReader {
     private static Duration positive(Fields fields, String key, Duration otherwise) {
         Duration duration = fields.duration(key).orElse(otherwise);
         if (!duration.isPositive()) {
-            fields.problem(key, "must be longer than nothing");
+            fields.problem(key, "must be greater than zero");
         }
         return duration;
     }
@@ -143,8 +143,8 @@ final class AlertingReader {
                 fields.node(key);
                 fields.problem(
                         key,
-                        "Alertmanagers are found by static_configs, dns_sd_configs,"
-                                + " file_sd_configs and http_sd_configs here, not by "
+                        "only static_configs, dns_sd_configs, file_sd_configs and"
+                                + " http_sd_configs are supported, not "
                                 + key);
             }
         }

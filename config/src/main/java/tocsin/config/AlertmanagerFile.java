@@ -33,12 +33,12 @@ public final class AlertmanagerFile {
     private final String externalUrl;
     private final Network network;
 
-    /// What a file says.
+    /// A loaded configuration.
     ///
-    /// @param printed the configuration as it may be shown, secrets hidden
-    /// @param warnings what is legal and yet probably not meant
-    /// @param wording renders templates as receivers have them rendered
-    /// @param templates the patterns of the files that hold them
+    /// @param printed the configuration with defaults filled in and secrets redacted
+    /// @param warnings likely mistakes that do not prevent loading
+    /// @param wording the receivers' templates
+    /// @param templates the patterns of the template files
     public record Read(
             PipelineConfig pipeline,
             String printed,
@@ -64,7 +64,7 @@ public final class AlertmanagerFile {
             this(pipeline, printed, warnings, wording, templates, Optional.empty(), List.of());
         }
 
-        /// The same with receivers spoken to as `tocsin.yml` says.
+        /// Returns a copy with the delivery policies of `tocsin.yml`.
         public Read with(OutboxTerms terms) {
             return new Read(
                     pipeline.with(terms),
@@ -77,24 +77,24 @@ public final class AlertmanagerFile {
         }
     }
 
-    /// A reader.
+    /// Creates a reader.
     ///
-    /// @param externalUrl where people reach this installation
-    /// @param network what all senders share
+    /// @param externalUrl the base of links in notifications
+    /// @param network shared by all HTTP clients
     public AlertmanagerFile(MatcherParser matchers, String externalUrl, Network network) {
         this.matchers = matchers;
         this.externalUrl = externalUrl;
         this.network = network;
     }
 
-    /// What the text says; empty, with problems added, when it cannot be used.
+    /// Parses a configuration. If it is invalid, problems are added and the result is empty.
     ///
-    /// @param file as the user named it; relative paths count from its folder
+    /// @param file the name for messages, and the base of relative paths
     public Optional<Read> read(Path file, String text, Problems problems) {
         return read(file, text, MustacheFields.NONE, problems);
     }
 
-    /// The same with fields of receivers that are written in Mustache.
+    /// Parses a configuration after applying Mustache overrides to its receivers.
     public Optional<Read> read(Path file, String text, MustacheFields mustache, Problems problems) {
         int before = problems.all().size();
         Optional<YamlNode> top =

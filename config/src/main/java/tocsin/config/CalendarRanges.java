@@ -5,7 +5,7 @@ import tocsin.timeinterval.Range;
 import java.util.List;
 import java.util.Locale;
 
-/// Ranges of the calendar as people write them: `monday:friday`, `-3:-1`, `january:march`.
+/// Parses calendar ranges such as `monday:friday`, `-3:-1` and `january:march`.
 final class CalendarRanges {
     private static final List<String> DAYS =
             List.of("sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday");
@@ -24,7 +24,7 @@ final class CalendarRanges {
                     "november",
                     "december");
 
-    /// The shortest month: a range that is empty in none is never empty.
+    /// Negative days are validated against the shortest month.
     private static final int SHORTEST = 28;
 
     private CalendarRanges() {}

@@ -2,8 +2,8 @@ package tocsin.config;
 
 import tocsin.config.Printable.Block;
 import tocsin.config.Printable.Items;
+import tocsin.config.Shapes.Default;
 import tocsin.config.Shapes.Field;
-import tocsin.config.Shapes.Standard;
 import tocsin.labels.MatcherParser;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlNode.Mapping;
@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Prints a configuration as Alertmanager prints its own: everything that holds, whether it was
-/// written or not, in Alertmanager's order, with secrets hidden. What comes out can be read again.
-/// What `shapes.txt` does not name is not printed, so that no secret of an unknown field gets out.
+/// Prints a configuration as Alertmanager does: with defaults, in its order, and with secrets
+/// redacted. The output can be loaded again. Only fields in `shapes.txt` are printed, so an unknown
+/// field cannot leak a secret.
 ///
-/// Two things are left out that Alertmanager prints and could not read itself: the authorization
-/// and the URL that follow from a Slack app's token.
+/// The authorization and URL derived from a Slack app token are omitted, because Alertmanager would
+/// reject them.
 final class ConfigPrinter {
     private final PrintedValues values;
     private Block global = new Block(new LinkedHashMap<>());
@@ -55,7 +55,7 @@ final class ConfigPrinter {
                     written.flatMap(found -> found.find(field.name()))
                             .filter(node -> !(node instanceof Scalar scalar && scalar.isNull()))
                             .map(node -> value(field, node))
-                            .or(() -> standard(field, written, fields));
+                            .or(() -> defaultValue(field, written, fields));
             if (value.isEmpty() && field.always()) {
                 value = Optional.of(PrintedValues.nothing(field.kind()));
             }
@@ -66,7 +66,7 @@ final class ConfigPrinter {
         return new Block(fields);
     }
 
-    /// An empty block is there if it was written; of what may be unset, zero and false are values.
+    /// An empty block is printed if it was set, and so are zero and false for optional fields.
     private static boolean isLeftOut(Field field, Printable value) {
         boolean isKept =
                 switch (field.kind()) {
@@ -95,14 +95,15 @@ final class ConfigPrinter {
         return values.of(field.kind(), node);
     }
 
-    private Optional<Printable> standard(
+    private Optional<Printable> defaultValue(
             Field field, Optional<Mapping> written, Map<String, Printable> before) {
-        return switch (field.standard()) {
-            case Standard.None() -> Optional.empty();
-            case Standard.EmptyBlock() -> Optional.of(block(field.shape(), Optional.empty()));
-            case Standard.Literal(String text) -> Optional.of(values.standard(field.kind(), text));
-            case Standard.Sibling(String name) -> Optional.ofNullable(before.get(name));
-            case Standard.Global(String key, var unless) ->
+        return switch (field.defaultValue()) {
+            case Default.None() -> Optional.empty();
+            case Default.EmptyBlock() -> Optional.of(block(field.shape(), Optional.empty()));
+            case Default.Literal(String text) ->
+                    Optional.of(values.defaultValue(field.kind(), text));
+            case Default.Sibling(String name) -> Optional.ofNullable(before.get(name));
+            case Default.Global(String key, var unless) ->
                     written.filter(found -> unless.stream().anyMatch(has(found))).isPresent()
                             ? Optional.empty()
                             : Optional.ofNullable(global.fields().get(key))
@@ -117,11 +118,11 @@ final class ConfigPrinter {
                         .isPresent();
     }
 
-    /// What is written in one way and printed in another.
+    /// Normalizes deprecated fields.
     private static final class Rewritten {
         private Rewritten() {}
 
-        /// The older fields of a token are printed as an authorization.
+        /// `bearer_token` and `bearer_token_file` are printed as `authorization`.
         static Mapping of(String shape, Mapping source) {
             if (!shape.equals("http")) {
                 return source;
@@ -150,7 +151,7 @@ final class ConfigPrinter {
         }
     }
 
-    /// The texts of a list; nothing else of it.
+    /// The scalar items of a list.
     static List<String> texts(YamlNode node) {
         var texts = new ArrayList<String>();
         if (node instanceof Sequence sequence) {

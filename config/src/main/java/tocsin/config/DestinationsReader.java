@@ -7,9 +7,8 @@ import tocsin.yaml.Fields;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads `destinations` of a `tocsin.yml`: which addresses notifications may go to. What is denied
-/// comes on top of what is always denied, unless `deny_defaults` is off; what is allowed may be
-/// sent to even so. With `only_allowed`, nothing else may.
+/// Reads `destinations`, the addresses that notifications may be sent to. `allow` overrides both
+/// `deny` and the default denials.
 final class DestinationsReader {
     private DestinationsReader() {}
 

@@ -101,7 +101,7 @@ final class EventRecorderReader {
                 : Optional.empty();
     }
 
-    /// `<secret>` stands for one in a configuration that was shown.
+    /// Accepts the `<secret>` of a printed configuration.
     private static boolean isAbsolute(String url) {
         try {
             return url.equals("<secret>")

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /// Reads `global`.
 final class GlobalReader {
-    /// Those that are a secret, or a URL that is one, in the file or in a file of their own.
+    /// The secrets that also have a `_file` variant.
     private static final List<String> PAIRS =
             List.of(
                     "slack_api_url",

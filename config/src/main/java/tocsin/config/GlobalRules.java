@@ -6,7 +6,7 @@ import tocsin.yaml.Fields;
 import java.util.List;
 import java.util.Optional;
 
-/// What the values of `global` must be, in upstream's words.
+/// Validates `global`, with Alertmanager's messages.
 final class GlobalRules {
     private static final List<String> URLS =
             List.of(
@@ -22,7 +22,7 @@ final class GlobalRules {
                     "mattermost_webhook_url",
                     "jira_api_url");
 
-    /// What a printed configuration has in place of a secret; it is read as if nothing stood there.
+    /// The placeholder in a printed configuration, which counts as unset.
     private static final String HIDDEN = "<secret>";
 
     private GlobalRules() {}

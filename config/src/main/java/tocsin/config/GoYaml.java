@@ -8,8 +8,8 @@ import tocsin.config.Printable.Text;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Prints YAML as Go's library for it does, to the letter: the same quotes, the same breaks of long
-/// lines; people compare what two programs print.
+/// Prints YAML with the quoting and line folding of Go's library, so that the output can be
+/// compared with Alertmanager's.
 final class GoYaml {
     private static final int WIDTH = 80;
     private static final Set<String> WORDS =
@@ -41,7 +41,7 @@ final class GoYaml {
         return WORDS.contains(text) || NUMBER.matcher(text).matches();
     }
 
-    /// @param inItem the first line stands behind a dash
+    /// @param inItem whether the first line follows a list item's dash
     private void block(Block block, int indent, boolean inItem) {
         boolean isFirst = inItem;
         for (var field : block.fields().entrySet()) {
@@ -110,7 +110,7 @@ final class GoYaml {
         brief(name, false);
     }
 
-    /// A text that is never broken into lines.
+    /// Prints a string without folding it.
     private void brief(String text, boolean inBrackets) {
         if (needsDouble(text) || text.contains("\n") || isOtherThanText(text)) {
             doubleQuoted(text, 0, false);
@@ -182,7 +182,7 @@ final class GoYaml {
         return out.length() - (out.lastIndexOf("\n") + 1);
     }
 
-    /// A long line is broken at the first single space behind the width.
+    /// Folds a long line at the first single space after the width.
     private void folded(String text, int indent, boolean quoted) {
         boolean afterSpace = false;
         for (int i = 0; i < text.length(); i++) {

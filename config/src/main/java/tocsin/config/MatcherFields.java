@@ -20,9 +20,9 @@ final class MatcherFields {
         this.parser = parser;
     }
 
-    /// All matchers of a thing.
+    /// Reads all three kinds of matchers.
     ///
-    /// @param prefix `source_` or `target_` or nothing
+    /// @param prefix `source_`, `target_` or empty
     List<Matcher> read(Fields fields, String prefix) {
         var all = new ArrayList<Matcher>();
         for (YamlNode item : fields.items(prefix + "matchers")) {

@@ -15,9 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// `mustache` of a `tocsin.yml`: fields of receivers whose templates are written in Mustache. They
-/// take the place of what `alertmanager.yml` says there, before that is read; so every field that
-/// may hold a template there may hold one here.
+/// The `mustache` section of `tocsin.yml`. It overrides receiver fields before `alertmanager.yml`
+/// is read, so it works for every templated field.
 public final class MustacheFields {
     /// No fields.
     public static final MustacheFields NONE = new MustacheFields(List.of());
@@ -93,7 +92,7 @@ public final class MustacheFields {
         };
     }
 
-    /// The file with the fields put in.
+    /// Applies the overrides to the document.
     YamlNode over(YamlNode alertmanager) {
         YamlNode changed = alertmanager;
         for (Change change : changes) {
@@ -109,7 +108,7 @@ public final class MustacheFields {
         return changed;
     }
 
-    /// Where a change belongs.
+    /// Finds the integration that an override names.
     private static final class Place {
         private final Change change;
         private boolean found;
@@ -118,7 +117,7 @@ public final class MustacheFields {
             this.change = change;
         }
 
-        /// The node with what stands behind a key changed.
+        /// Returns a copy of the node with one key's value transformed.
         private static YamlNode with(YamlNode node, String key, UnaryOperator<YamlNode> changed) {
             if (!(node instanceof Mapping mapping)) {
                 return node;

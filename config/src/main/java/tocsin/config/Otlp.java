@@ -3,16 +3,17 @@ package tocsin.config;
 import java.util.Arrays;
 import java.util.List;
 
-/// `otlp` of a `tocsin.yml`, with upstream's keys: how OpenTelemetry's metrics become series.
+/// The `otlp` section of `tocsin.yml`, which has Prometheus's keys.
 ///
-/// @param strategy of names: `translation_strategy`
-/// @param promotesAll whether all attributes of a resource become labels of its series
-/// @param attributes of a resource that become labels; those that do not, with `promotesAll`
-/// @param keepsIdentifying whether `target_info` bears what `job` and `instance` are made of, too
+/// @param strategy how names are translated
+/// @param promotesAll whether all resource attributes become labels
+/// @param attributes the resource attributes to promote or, with `promotesAll`, to ignore
+/// @param keepsIdentifying whether `target_info` keeps the attributes that form `job` and
+///   `instance`
 /// @param customBuckets whether classic histograms become native ones with custom buckets
-/// @param promotesScope whether name, version and attributes of the scope become labels
-/// @param prefixesUnderscore whether a label that begins with one underscore gets `key` before it
-/// @param keepsUnderscores whether several underscores in a row stay several
+/// @param promotesScope whether the scope's name, version and attributes become labels
+/// @param prefixesUnderscore whether a label that starts with one underscore gets the prefix `key`
+/// @param keepsUnderscores whether consecutive underscores are preserved
 public record Otlp(
         Strategy strategy,
         boolean promotesAll,
@@ -34,15 +35,15 @@ public record Otlp(
                     true,
                     true);
 
-    /// What becomes of names.
+    /// How metric names are translated.
     public enum Strategy {
-        /// Letters, digits and underscores, with unit and kind at the end.
+        /// Escaped, with unit and type suffixes.
         UNDERSCORES_AND_SUFFIXES("UnderscoreEscapingWithSuffixes", true, true),
-        /// Letters, digits and underscores.
+        /// Escaped, without suffixes.
         UNDERSCORES("UnderscoreEscapingWithoutSuffixes", true, false),
-        /// Unit and kind at the end.
+        /// Unescaped, with unit and type suffixes.
         SUFFIXES("NoUTF8EscapingWithSuffixes", false, true),
-        /// They stay as they are.
+        /// Unchanged.
         NONE("NoTranslation", false, false);
 
         private final String word;
@@ -71,7 +72,7 @@ public record Otlp(
             return escapes;
         }
 
-        /// Whether units and `total` stand at the end.
+        /// Whether the unit and `total` are appended.
         public boolean suffixes() {
             return suffixes;
         }

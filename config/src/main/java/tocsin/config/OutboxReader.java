@@ -18,13 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Reads `outbox` of a `tocsin.yml`: how receivers are spoken to. What a receiver does not say it
-/// takes from `standard`.
+/// Reads `outbox`, the delivery policies of receivers. Unset keys come from `defaults`.
 final class OutboxReader {
-    private static final Duration LONGEST_DEADLINE = Duration.ofDays(7);
-    private static final Duration LONGEST_HOLD = Duration.ofHours(1);
+    private static final Duration MAX_DEADLINE = Duration.ofDays(7);
+    private static final Duration MAX_HOLD = Duration.ofHours(1);
     private static final Duration DIGEST_AFTER = Duration.ofMinutes(1);
-    private static final int MOST_ESCALATIONS = 10;
+    private static final int MAX_ESCALATIONS = 10;
     private static final Duration FALLBACK_AFTER = Duration.ofMinutes(10);
 
     private final Fields outbox;
@@ -33,9 +32,9 @@ final class OutboxReader {
         this.outbox = outbox;
     }
 
-    /// What is said.
+    /// The policies.
     ///
-    /// @param names checks the receivers that are named against those there are
+    /// @param names validates their receiver names against the defined ones
     record Read(OutboxTerms terms, Consumer<Set<String>> names) {
         static final Read DEFAULTS = new Read(OutboxTerms.DEFAULT, _ -> {});
     }
@@ -47,8 +46,12 @@ final class OutboxReader {
     }
 
     private Read read() {
-        Terms standard =
-                outbox.fields("standard")
+        String key = outbox.has("standard") ? "standard" : "defaults";
+        if (outbox.has("defaults") && outbox.has("standard")) {
+            outbox.problem(key, "is the deprecated name of defaults; set only one of them");
+        }
+        Terms defaults =
+                outbox.fields(key)
                         .map(fields -> terms(fields, Terms.DEFAULT))
                         .orElse(Terms.DEFAULT);
         Map<String, Terms> byReceiver = new LinkedHashMap<>();
@@ -58,22 +61,33 @@ final class OutboxReader {
                         .forEach(name ->
                                 all.fields(name)
                                         .ifPresent(fields ->
-                                                byReceiver.put(name, terms(fields, standard)))));
+                                                byReceiver.put(name, terms(fields, defaults)))));
         outbox.done("outbox");
         return new Read(
-                new OutboxTerms(standard, byReceiver),
-                names -> receivers.ifPresent(all -> check(all, standard, byReceiver, names)));
+                new OutboxTerms(defaults, byReceiver),
+                names -> {
+                    receivers.ifPresent(all -> check(all, byReceiver, names));
+                    undefined(defaults, names).forEach(problem -> reportInDefaults(key, problem));
+                });
     }
 
-    private void check(
-            Fields receivers, Terms standard, Map<String, Terms> byReceiver, Set<String> names) {
+    /// Release 0.1.0 started with an undefined receiver in `standard` unless `receivers` was set
+    /// too.
+    private void reportInDefaults(String key, String problem) {
+        if (key.equals("standard") && outbox.node("receivers").isEmpty()) {
+            outbox.problems().tolerate(outbox.node(key).orElseThrow(), problem);
+        } else {
+            outbox.problem(key, problem);
+        }
+    }
+
+    private static void check(Fields receivers, Map<String, Terms> byReceiver, Set<String> names) {
         byReceiver.forEach((name, terms) -> {
             if (!names.contains(name)) {
                 receivers.problem(name, "undefined receiver \"" + name + "\" used in outbox");
             }
             undefined(terms, names).forEach(problem -> receivers.problem(name, problem));
         });
-        undefined(standard, names).forEach(problem -> outbox.problem("standard", problem));
     }
 
     private static List<String> undefined(Terms terms, Set<String> names) {
@@ -101,8 +115,8 @@ final class OutboxReader {
             atOnce = otherwise.atOnce();
         }
         Duration deadline = fields.duration("deadline").orElse(otherwise.deadline());
-        if (!deadline.isPositive() || deadline.compareTo(LONGEST_DEADLINE) > 0) {
-            fields.problem("deadline", "expected more than nothing and at most 7d");
+        if (!deadline.isPositive() || deadline.compareTo(MAX_DEADLINE) > 0) {
+            fields.problem("deadline", "must be greater than zero and at most 7d");
             deadline = otherwise.deadline();
         }
         Digest digest =
@@ -125,7 +139,7 @@ final class OutboxReader {
 
     private static Duration hold(Fields fields, Terms otherwise) {
         Duration hold = fields.duration("minority_hold").orElse(otherwise.minorityHold());
-        if (hold.compareTo(LONGEST_HOLD) > 0) {
+        if (hold.compareTo(MAX_HOLD) > 0) {
             fields.problem("minority_hold", "expected at most 1h: it delays pages");
             return otherwise.minorityHold();
         }
@@ -179,13 +193,14 @@ final class OutboxReader {
                 fields.problem("receiver", "receiver is missing in escalations");
             }
             if (after.filter(Duration::isPositive).isEmpty()) {
-                fields.problem("after", "expected after how long nobody acknowledged, as 15m");
+                fields.problem(
+                        "after", "expected the time to wait for an acknowledgement, such as 15m");
             }
             fields.done("escalations");
             steps.add(new Escalation(receiver, after.orElse(Duration.ZERO)));
         }
-        if (steps.size() > MOST_ESCALATIONS) {
-            terms.problem("escalations", "expected at most " + MOST_ESCALATIONS);
+        if (steps.size() > MAX_ESCALATIONS) {
+            terms.problem("escalations", "expected at most " + MAX_ESCALATIONS);
         }
         return steps;
     }

@@ -3,9 +3,9 @@ package tocsin.config;
 import java.util.List;
 import java.util.SequencedMap;
 
-/// A configuration on its way to being printed.
+/// A value of a printed configuration.
 sealed interface Printable {
-    /// Whether there is nothing to it, so that it may be left out.
+    /// Whether it may be omitted.
     boolean isEmpty();
 
     /// A text, which gets quotes if it needs them.
@@ -16,9 +16,9 @@ sealed interface Printable {
         }
     }
 
-    /// A number, a truth value, or nothing at all: what stands without quotes.
+    /// An unquoted number, boolean or null.
     ///
-    /// @param isEmpty for zero and false
+    /// @param isEmpty true for zero and false
     record Plain(String text, boolean isEmpty) implements Printable {}
 
     /// A mapping, in this order.

@@ -47,7 +47,7 @@ final class PrintedValues {
                     "november",
                     "december");
 
-    /// What PagerDuty is told besides, if nobody says otherwise.
+    /// PagerDuty's default details.
     private static final Map<String, String> DETAILS =
             Map.of(
                     "firing", "{{ .Alerts.Firing | toJson }}",
@@ -73,12 +73,12 @@ final class PrintedValues {
             case "secrets" -> hidden(node);
             case "headers" -> headers(node);
             case "any" -> any(node);
-            default -> standard(kind, node instanceof Scalar scalar ? scalar.text() : "");
+            default -> defaultValue(kind, node instanceof Scalar scalar ? scalar.text() : "");
         };
     }
 
-    /// A value that is one text.
-    Printable standard(String kind, String text) {
+    /// A scalar value.
+    Printable defaultValue(String kind, String text) {
         return switch (kind) {
             case "bool", "flag" -> YES.contains(text.toLowerCase(Locale.ROOT)) ? TRUE : FALSE;
             case "number" -> new Plain(text, text.equals("0"));
@@ -96,7 +96,7 @@ final class PrintedValues {
         return new Plain(text, text.equals("0s"));
     }
 
-    /// What stands for a value that is printed always and was not given.
+    /// The zero value of a field that is always printed.
     static Printable nothing(String kind) {
         return switch (kind) {
             case "bool" -> FALSE;
@@ -108,14 +108,14 @@ final class PrintedValues {
         };
     }
 
-    /// A value of `global`, as a receiver has it.
+    /// A value inherited from `global`.
     static Printable inherited(String kind, Printable value) {
         return kind.equals("folder") && value instanceof Text(String text) && !text.endsWith("/")
                 ? new Text(text + "/")
                 : value;
     }
 
-    /// Adds what follows from other fields.
+    /// Adds derived fields.
     static void complete(String shape, Map<String, Printable> fields) {
         switch (shape) {
             case "receiver" -> {
@@ -177,7 +177,7 @@ final class PrintedValues {
         return new Items(items, inLine);
     }
 
-    /// A range of one is that one.
+    /// A range with equal ends is printed as one value.
     private static String range(String text) {
         String[] ends = text.split(":", 2);
         return ends.length == 2 && ends[0].equals(ends[1]) ? ends[0] : text;
@@ -220,7 +220,7 @@ final class PrintedValues {
         return new Block(new LinkedHashMap<>(texts));
     }
 
-    /// Lists of values of which each might be a secret.
+    /// Redacts lists whose values may be secrets.
     private static Block hidden(YamlNode node) {
         var hidden = new TreeMap<String, Printable>();
         if (node instanceof Mapping mapping) {

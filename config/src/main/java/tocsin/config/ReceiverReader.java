@@ -24,7 +24,7 @@ final class ReceiverReader {
 
     private final Defaults defaults;
 
-    /// What all integrations go by, too.
+    /// A hash of the settings that all integrations share.
     private final int global;
 
     ReceiverReader(Defaults defaults, Fields top) {
@@ -97,7 +97,7 @@ final class ReceiverReader {
         }
     }
 
-    /// A number that texts hardly ever share and that gives none of them away.
+    /// Shortens a hash, so that it reveals no secret.
     private static int number(int hash) {
         return 1 + ((hash ^ hash >>> 16) & SIXTEEN_BITS);
     }

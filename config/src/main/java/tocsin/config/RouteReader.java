@@ -30,7 +30,7 @@ final class RouteReader {
         this.intervals = intervals;
     }
 
-    /// The tree; empty, with problems added, when it cannot be one.
+    /// If the tree is invalid, problems are added and the result is empty.
     Optional<Route> read(Fields top) {
         Optional<Fields> root = top.fields("route");
         if (root.isEmpty()) {
@@ -123,7 +123,7 @@ final class RouteReader {
         return Optional.of(new GroupBy(false, names));
     }
 
-    /// What is legal and probably not meant.
+    /// Likely mistakes that do not prevent loading.
     static List<String> warnings(PipelineConfig config) {
         var warnings = new ArrayList<String>();
         config.route()

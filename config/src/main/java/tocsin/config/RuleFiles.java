@@ -26,11 +26,10 @@ public final class RuleFiles {
 
     private RuleFiles() {}
 
-    /// The groups of all files, in the order of their names. Where something is wrong a problem is
-    /// added, and what is returned must not be run.
+    /// Reads the groups of all files, sorted by file name. The result must not be used if problems
+    /// were added.
     ///
-    /// @param globs with `*`, `?` and `[…]` in any part of the path; one that names nothing is no
-    ///   problem, for files may come later
+    /// @param globs file patterns, which need not match anything
     public static List<RuleGroupSpec> read(
             List<String> globs, ExpressionSyntax syntax, Problems problems) {
         var groups = new ArrayList<RuleGroupSpec>();
@@ -41,8 +40,8 @@ public final class RuleFiles {
         return groups;
     }
 
-    /// The files that globs name, sorted. One that several name, or that links lead to, is there
-    /// once, as the first of them has it: members know a group by the name of its file.
+    /// Returns the matching files, sorted. A file that is reached by several patterns or links
+    /// appears once, under its first name, because that name identifies its groups.
     public static Set<Path> find(List<String> globs, Problems problems) {
         var files = new HashMap<Path, Path>();
         for (String glob : globs) {
@@ -59,7 +58,9 @@ public final class RuleFiles {
                                 glob,
                                 0,
                                 "",
-                                "names, with those before it, more than " + Globs.MOST + " files"));
+                                "this and the previous patterns match more than "
+                                        + Globs.MOST
+                                        + " files"));
             }
         }
         return new TreeSet<>(files.values());
@@ -69,14 +70,14 @@ public final class RuleFiles {
         try {
             return file.toRealPath();
         } catch (IOException _) {
-            // Gone since it was listed; whoever reads it says so.
+            // The file was deleted meanwhile. Reading it will report that.
             return file.toAbsolutePath().normalize();
         }
     }
 
-    /// What one file says.
+    /// The result of reading one file.
     ///
-    /// @param groups not to be run when there are problems
+    /// @param groups must not be used if there are problems
     public record FileRead(
             Path file, String text, List<RuleGroupSpec> groups, List<Problem> problems) {
         /// Copies the lists.
@@ -86,7 +87,7 @@ public final class RuleFiles {
         }
     }
 
-    /// What each of these files says, with its own problems.
+    /// Reads each file, and keeps their problems separate.
     public static List<FileRead> readEach(Set<Path> files, ExpressionSyntax syntax) {
         var all = new ArrayList<FileRead>();
         for (Path file : files) {

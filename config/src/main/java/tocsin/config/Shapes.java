@@ -13,17 +13,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// What the blocks of a printed configuration consist of; read from `shapes.txt`, which says how it
-/// is written.
+/// The schema of the printed configuration, loaded from `shapes.txt`.
 final class Shapes {
     private static final Map<String, List<Field>> ALL = read();
 
     /// A field of a block.
     ///
-    /// @param kind of its value; of a block, or a list of them, in braces or brackets
-    /// @param always printed even if it is empty
-    /// @param standard where its value comes from when none was written
-    record Field(String name, String kind, boolean always, Standard standard) {
+    /// @param kind its type; braces mean a block, and brackets a list of blocks
+    /// @param always whether it is printed even if empty
+    /// @param defaultValue the source of its default
+    record Field(String name, String kind, boolean always, Default defaultValue) {
         boolean isBlock() {
             return kind.startsWith("{");
         }
@@ -38,22 +37,22 @@ final class Shapes {
         }
     }
 
-    /// Where the value of a field comes from that was not written.
-    sealed interface Standard {
-        /// From nowhere.
-        record None() implements Standard {}
+    /// The source of a field's default.
+    sealed interface Default {
+        /// There is no default.
+        record None() implements Default {}
 
-        /// It is an empty block, with its own standards.
-        record EmptyBlock() implements Standard {}
+        /// An empty block, with its own defaults.
+        record EmptyBlock() implements Default {}
 
-        /// It is this text.
-        record Literal(String text) implements Standard {}
+        /// A fixed value.
+        record Literal(String text) implements Default {}
 
-        /// It is what this key of `global` says, unless one of these fields is given.
-        record Global(String key, Set<String> unless) implements Standard {}
+        /// A key of `global`, unless one of the listed fields is set.
+        record Global(String key, Set<String> unless) implements Default {}
 
-        /// It is what this field of the same block says.
-        record Sibling(String name) implements Standard {}
+        /// Another field of the same block.
+        record Sibling(String name) implements Default {}
     }
 
     private Shapes() {}
@@ -90,30 +89,30 @@ final class Shapes {
         String[] words = (equals < 0 ? line : line.substring(0, equals)).split(" ", -1);
         boolean always = words[1].endsWith("!");
         String kind = always ? words[1].substring(0, words[1].length() - 1) : words[1];
-        Standard standard =
+        Default defaultValue =
                 equals < 0
-                        ? new Standard.None()
-                        : standard(words[0], line.substring(equals + " = ".length()));
-        return new Field(words[0], kind, always, standard);
+                        ? new Default.None()
+                        : defaultValue(words[0], line.substring(equals + " = ".length()));
+        return new Field(words[0], kind, always, defaultValue);
     }
 
-    private static Standard standard(String field, String text) {
+    private static Default defaultValue(String field, String text) {
         if (text.equals("{}")) {
-            return new Standard.EmptyBlock();
+            return new Default.EmptyBlock();
         }
         if (text.startsWith("$")) {
-            return new Standard.Sibling(text.substring(1));
+            return new Default.Sibling(text.substring(1));
         }
         if (!text.startsWith("<")) {
-            return new Standard.Literal(text);
+            return new Default.Literal(text);
         }
         List<String> words = Arrays.asList(text.substring(1).split(" "));
         var unless = new ArrayList<>(words.subList(Math.min(2, words.size()), words.size()));
         unless.add(twin(field));
-        return new Standard.Global(words.getFirst(), Set.copyOf(unless));
+        return new Default.Global(words.getFirst(), Set.copyOf(unless));
     }
 
-    /// What may be given in place of a secret: a file with it; and the other way round.
+    /// Maps a secret's key to its `_file` variant, and back.
     private static String twin(String field) {
         String end = "_file";
         return field.endsWith(end)

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads `templates`: the files that hold definitions of one's own.
+/// Loads the files that `templates` lists.
 final class TemplateReader {
     private final InstantSource clock;
 

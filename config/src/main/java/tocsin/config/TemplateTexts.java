@@ -8,9 +8,9 @@ import tocsin.yaml.YamlNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads every template that stands in the configuration itself. Upstream finds a mistake in one
-/// when it is to tell somebody and cannot; here it is a warning when the file is read, and for the
-/// URL of a webhook an error, as upstream has it.
+/// Checks the inline templates of a configuration when it loads. Alertmanager finds such errors
+/// only when it sends. They are warnings here, except in a webhook URL, which Alertmanager rejects
+/// too.
 final class TemplateTexts {
     private static final String OPEN = "{{";
 
@@ -23,7 +23,7 @@ final class TemplateTexts {
         this.problems = problems;
     }
 
-    /// What is wrong with the templates below a node.
+    /// Returns the warnings for all templates under a node.
     static List<String> check(YamlNode top, Templates templates, Problems problems) {
         var texts = new TemplateTexts(templates, problems);
         texts.look(top);

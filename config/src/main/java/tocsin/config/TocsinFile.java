@@ -20,22 +20,22 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/// Reads a `tocsin.yml`: what is Tocsin's own and in neither of upstream's files.
+/// Reads `tocsin.yml`, which has the settings that upstream's files lack.
 public final class TocsinFile {
-    private static final int MOST = 100_000;
+    private static final int MAX_COUNT = 100_000;
     private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(1);
     private static final Duration DEFAULT_RESEND = Duration.ofMinutes(1);
     private static final Duration DEFAULT_SELF_SCRAPE = Duration.ofSeconds(15);
 
     private TocsinFile() {}
 
-    /// What a file says.
+    /// A loaded `tocsin.yml`.
     ///
-    /// @param ruleFiles globs, absolute or from the folder of the file
-    /// @param storages beside the local one, and who uses which
-    /// @param selfScrape how often the member's own metrics are stored as samples; zero for never
-    /// @param outgoing what it says of notifications
-    /// @param otlp how OpenTelemetry's metrics become series
+    /// @param ruleFiles file patterns
+    /// @param storages the remote storages and their users
+    /// @param selfScrape the interval for storing the member's own metrics; zero turns it off
+    /// @param outgoing the notification settings
+    /// @param otlp the translation of OpenTelemetry metrics
     public record Read(
             List<String> ruleFiles,
             Evaluation evaluation,
@@ -44,7 +44,7 @@ public final class TocsinFile {
             Outgoing outgoing,
             Storages storages,
             Otlp otlp) {
-        /// What holds when there is no file.
+        /// The settings without a file.
         public static final Read DEFAULTS =
                 new Read(
                         List.of(),
@@ -60,7 +60,7 @@ public final class TocsinFile {
             ruleFiles = List.copyOf(ruleFiles);
         }
 
-        /// The same with flags over what it says of evaluation.
+        /// Returns a copy in which flags override the evaluation settings.
         public Read with(UnaryOperator<Evaluation> flags) {
             return new Read(
                     ruleFiles,
@@ -73,20 +73,20 @@ public final class TocsinFile {
         }
     }
 
-    /// How notifications go out.
+    /// The notification settings.
     ///
-    /// @param terms how receivers are spoken to: `outbox`
-    /// @param destinations which addresses may be sent to
-    /// @param mustache fields of receivers that are written in Mustache
-    /// @param alerting Alertmanagers elsewhere that alerts of rules go to
-    /// @param names checks the receivers that `outbox` names against those there are
+    /// @param terms the delivery policies in `outbox`
+    /// @param destinations the allowed addresses
+    /// @param mustache overrides of receiver fields
+    /// @param alerting external Alertmanagers
+    /// @param names validates the receiver names in `outbox` against the defined ones
     public record Outgoing(
             OutboxTerms terms,
             Destinations destinations,
             MustacheFields mustache,
             Alerting alerting,
             Consumer<Set<String>> names) {
-        /// What holds when nothing is said.
+        /// The defaults.
         public static final Outgoing DEFAULTS =
                 new Outgoing(
                         OutboxTerms.DEFAULT,
@@ -96,15 +96,13 @@ public final class TocsinFile {
                         _ -> {});
     }
 
-    /// How rules are evaluated.
+    /// The `evaluation` section.
     ///
-    /// @param interval of groups that name none: `evaluation.interval`
-    /// @param queryOffset of groups that name none: `evaluation.query_offset`
-    /// @param resendDelay until an alert that still fires is handed on again
-    /// @param operation `evaluation.downtime`, `catch_up_slots`, `concurrency`, `input_wait`,
-    ///   `for_outage_tolerance`, `for_grace_period`
-    /// @param quarantine `evaluation.quarantine`: whether a rule file with errors is set aside,
-    ///   with its last good version running, instead of refusing the whole load
+    /// @param interval the default for groups
+    /// @param queryOffset the default for groups
+    /// @param resendDelay the minimum time before a firing alert is sent again
+    /// @param operation catch-up, concurrency and restoration settings
+    /// @param quarantine whether the last valid version of an invalid rule file keeps running
     public record Evaluation(
             Duration interval,
             Duration queryOffset,
@@ -116,10 +114,9 @@ public final class TocsinFile {
                         DEFAULT_INTERVAL, Duration.ZERO, DEFAULT_RESEND, Operation.DEFAULT, false);
     }
 
-    /// What the text says. Where something is wrong a problem is added, and what is returned must
-    /// not be used.
+    /// Parses the file. The result must not be used if problems were added.
     ///
-    /// @param file as the user named it; relative globs count from its folder
+    /// @param file the name for messages, and the base of relative paths
     public static Read read(Path file, String text, Problems problems) {
         return YamlReader.read(file.toString(), text, problems)
                 .map(top -> read(file, Fields.of(top, problems)))
@@ -160,7 +157,7 @@ public final class TocsinFile {
         Evaluation defaults = Read.DEFAULTS.evaluation();
         Duration interval = fields.duration("interval").orElse(defaults.interval());
         if (!interval.isPositive()) {
-            fields.problem("interval", "must be longer than nothing");
+            fields.problem("interval", "must be greater than zero");
         }
         var read =
                 new Evaluation(
@@ -213,10 +210,10 @@ public final class TocsinFile {
 
     private static int number(Fields fields, String key, int otherwise) {
         long number = fields.integer(key).orElse((long) otherwise);
-        if (number < 0 || number > MOST) {
-            fields.problem(key, "expected a number from 0 to " + MOST);
+        if (number < 0 || number > MAX_COUNT) {
+            fields.problem(key, "expected a number from 0 to " + MAX_COUNT);
         }
-        return Math.clamp(number, 0, MOST);
+        return Math.clamp(number, 0, MAX_COUNT);
     }
 
     private static Duration selfScrape(Fields fields) {

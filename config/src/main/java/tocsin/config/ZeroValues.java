@@ -81,7 +81,7 @@ final class ZeroValues {
             return node;
         }
         boolean hasDefault =
-                field.standard() instanceof Shapes.Standard.Literal
+                field.defaultValue() instanceof Shapes.Default.Literal
                         && !RESTORED.contains(shape + "." + field.name());
         return switch (field.kind()) {
             case "bool" -> scalar.isNull() ? scalar(node, "false", true) : node;

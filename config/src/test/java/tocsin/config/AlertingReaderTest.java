@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// `alerting` as people have it in a `prometheus.yml`.
 final class AlertingReaderTest {
     private static final String EVERYTHING =
             """
@@ -60,7 +59,7 @@ final class AlertingReaderTest {
     }
 
     @Test
-    void nothingSaidIsTheOwnPipelineOnly() {
+    void theDefaultIsTheOwnPipelineOnly() {
         assertThat(good("self_scrape: {interval: 15s}")).isEqualTo(Alerting.NONE);
         assertThat(good("alerting: {}")).isEqualTo(Alerting.NONE);
     }
@@ -124,8 +123,8 @@ final class AlertingReaderTest {
                 "{api_version: v1} # expected Alertmanager api version to be one of [v2] but got"
                         + " v1",
                 "{scheme: ftp} # expected http or https",
-                "{timeout: 0s} # must be longer than nothing",
-                "{sigv4: {region: x}} # not signed for AWS",
+                "{timeout: 0s} # must be greater than zero",
+                "{sigv4: {region: x}} # sigv4 is not supported",
                 "{static_configs: [{targets: ['http://am']}]} # \"http://am\" is not a valid host",
                 "{static_configs: [{target: [am]}]} # did you mean \"targets\"?",
                 "{kubernetes_sd_configs: [{role: pod}]} # dns_sd_configs, file_sd_configs and http",

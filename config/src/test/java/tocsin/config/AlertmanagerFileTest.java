@@ -101,7 +101,7 @@ final class AlertmanagerFileTest {
     }
 
     @Test
-    void whatIsShownHidesSecretsAndCanBeReadAgain() {
+    void thePrintedConfigurationHidesSecretsAndLoadsAgain() {
         String shown = read(GOOD).orElseThrow().printed();
         assertThat(shown).doesNotContain("hunter2").doesNotContain("token-in-path");
         assertThat(shown).contains("<secret>");
@@ -111,7 +111,7 @@ final class AlertmanagerFileTest {
     }
 
     @Test
-    void everyProblemIsToldAtOnceWithItsLineAndField() {
+    void allProblemsAreReportedWithLineAndField() {
         Optional<Read> read =
                 read(
                         """
@@ -212,9 +212,9 @@ final class AlertmanagerFileTest {
         assertThat(problems.report()).contains(":3: templates").contains("a.tmpl");
     }
 
-    /// Upstream finds it out when it is to tell somebody.
+    /// Alertmanager notices this only when it sends.
     @Test
-    void aTemplateThatIsNotThereIsAWarning() {
+    void anUndefinedTemplateIsAWarning() {
         String text =
                 """
                 route: {receiver: a}

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Configurations in the style people publish, good ones and bad ones. Their verdicts are those of
-/// the real `amtool check-config`, which `ConfigVerdictsBesideIT` asks anew; but for what Debian's
-/// does not know yet (`corpus-newer`), where they are those of Alertmanager 0.34 as documented.
+/// Valid and invalid configurations. `ConfigVerdictsBesideIT` confirms the verdicts with `amtool
+/// check-config`. Those in `corpus-newer` need a newer amtool than Debian's, and follow the
+/// documentation of Alertmanager 0.34.
 final class ConfigCorpusTest {
     static Stream<Path> corpus() {
         return Stream.of("/corpus", "/corpus-newer").flatMap(ConfigCorpusTest::files);

@@ -12,7 +12,7 @@ import tocsin.yaml.YamlReader;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What a real Alertmanager prints, to the letter; see also `ConfigDumpBesideIT`.
+/// The expected output comes from Alertmanager; see also `ConfigDumpBesideIT`.
 final class ConfigPrinterTest {
     private static final String EVERYTHING =
             """
@@ -98,7 +98,7 @@ final class ConfigPrinterTest {
     }
 
     @Test
-    void everythingThatHoldsIsPrintedInUpstreamsOrder() {
+    void defaultsArePrintedInUpstreamsOrder() {
         assertThat(
                         printed(
                                 """
@@ -183,7 +183,7 @@ final class ConfigPrinterTest {
     }
 
     @Test
-    void whatIsWrittenIsPrintedWhereverItIsKnown() {
+    void nestedSettingsArePrinted() {
         String shown =
                 receiver(
                         """
@@ -217,7 +217,7 @@ final class ConfigPrinterTest {
     }
 
     @Test
-    void aReceiverHasWhatItDoesNotSayFromGlobalUnlessItHasTheSameFromAFile() {
+    void aReceiverInheritsGlobalSecretsUnlessItUsesAFile() {
         String text =
                 """
                 global: {opsgenie_api_key: s3cret, opsgenie_api_url: 'http://o', slack_app_token: s3cret}
@@ -249,7 +249,7 @@ final class ConfigPrinterTest {
     }
 
     @Test
-    void everyShapeThatIsNamedIsThere() {
+    void everyReferencedShapeIsDefined() {
         var seen = new TreeSet<String>();
         reach("config", seen);
         assertThat(seen).hasSizeGreaterThan(40);

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What `tocsin.yml` says of notifications.
+/// The notification settings of `tocsin.yml`.
 final class OutgoingTest {
     private final Problems problems = new Problems();
 
@@ -30,7 +30,7 @@ final class OutgoingTest {
     }
 
     @Test
-    void whatAReceiverDoesNotSayItTakesFromTheStandard() {
+    void aReceiverInheritsTheDefaultPolicy() {
         var terms =
                 read("""
                 outbox:
@@ -63,7 +63,7 @@ final class OutgoingTest {
     }
 
     @Test
-    void whatIsWrongIsToldByLine() {
+    void problemsAreReportedWithTheirLines() {
         var outgoing =
                 read(
                         """
@@ -82,7 +82,7 @@ final class OutgoingTest {
         assertThat(problems.report().lines())
                 .containsExactly(
                         "tocsin.yml:2: outbox.standard.concurrency: expected 1 to 10000, found 0",
-                        "tocsin.yml:2: outbox.standard.deadline: expected more than nothing and at"
+                        "tocsin.yml:2: outbox.standard.deadline: must be greater than zero and at"
                                 + " most 7d",
                         "tocsin.yml:5: outbox.receivers.chat.rate: expected a rate above 0 and a"
                                 + " burst of 1 or more, found -1.0 and 1",
@@ -150,7 +150,7 @@ final class OutgoingTest {
     }
 
     @Test
-    void fieldsInMustacheTakeTheirPlacesAndAreCheckedLikeAnyField() {
+    void mustacheFieldsOverrideReceiverFields() {
         over(
                 """
                 mustache:
@@ -164,7 +164,7 @@ final class OutgoingTest {
     }
 
     @Test
-    void aMustacheThatCannotBeParsedOrHasNoPlaceIsAProblem() {
+    void anInvalidTemplateOrUnknownTargetIsAProblem() {
         over(
                 """
                 mustache:
@@ -178,5 +178,20 @@ final class OutgoingTest {
                 .contains("tocsin.yml:5: mustache[0].fields.title: mustache: Failed to close")
                 .contains("there is no slack[3] in a receiver \"chat\"")
                 .contains("unknown field \"nonsense\" in slack_config");
+    }
+
+    @Test
+    void anUndefinedReceiverInTheDefaultsIsReported() {
+        read("outbox: {standard: {fallback: {receiver: old}}}").names().accept(Set.of("chat"));
+        assertThat(problems.report()).isEmpty();
+        assertThat(problems.warnings().toString()).contains("undefined receiver \"old\"");
+        read("outbox: {defaults: {fallback: {receiver: sms}}}").names().accept(Set.of("chat"));
+        assertThat(problems.report()).contains("outbox.defaults: undefined receiver \"sms\"");
+    }
+
+    @Test
+    void theDefaultsMayHaveOnlyOneOfTheirNames() {
+        read("outbox: {standard: {}, defaults: {}}");
+        assertThat(problems.report()).contains("deprecated name of defaults");
     }
 }

@@ -79,7 +79,7 @@ class StoragesReaderTest {
     }
 
     @Test
-    void whatIsWrongIsTold() {
+    void invalidSettingsAreReported() {
         refused(
                 """
                 storages:

@@ -9,29 +9,29 @@ import java.util.Set;
 final class AlertingSection {
     private AlertingSection() {}
 
-    static void check(Fields top, Place place) {
-        top.fields("alerting").ifPresent(fields -> section(fields, place));
+    static void check(Fields top, FileContext context) {
+        top.fields("alerting").ifPresent(fields -> section(fields, context));
     }
 
-    private static void section(Fields fields, Place place) {
-        Relabelling.check(fields, "alert_relabel_configs", ScrapeTerms.UTF8);
+    private static void section(Fields fields, FileContext context) {
+        Relabelling.check(fields, "alert_relabel_configs", ScrapeFields.UTF8);
         for (YamlNode item : fields.items("alertmanagers")) {
-            alertmanager(Fields.of(item, fields.problems()), place);
+            alertmanager(Fields.of(item, fields.problems()), context);
         }
         fields.done("alerting");
     }
 
-    private static void alertmanager(Fields fields, Place place) {
+    private static void alertmanager(Fields fields, FileContext context) {
         fields.text("scheme");
         fields.text("path_prefix");
         fields.duration("timeout");
-        ScrapeTerms.oneOf(fields, "api_version", Set.of("v2"));
-        Relabelling.check(fields, "relabel_configs", ScrapeTerms.UTF8);
-        Relabelling.check(fields, "alert_relabel_configs", ScrapeTerms.UTF8);
+        ScrapeFields.oneOf(fields, "api_version", Set.of("v2"));
+        Relabelling.check(fields, "relabel_configs", ScrapeFields.UTF8);
+        Relabelling.check(fields, "alert_relabel_configs", ScrapeFields.UTF8);
         fields.node("sigv4");
-        place.checkHttp(fields);
+        context.checkHttp(fields);
         boolean relabels = !fields.items("relabel_configs").isEmpty();
-        new Discoveries(place, "alertmanager config", relabels).check(fields);
+        new Discoveries(context, "alertmanager config", relabels).check(fields);
         fields.done("alertmanagers");
     }
 }

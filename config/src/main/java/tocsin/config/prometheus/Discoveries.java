@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Checks how targets are found: `static_configs`, and a list for each kind of discovery.
+/// Checks `static_configs` and service discovery.
 ///
-/// @param owner who seeks, for warnings
-/// @param relabels whether the addresses are changed before use, so that they may be anything
-record Discoveries(Place place, String owner, boolean relabels) {
-    /// Known by name alone.
+/// @param owner the enclosing section, for warnings
+/// @param relabels whether addresses are relabelled, and so need not be valid yet
+record Discoveries(FileContext context, String owner, boolean relabels) {
+    /// Mechanisms whose settings are not checked.
     private static final List<String> OTHERS =
             List.of(
                     "aws_sd_configs",
@@ -65,7 +65,6 @@ record Discoveries(Place place, String owner, boolean relabels) {
         OTHERS.forEach(fields::items);
     }
 
-    /// What checks one discovery.
     @FunctionalInterface
     private interface Check {
         void of(Fields discovery);
@@ -108,19 +107,19 @@ record Discoveries(Place place, String owner, boolean relabels) {
             if (!TARGET_FILE.matcher(path).matches()) {
                 String why = "path name \"" + path + "\" is not valid for file discovery";
                 fields.problems().add(item, why);
-            } else if (place.looksAtFiles()) {
+            } else if (context.looksAtFiles()) {
                 targetFiles(item, path, fields.problems());
             }
         }
     }
 
     private void targetFiles(YamlNode at, String path, Problems problems) {
-        Path glob = place.resolve(path);
+        Path glob = context.resolve(path);
         try {
             List<Path> files = Globs.matching(glob.toString(), Path.of(""));
             if (files.isEmpty()) {
                 String text = "file \"" + glob + "\" for file_sd in " + owner + " does not exist";
-                place.warnings().add(text);
+                context.warnings().add(text);
             }
             for (Path file : files) {
                 String text = TextFiles.read(file);
@@ -145,7 +144,7 @@ record Discoveries(Place place, String owner, boolean relabels) {
             fields.problem("names", "DNS-SD config must contain at least one SRV record name");
         }
         String type = fields.text("type", "SRV");
-        ScrapeTerms.oneOf(fields, "type", RECORDS);
+        ScrapeFields.oneOf(fields, "type", RECORDS);
         if (!type.equals("SRV") && fields.integer("port").orElse(0L) == 0) {
             fields.problem(
                     "port",
@@ -161,7 +160,7 @@ record Discoveries(Place place, String owner, boolean relabels) {
             fields.problem("url", "expected a URL of http or https");
         }
         fields.duration("refresh_interval");
-        place.checkHttp(fields);
+        context.checkHttp(fields);
     }
 
     private void kubernetes(Fields fields) {
@@ -171,19 +170,19 @@ record Discoveries(Place place, String owner, boolean relabels) {
                     "role missing (one of: pod, service, endpoints,"
                             + " endpointslice, node, ingress)");
         }
-        ScrapeTerms.oneOf(fields, "role", ROLES);
+        ScrapeFields.oneOf(fields, "role", ROLES);
         fields.text("api_server");
         fields.text("kubeconfig_file");
         fields.fields("namespaces").ifPresent(Discoveries::namespaces);
         fields.fields("attach_metadata").ifPresent(Discoveries::metadata);
         for (YamlNode item : fields.items("selectors")) {
             Fields selector = Fields.of(item, fields.problems());
-            ScrapeTerms.oneOf(selector, "role", ROLES);
+            ScrapeFields.oneOf(selector, "role", ROLES);
             selector.text("label");
             selector.text("field");
             selector.done("selectors");
         }
-        place.checkHttpAndFiles(fields);
+        context.checkHttpAndFiles(fields);
     }
 
     private static void namespaces(Fields fields) {

@@ -7,16 +7,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// What `global` says of all jobs.
+/// The defaults that `global` sets for jobs.
 ///
-/// @param scheme of the names of metrics and labels: `utf8` or `legacy`
+/// @param scheme the name validation scheme: `utf8` or `legacy`
 record GlobalSection(Duration interval, String scheme) {
     private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(1);
 
     static GlobalSection read(Fields top) {
         return top.fields("global")
                 .map(GlobalSection::of)
-                .orElse(new GlobalSection(DEFAULT_INTERVAL, ScrapeTerms.UTF8));
+                .orElse(new GlobalSection(DEFAULT_INTERVAL, ScrapeFields.UTF8));
     }
 
     private static GlobalSection of(Fields fields) {
@@ -31,8 +31,8 @@ record GlobalSection(Duration interval, String scheme) {
         fields.duration("evaluation_interval");
         fields.duration("rule_query_offset");
         fields.text("query_log_file");
-        ScrapeTerms.check(fields, "global");
-        String scheme = fields.text("metric_name_validation_scheme", ScrapeTerms.UTF8);
+        ScrapeFields.check(fields, "global");
+        String scheme = fields.text("metric_name_validation_scheme", ScrapeFields.UTF8);
         externalLabels(fields, scheme);
         fields.done("global");
         return new GlobalSection(interval, scheme);
@@ -48,7 +48,7 @@ record GlobalSection(Duration interval, String scheme) {
     }
 
     static boolean isLabel(String name, String scheme) {
-        return scheme.equals(ScrapeTerms.LEGACY)
+        return scheme.equals(ScrapeFields.LEGACY)
                 ? LabelNames.isLegacy(name)
                 : LabelNames.isUtf8(name);
     }

@@ -19,23 +19,23 @@ import java.util.Optional;
 
 /// Reads `scrape_configs`, and those in `scrape_config_files`.
 final class JobsReader {
-    private final Place place;
+    private final FileContext context;
     private final GlobalSection global;
     private final List<Job> jobs = new ArrayList<>();
     private final Map<String, String> firstIn = new HashMap<>();
 
-    JobsReader(Place place, GlobalSection global) {
-        this.place = place;
+    JobsReader(FileContext context, GlobalSection global) {
+        this.context = context;
         this.global = global;
     }
 
     List<Job> read(Fields top) {
-        jobs(top, place);
+        jobs(top, context);
         for (YamlNode item : top.items("scrape_config_files")) {
             String path = item instanceof YamlNode.Scalar scalar ? scalar.text() : "*/*";
-            if (!Place.isGlob(path)) {
+            if (!FileContext.isGlob(path)) {
                 top.problems().add(item, "invalid scrape config file path \"" + path + "\"");
-            } else if (place.looksAtFiles()) {
+            } else if (context.looksAtFiles()) {
                 files(item, path, top.problems());
             }
         }
@@ -44,11 +44,11 @@ final class JobsReader {
 
     private void files(YamlNode at, String path, Problems problems) {
         try {
-            for (Path file : Globs.matching(place.resolve(path).toString(), Path.of(""))) {
+            for (Path file : Globs.matching(context.resolve(path).toString(), Path.of(""))) {
                 YamlReader.read(file.toString(), TextFiles.read(file), problems)
                         .map(node -> Fields.of(node, problems))
                         .ifPresent(fields -> {
-                            jobs(fields, place.in(file));
+                            jobs(fields, context.in(file));
                             fields.done("a file of scrape configurations");
                         });
             }
@@ -57,7 +57,7 @@ final class JobsReader {
         }
     }
 
-    private void jobs(Fields top, Place in) {
+    private void jobs(Fields top, FileContext in) {
         for (YamlNode item : top.items("scrape_configs")) {
             if (item instanceof YamlNode.Scalar scalar && scalar.isNull()) {
                 top.problems().add(item, "empty or null scrape config section");
@@ -67,7 +67,7 @@ final class JobsReader {
         }
     }
 
-    private void job(Fields fields, Place in) {
+    private void job(Fields fields, FileContext in) {
         String name = fields.text("job_name", "");
         Duration interval =
                 fields.duration("scrape_interval")
@@ -104,15 +104,15 @@ final class JobsReader {
     }
 
     private static void terms(Fields fields, String name) {
-        ScrapeTerms.check(fields, "scrape config with job name \"" + name + "\"");
+        ScrapeFields.check(fields, "scrape config with job name \"" + name + "\"");
         List.of(
                         "honor_labels",
                         "honor_timestamps",
                         "track_timestamps_staleness",
                         "enable_compression")
                 .forEach(fields::bool);
-        ScrapeTerms.protocol(fields, "fallback_scrape_protocol");
-        ScrapeTerms.count(fields, "native_histogram_bucket_limit");
+        ScrapeFields.protocol(fields, "fallback_scrape_protocol");
+        ScrapeFields.count(fields, "native_histogram_bucket_limit");
         fields.parsed("native_histogram_min_bucket_factor", Double::valueOf);
         fields.text("metrics_path");
         fields.text("scheme");

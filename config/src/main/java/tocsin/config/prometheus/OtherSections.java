@@ -45,13 +45,13 @@ final class OtherSections {
         fields.parsed("stale_series_compaction_threshold", Double::valueOf);
         fields.fields("chunk_encoding")
                 .ifPresent(encoding -> {
-                    ScrapeTerms.oneOf(encoding, "floats", Set.of("xor", "xor2"));
+                    ScrapeFields.oneOf(encoding, "floats", Set.of("xor", "xor2"));
                     encoding.done("chunk_encoding");
                 });
         fields.fields("retention")
                 .ifPresent(retention -> {
                     retention.duration("time");
-                    ScrapeTerms.size(retention, "size");
+                    ScrapeFields.size(retention, "size");
                     retention.parsed("percentage", Double::valueOf);
                     retention.done("retention");
                 });
@@ -59,7 +59,7 @@ final class OtherSections {
     }
 
     private static void tracing(Fields fields) {
-        ScrapeTerms.oneOf(fields, "client_type", Set.of("http", "grpc"));
+        ScrapeFields.oneOf(fields, "client_type", Set.of("http", "grpc"));
         if (fields.text("endpoint", "").isEmpty()) {
             fields.problem("endpoint", "tracing endpoint must be set");
         }
@@ -67,7 +67,7 @@ final class OtherSections {
         fields.bool("insecure");
         new TlsReader(Path::of).read(fields, "tls_config", Tls.DEFAULT);
         fields.textMap("headers");
-        ScrapeTerms.oneOf(fields, "compression", Set.of("gzip"));
+        ScrapeFields.oneOf(fields, "compression", Set.of("gzip"));
         fields.duration("timeout");
         fields.done("tracing");
     }
@@ -77,7 +77,7 @@ final class OtherSections {
         if (all && !fields.texts("promote_resource_attributes").isEmpty()) {
             fields.problem(
                     "promote_resource_attributes",
-                    "cannot be configured beside 'promote_all_resource_attributes'");
+                    "cannot be configured together with 'promote_all_resource_attributes'");
         }
         if (!all && !fields.texts("ignore_resource_attributes").isEmpty()) {
             fields.problem(
@@ -86,7 +86,7 @@ final class OtherSections {
         }
         fields.texts("promote_resource_attributes");
         fields.texts("ignore_resource_attributes");
-        ScrapeTerms.oneOf(fields, "translation_strategy", STRATEGIES);
+        ScrapeFields.oneOf(fields, "translation_strategy", STRATEGIES);
         List.of(
                         "keep_identifying_resource_attributes",
                         "convert_histograms_to_nhcb",

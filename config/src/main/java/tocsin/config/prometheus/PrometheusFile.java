@@ -12,24 +12,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads a `prometheus.yml`. Tocsin scrapes nothing, so nothing here is kept but the globs of rule
-/// files and how often jobs scrape; everything else is only checked, as Prometheus 3.14 checks it,
-/// so that one tool can stand where promtool stood.
+/// Checks a `prometheus.yml` as Prometheus 3.14 does, for `tocsin check config`. Only rule files
+/// and scrape intervals are returned.
 ///
-/// The inside of a service discovery is checked for `static`, `file`, `dns`, `http` and
-/// `kubernetes`; the others are known by name, and what they need is between them and their cloud.
+/// Service discovery settings are checked for `static`, `file`, `dns`, `http` and `kubernetes`.
+/// Other mechanisms are only recognized by name.
 public final class PrometheusFile {
-    private final Place place;
+    private final FileContext context;
 
-    private PrometheusFile(Place place) {
-        this.place = place;
+    private PrometheusFile(FileContext context) {
+        this.context = context;
     }
 
     /// How far a check goes.
     public enum Depth {
         /// Only the file itself.
         SYNTAX,
-        /// Files that it names must be there, and be good.
+        /// Also the files that it references.
         FILES
     }
 
@@ -37,14 +36,14 @@ public final class PrometheusFile {
     public enum Mode {
         /// A server that evaluates rules.
         SERVER,
-        /// One that only scrapes and writes on.
+        /// An agent, which only scrapes and forwards samples.
         AGENT
     }
 
-    /// What a good file says.
+    /// The result of a check.
     ///
-    /// @param ruleFiles what the globs name, as often as they name it; none for [Depth#SYNTAX]
-    /// @param warnings what is odd, but no error
+    /// @param ruleFiles the matching files, with duplicates; empty for [Depth#SYNTAX]
+    /// @param warnings likely mistakes
     public record Read(List<Path> ruleFiles, List<Job> jobs, List<String> warnings) {
         /// Copies the lists.
         public Read {
@@ -57,14 +56,14 @@ public final class PrometheusFile {
     /// One scrape configuration.
     public record Job(String name, Duration interval) {}
 
-    /// What the text says. Where something is wrong a problem is added.
+    /// Checks the file, and adds any problems.
     ///
-    /// @param file as the user named it; relative paths in it count from its folder
+    /// @param file the name for messages, and the base of relative paths
     public static Read read(Path file, String text, Depth depth, Mode mode, Problems problems) {
         Path folder = file.getParent() == null ? Path.of("") : file.getParent();
-        var place = new Place(folder, depth, new ArrayList<>());
+        var context = new FileContext(folder, depth, new ArrayList<>());
         return YamlReader.read(file.toString(), text, problems)
-                .map(top -> new PrometheusFile(place).read(Fields.of(top, problems), mode))
+                .map(top -> new PrometheusFile(context).read(Fields.of(top, problems), mode))
                 .orElse(new Read(List.of(), List.of(), List.of()));
     }
 
@@ -76,23 +75,23 @@ public final class PrometheusFile {
                     .forEach(key -> top.problem(key, "is not allowed in agent mode"));
         }
         List<Path> ruleFiles = ruleFiles(top);
-        List<Job> jobs = new JobsReader(place, global).read(top);
-        AlertingSection.check(top, place);
-        RemoteSections.check(top, place);
+        List<Job> jobs = new JobsReader(context, global).read(top);
+        AlertingSection.check(top, context);
+        RemoteSections.check(top, context);
         OtherSections.check(top);
         top.done("prometheus.yml");
-        return new Read(ruleFiles, jobs, place.warnings());
+        return new Read(ruleFiles, jobs, context.warnings());
     }
 
-    /// A file that is named without a star must be there.
+    /// A path without a wildcard must exist.
     private List<Path> ruleFiles(Fields top) {
         var files = new ArrayList<Path>();
         for (YamlNode item : top.items("rule_files")) {
             if (!(item instanceof YamlNode.Scalar scalar)) {
                 top.problems().add(item, "expected a path, found " + item.kind());
-            } else if (!Place.isGlob(scalar.text())) {
+            } else if (!FileContext.isGlob(scalar.text())) {
                 top.problems().add(item, "invalid rule file path \"" + scalar.text() + "\"");
-            } else if (place.looksAtFiles()) {
+            } else if (context.looksAtFiles()) {
                 files.addAll(named(scalar, top.problems()));
             }
         }
@@ -101,9 +100,9 @@ public final class PrometheusFile {
 
     private List<Path> named(YamlNode.Scalar glob, Problems problems) {
         try {
-            List<Path> found = Globs.matching(place.resolve(glob.text()).toString(), Path.of(""));
+            List<Path> found = Globs.matching(context.resolve(glob.text()).toString(), Path.of(""));
             if (found.isEmpty() && !glob.text().contains("*")) {
-                String path = place.resolve(glob.text()).toString();
+                String path = context.resolve(glob.text()).toString();
                 problems.add(glob, "\"" + path + "\" does not point to an existing file");
             }
             return found;

@@ -32,7 +32,7 @@ final class Relabelling {
     private static final Set<String> CASE = Set.of("lowercase", "uppercase");
     private static final String WHOLE = "$1";
 
-    /// A legacy name in which parts of the match may stand.
+    /// A legacy name that may refer to capture groups.
     private static final java.util.regex.Pattern WITH_PARTS =
             java.util.regex.Pattern.compile(
                     "([a-zA-Z_]|\\$(\\{\\w+}|\\w+))([a-zA-Z0-9_]|\\$(\\{\\w+}|\\w+))*");
@@ -64,7 +64,7 @@ final class Relabelling {
         if (action.equals("hashmod") && rule.integer("modulus").orElse(0L) <= 0) {
             rule.problem("modulus", "relabel configuration for hashmod requires non-zero modulus");
         }
-        ScrapeTerms.count(rule, "modulus");
+        ScrapeFields.count(rule, "modulus");
         rule.text("separator");
         others(rule, action);
         rule.done("a relabelling rule");
@@ -104,12 +104,11 @@ final class Relabelling {
     }
 
     private static boolean isTarget(String name, String scheme, boolean withParts) {
-        boolean parts = withParts && name.contains("$") && scheme.equals(ScrapeTerms.LEGACY);
+        boolean parts = withParts && name.contains("$") && scheme.equals(ScrapeFields.LEGACY);
         return parts ? WITH_PARTS.matcher(name).matches() : GlobalSection.isLabel(name, scheme);
     }
 
-    /// Fields that mean nothing beside an action are errors, for whoever wrote them meant
-    /// something.
+    /// Rejects fields that the action would ignore.
     private static void others(Fields rule, String action) {
         if (CASE.contains(action) && !rule.text("replacement", WHOLE).equals(WHOLE)) {
             rule.problem("replacement", "can not be set for " + action + " action");

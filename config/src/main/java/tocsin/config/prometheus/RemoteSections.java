@@ -18,19 +18,19 @@ final class RemoteSections {
 
     private RemoteSections() {}
 
-    static void check(Fields top, Place place) {
+    static void check(Fields top, FileContext context) {
         var writers = new HashSet<String>();
         for (YamlNode item : top.items("remote_write")) {
             Fields fields = Fields.of(item, top.problems());
-            common(fields, place, "remote_write", writers);
+            common(fields, context, "remote_write", writers);
             writer(fields);
             fields.done("remote_write");
         }
         var readers = new HashSet<String>();
         for (YamlNode item : top.items("remote_read")) {
             Fields fields = Fields.of(item, top.problems());
-            common(fields, place, "remote_read", readers);
-            ScrapeTerms.count(fields, "chunked_read_limit");
+            common(fields, context, "remote_read", readers);
+            ScrapeFields.count(fields, "chunked_read_limit");
             fields.bool("read_recent");
             fields.bool("filter_external_labels");
             fields.textMap("required_matchers");
@@ -38,7 +38,7 @@ final class RemoteSections {
         }
     }
 
-    private static void common(Fields fields, Place place, String what, Set<String> names) {
+    private static void common(Fields fields, FileContext context, String what, Set<String> names) {
         if (fields.text("url", "").isEmpty()) {
             fields.problem("url", "url for " + what + " is empty");
         }
@@ -54,14 +54,14 @@ final class RemoteSections {
                 fields.problem("headers", header + " is a reserved header. It must not be changed");
             }
         }
-        place.checkHttp(fields);
+        context.checkHttp(fields);
     }
 
     private static void writer(Fields fields) {
-        Relabelling.check(fields, "write_relabel_configs", ScrapeTerms.UTF8);
+        Relabelling.check(fields, "write_relabel_configs", ScrapeFields.UTF8);
         List.of("send_exemplars", "send_native_histograms", "round_robin_dns")
                 .forEach(fields::bool);
-        ScrapeTerms.oneOf(fields, "protobuf_message", MESSAGES);
+        ScrapeFields.oneOf(fields, "protobuf_message", MESSAGES);
         List<String> auths = AUTHS.stream().filter(key -> fields.node(key).isPresent()).toList();
         if (auths.size() > 1) {
             fields.problem(

@@ -22,8 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The functions that Prometheus adds to the template language, but for those that know the moment
-/// of an evaluation.
+/// Prometheus's template functions, except those that depend on the evaluation time.
 final class RuleFunctions {
     /// A sample that `query` gives.
     static final GoType SAMPLE =
@@ -48,7 +47,7 @@ final class RuleFunctions {
     }
 
     private static void addSamples(Map<String, GoFunction> all) {
-        // They are parsed with every text, and known only to an execution.
+        // Placeholders for the parser. Each evaluation binds the real functions.
         all.put("query", GoFunction.of(_ -> new Value.Seq(List.of(), SAMPLES), STRING));
         all.put("now", GoFunction.of(_ -> Value.of(0.0)));
         all.put("first", GoFunction.of(args -> first((Value.Seq) args[0]), SAMPLES));
@@ -134,8 +133,7 @@ final class RuleFunctions {
         return Value.ofMap(all, GoType.ANY_MAP);
     }
 
-    /// Go's `strings.Title`: the first letter of each word is large, the others stay.
-    /// Alertmanager's function of this name makes them small.
+    /// Capitalizes each word and leaves its other letters unchanged, unlike Alertmanager's `title`.
     private static String title(String text) {
         var title = new StringBuilder();
         boolean inWord = false;

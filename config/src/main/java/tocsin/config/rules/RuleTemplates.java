@@ -25,11 +25,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/// Templates in labels and annotations of rules, as Prometheus has them. A text is parsed once and
-/// kept; behind a limit nothing more is kept. May be used from many threads, so what is kept is in
-/// a concurrent map.
+/// Expands the templates in the labels and annotations of rules. Parsed templates are cached, up to
+/// a limit. Thread-safe.
 public final class RuleTemplates implements TemplateExpander {
-    private static final int MOST_KEPT = 10_000;
+    private static final int MAX_CACHED = 10_000;
     private static final String PREAMBLE =
             "{{$labels := .Labels}}{{$externalLabels := .ExternalLabels}}"
                     + "{{$externalURL := .ExternalURL}}{{$value := .Value}}";
@@ -46,14 +45,14 @@ public final class RuleTemplates implements TemplateExpander {
     private final Functions functions;
     private final Map<Parsed, TemplateSet> kept = new ConcurrentHashMap<>();
 
-    /// Templates whose `query` asks this engine.
+    /// Creates templates whose `query` function uses this engine.
     public RuleTemplates(Engine engine, String externalUrl, Labels externalLabels) {
         this(TemplateQueries.of(engine), externalUrl, () -> externalLabels);
     }
 
-    /// Templates whose `query` asks there.
+    /// Creates templates whose `query` function uses `queries`.
     ///
-    /// @param externalLabels those in force
+    /// @param externalLabels supplies the current external labels
     public RuleTemplates(
             TemplateQueries queries, String externalUrl, Supplier<Labels> externalLabels) {
         this.queries = queries;
@@ -62,7 +61,7 @@ public final class RuleTemplates implements TemplateExpander {
         this.functions = Functions.BUILT_IN.with(RuleFunctions.all(externalUrl));
     }
 
-    /// The syntax of expressions, and of templates too.
+    /// Extends a syntax check for expressions to templates.
     public static ExpressionSyntax checking(ExpressionSyntax expressions) {
         Functions functions = Functions.BUILT_IN.with(RuleFunctions.all(""));
         return new ExpressionSyntax() {
@@ -106,7 +105,7 @@ public final class RuleTemplates implements TemplateExpander {
         TemplateSet known = kept.get(template);
         if (known == null) {
             known = TemplateSet.of(functions).with(template.name(), template.text());
-            if (kept.size() < MOST_KEPT) {
+            if (kept.size() < MAX_CACHED) {
                 kept.put(template, known);
             }
         }
@@ -132,7 +131,7 @@ public final class RuleTemplates implements TemplateExpander {
         return histogram == null ? Value.of(value) : Value.of(HistogramText.text(histogram));
     }
 
-    /// What depends on the moment of the evaluation.
+    /// Binds the functions that depend on the evaluation time.
     private Functions bound(long atMillis) {
         return functions.with(
                 Map.of(

@@ -10,15 +10,15 @@ import tocsin.rules.SampleSink.Sample;
 
 import java.util.List;
 
-/// What a template's `query` asks: the storage that its rule asks, too.
+/// Runs a template's `query` on the storage of its rule.
 @FunctionalInterface
 public interface TemplateQueries {
-    /// A query at an instant.
+    /// Runs an instant query.
     ///
-    /// @throws QueryFailedException when there is no answer
+    /// @throws QueryFailedException if it fails
     Result.Value instant(String text, long atMillis) throws QueryFailedException;
 
-    /// A query without an answer, in words for whoever wrote it.
+    /// A failed query. The message is shown to the template's author.
     final class QueryFailedException extends Exception {
         private static final long serialVersionUID = 1L;
 

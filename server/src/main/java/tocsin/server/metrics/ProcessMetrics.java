@@ -25,6 +25,7 @@ public final class ProcessMetrics {
     /// @param alertmanager the version reported to Alertmanager's clients
     public ProcessMetrics(PrometheusRegistry registry, String version, String alertmanager) {
         JvmMetrics.builder().register(registry);
+        registry.register(new RenamedMetrics(registry));
         degradations = new DegradationMetrics(registry);
         build(registry, "alertmanager_build", alertmanager);
         build(registry, "tocsin_build", version);

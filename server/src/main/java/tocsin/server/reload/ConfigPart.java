@@ -136,7 +136,9 @@ public final class ConfigPart {
         Optional<AlertmanagerFile.Read> routing =
                 reader.read(file, text, tocsin.outgoing().mustache(), problems)
                         .map(read -> read.with(tocsin.outgoing().terms()));
+        int known = problems.warnings().size();
         routing.ifPresent(read -> tocsin.outgoing().names().accept(names(read)));
+        problems.warnings().stream().skip(known).forEach(warning -> LOG.warn("{}", warning));
 
         List<RuleGroupSpec> rules = rules(globs, tocsin, problems);
         if (routing.isEmpty() || !problems.isEmpty()) {

@@ -8,22 +8,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Where a file stands that is being read, and how closely it is looked at.
+/// The directory of the file being checked, and the depth of the check.
 ///
-/// @param folder from which relative paths count
-/// @param warnings are added to
-record Place(Path folder, PrometheusFile.Depth depth, List<String> warnings) {
-    /// A star may stand only in the last part of a path.
+/// @param folder the base of relative paths
+/// @param warnings collects warnings
+record FileContext(Path folder, PrometheusFile.Depth depth, List<String> warnings) {
+    /// A wildcard is allowed only in the last path element.
     private static final Pattern GLOB = Pattern.compile("[^*]*(\\*[^/]*)?");
 
     static boolean isGlob(String path) {
         return GLOB.matcher(path).matches();
     }
 
-    /// The same depth in the folder of another file.
-    Place in(Path file) {
+    /// The context of an included file.
+    FileContext in(Path file) {
         Path parent = file.getParent();
-        return new Place(parent == null ? Path.of("") : parent, depth, warnings);
+        return new FileContext(parent == null ? Path.of("") : parent, depth, warnings);
     }
 
     Path resolve(String path) {
@@ -34,12 +34,12 @@ record Place(Path folder, PrometheusFile.Depth depth, List<String> warnings) {
         return depth == PrometheusFile.Depth.FILES;
     }
 
-    /// Checks the fields of an HTTP client, which stand among the others of `fields`.
+    /// Checks inlined HTTP client settings.
     void checkHttp(Fields fields) {
         new HttpConfigReader(folder).amongOthers(fields);
     }
 
-    /// The same, and that the files of its credentials are there.
+    /// Also checks that the credential files exist.
     void checkHttpAndFiles(Fields fields) {
         checkHttp(fields);
         if (looksAtFiles()) {

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// The fields that `global` and a scrape configuration have in common.
-final class ScrapeTerms {
+final class ScrapeFields {
     static final String UTF8 = "utf8";
     static final String LEGACY = "legacy";
 
@@ -38,7 +38,7 @@ final class ScrapeTerms {
                     "extra_scrape_metrics");
     private static final Pattern SIZE = Pattern.compile("0|(\\d*\\.?\\d+([KMGTPE]i?)?B)+");
 
-    private ScrapeTerms() {}
+    private ScrapeFields() {}
 
     static void check(Fields fields, String what) {
         COUNTS.forEach(key -> count(fields, key));
@@ -55,7 +55,7 @@ final class ScrapeTerms {
         fields.integer(key)
                 .filter(value -> value < 0)
                 .ifPresent(value ->
-                        fields.problem(key, "expected a number from 0 on, found " + value));
+                        fields.problem(key, "expected a non-negative number, found " + value));
     }
 
     static void size(Fields fields, String key) {

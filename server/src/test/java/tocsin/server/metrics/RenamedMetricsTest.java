@@ -1,0 +1,26 @@
+package tocsin.server.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.junit.jupiter.api.Test;
+
+final class RenamedMetricsTest {
+    @Test
+    void bothNamesAreExported() {
+        var registry = new PrometheusRegistry();
+        registry.register(new RenamedMetrics(registry));
+        Gauge.builder().name("tocsin_http_awaited_clients").register(registry).set(3);
+        Counter.builder().name("tocsin_mesh_stamps_ahead_total").register(registry).inc();
+        assertThat(registry.scrape().stream().map(each -> each.getMetadata().getPrometheusName()))
+                .containsExactlyInAnyOrder(
+                        "tocsin_http_awaited_clients",
+                        "tocsin_http_slow_clients",
+                        "tocsin_mesh_stamps_ahead",
+                        "tocsin_mesh_future_timestamps");
+        assertThat(new GaugeReading(registry).value("tocsin_http_slow_clients")).hasValue(3);
+    }
+}
