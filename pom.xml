@@ -65,6 +65,8 @@
     <protobuf.version>4.36.2</protobuf.version>
     <prometheus.metrics.version>1.10.0</prometheus.metrics.version>
     <picocli.version>4.7.7</picocli.version>
+    <nimbus.oidc.version>11.39</nimbus.oidc.version>
+    <json.schema.version>1.5.9</json.schema.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <caffeine.version>3.3.1</caffeine.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -179,6 +181,13 @@
       <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId><version>${roaring.version}</version></dependency>
       <dependency><groupId>io.airlift</groupId><artifactId>aircompressor-v3</artifactId><version>${aircompressor.version}</version></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>${nimbus.oidc.version}</version></dependency>
+      <dependency>
+        <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json.schema.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>at.favre.lib</groupId><artifactId>bcrypt</artifactId><version>${bcrypt.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
