@@ -1,29 +1,29 @@
 package tocsin.mesh.wire;
 
 import io.netty.channel.Channel;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslProvider;
 
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.security.spec.NamedParameterSpec;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /// TLS 1.3 with a shared secret instead of a CA. All members derive the same key pair from it, and
@@ -36,39 +36,36 @@ public final class SharedSecret implements Trust {
     private static final byte[] SALT = "tocsin mesh, 1".getBytes(StandardCharsets.UTF_8);
     private static final int SEED_BYTES = 32;
 
-    private final SslContext client;
-    private final SslContext server;
+    private final SecretKeyring keyring;
+    private final SSLContext context;
 
     /// Derives the key from a secret.
     ///
     /// @throws GeneralSecurityException if it is too short
     public SharedSecret(String secret) throws GeneralSecurityException {
-        if (secret.length() < SHORTEST) {
+        this(List.of(secret));
+    }
+
+    private SharedSecret(List<String> secrets) throws GeneralSecurityException {
+        if (secrets.isEmpty() || secrets.stream().anyMatch(secret -> secret.length() < SHORTEST)) {
             throw new GeneralSecurityException(
                     "a shared secret needs at least " + SHORTEST + " characters");
         }
-        KeyPair pair = pair(secret);
-        X509Certificate certificate = SelfSigned.by(pair);
-        var same = new OnlyThisKey(pair.getPublic());
-        try {
-            client =
-                    SslContextBuilder.forClient()
-                            .keyManager(pair.getPrivate(), certificate)
-                            .trustManager(same)
-                            .endpointIdentificationAlgorithm(null)
-                            .sslProvider(SslProvider.JDK)
-                            .protocols(Certificates.PROTOCOL)
-                            .build();
-            server =
-                    SslContextBuilder.forServer(pair.getPrivate(), certificate)
-                            .trustManager(same)
-                            .clientAuth(ClientAuth.REQUIRE)
-                            .sslProvider(SslProvider.JDK)
-                            .protocols(Certificates.PROTOCOL)
-                            .build();
-        } catch (SSLException e) {
-            throw new GeneralSecurityException(e.getMessage(), e);
+        var pairs = new ArrayList<KeyPair>();
+        for (String secret : secrets) {
+            pairs.add(pair(secret));
         }
+        keyring = new SecretKeyring(pairs);
+        context = SSLContext.getInstance(Certificates.PROTOCOL);
+        context.init(
+                new KeyManager[] {keyring}, new TrustManager[] {new KeyringTrust(keyring)}, null);
+    }
+
+    /// Connects to every peer that has at least one of these secrets.
+    ///
+    /// @throws GeneralSecurityException if there is none, or one is too short
+    public static SharedSecret anyOf(List<String> secrets) throws GeneralSecurityException {
+        return new SharedSecret(secrets.stream().distinct().toList());
     }
 
     /// Any 32 bytes are an Ed25519 private key, from which the public key follows.
@@ -102,17 +99,16 @@ public final class SharedSecret implements Trust {
         }
     }
 
-    /// Trusts only the holder of one key.
-    private static final class OnlyThisKey extends X509ExtendedTrustManager {
-        private final PublicKey key;
+    /// Trusts only the holders of the keyring's keys.
+    private static final class KeyringTrust extends X509ExtendedTrustManager {
+        private final SecretKeyring keyring;
 
-        private OnlyThisKey(PublicKey key) {
-            this.key = key;
+        private KeyringTrust(SecretKeyring keyring) {
+            this.keyring = keyring;
         }
 
         private void check(X509Certificate[] chain) throws CertificateException {
-            if (chain.length == 0
-                    || !Arrays.equals(chain[0].getPublicKey().getEncoded(), key.getEncoded())) {
+            if (chain.length == 0 || keyring.idOf(chain[0]).isEmpty()) {
                 throw new CertificateException("the peer does not have the shared secret");
             }
         }
@@ -161,11 +157,30 @@ public final class SharedSecret implements Trust {
 
     @Override
     public Optional<SslHandler> client(Channel channel, String host, int port) {
-        return Optional.of(client.newHandler(channel.alloc(), host, port, HANDSHAKES));
+        return Optional.of(handler(context.createSSLEngine(host, port), true));
     }
 
     @Override
     public Optional<SslHandler> server(Channel channel) {
-        return Optional.of(server.newHandler(channel.alloc(), HANDSHAKES));
+        SslHandler handler = handler(context.createSSLEngine(), false);
+        Runnable onRejection = keyring.onRejection();
+        var _ =
+                handler.handshakeFuture()
+                        .addListener(handshake -> {
+                            if (handshake.cause() instanceof SSLHandshakeException) {
+                                onRejection.run();
+                            }
+                        });
+        return Optional.of(handler);
+    }
+
+    private SslHandler handler(SSLEngine engine, boolean client) {
+        engine.setUseClientMode(client);
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setProtocols(new String[] {Certificates.PROTOCOL});
+        parameters.setApplicationProtocols(keyring.ids());
+        parameters.setNeedClientAuth(!client);
+        engine.setSSLParameters(parameters);
+        return new SslHandler(engine, HANDSHAKES);
     }
 }

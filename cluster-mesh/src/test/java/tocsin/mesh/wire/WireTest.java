@@ -122,6 +122,21 @@ final class WireTest {
     }
 
     @Test
+    void membersConnectInBothDirectionsIfTheyHaveAnySecretInCommon() throws Exception {
+        List<String> secrets = List.of("the old shared secret", "the new shared secret");
+        Trust both = SharedSecret.anyOf(secrets);
+        String b = member("b", "x", both);
+        for (String secret : secrets) {
+            Trust one = new SharedSecret(secret);
+            assertThat(ask(wire("a", "x", one), b, "echo", "1")).isEqualTo("b heard 1");
+            assertThat(ask(wire("c", "x", both), member("d", "x", one), "echo", "2"))
+                    .isEqualTo("d heard 2");
+        }
+        assertThat(refusals).isEmpty();
+        assertThat(failure(wire("e", "x", new Unproven()), b, "echo")).isNotNull();
+    }
+
+    @Test
     void unauthenticatedConnectionsAreStillEncrypted() throws Exception {
         String b = member("b", "x", new Unproven());
         Wire a = wire("a", "x", new Unproven());

@@ -22,10 +22,18 @@ public record WebConfig(
         Map<String, String> headers,
         Map<String, String> users,
         Map<String, Role> roles,
-        Optional<RateLimit> rateLimit) {
+        Optional<RateLimit> rateLimit,
+        Authentication authentication) {
     /// Neither encryption nor users.
     static final WebConfig OPEN =
-            new WebConfig(Optional.empty(), true, Map.of(), Map.of(), Map.of(), Optional.empty());
+            new WebConfig(
+                    Optional.empty(),
+                    true,
+                    Map.of(),
+                    Map.of(),
+                    Map.of(),
+                    Optional.empty(),
+                    Authentication.NONE);
 
     /// Copies the maps.
     public WebConfig {
@@ -34,7 +42,13 @@ public record WebConfig(
         roles = Map.copyOf(roles);
     }
 
-    /// A user's role. Without any roles every user is an admin; otherwise the default is viewer.
+    /// Whether requests must be authenticated.
+    public boolean requiresAuthentication() {
+        return !users.isEmpty() || authentication.configured();
+    }
+
+    /// A password user's role. Without any roles every user is an admin; otherwise the default is
+    /// viewer.
     public Role role(String user) {
         return roles.isEmpty() ? Role.ADMIN : roles.getOrDefault(user, Role.VIEWER);
     }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Reads the file, and all problems in it at once.
@@ -39,16 +38,13 @@ public final class WebConfigFile {
     private static final int MAX_USERS = 10_000;
 
     private final Path file;
-    private final Consumer<Place> onTls;
+    private final boolean checkFiles;
     private final Problems problems = new Problems();
 
-    private WebConfigFile(Path file, Consumer<Place> onTls) {
+    private WebConfigFile(Path file, boolean checkFiles) {
         this.file = file;
-        this.onTls = onTls;
+        this.checkFiles = checkFiles;
     }
-
-    /// Where the settings of TLS stand, for what is wrong with the files they name.
-    private record Place(Fields fields, Tls tls) {}
 
     /// A file is wrong, or cannot be read.
     public static final class BadFileException extends Exception {
@@ -63,19 +59,19 @@ public final class WebConfigFile {
     ///
     /// @throws BadFileException with every problem, a line each
     public static WebConfig read(Path file) throws BadFileException {
-        return read(file, _ -> {});
+        return read(file, false);
     }
 
     /// What the file says, when the files that it names are there as well.
     ///
     /// @throws BadFileException with every problem, a line each
     static WebConfig readWithNamed(Path file) throws BadFileException {
-        return read(file, WebConfigFile::checkNamed);
+        return read(file, true);
     }
 
-    private static WebConfig read(Path file, Consumer<Place> onTls) throws BadFileException {
+    private static WebConfig read(Path file, boolean checkFiles) throws BadFileException {
         try {
-            return new WebConfigFile(file, onTls).read(TextFiles.read(file));
+            return new WebConfigFile(file, checkFiles).read(TextFiles.read(file));
         } catch (IOException e) {
             throw new BadFileException("cannot read " + file + ": " + e);
         }
@@ -100,8 +96,9 @@ public final class WebConfigFile {
         Optional<RateLimit> limit = fields.fields("rate_limit").flatMap(WebConfigFile::rateLimit);
         Map<String, String> users = users(fields);
         Map<String, Role> roles = roles(fields, users);
+        Authentication authentication = new AuthenticationReader(file, checkFiles).read(fields);
         fields.done("the web configuration");
-        return new WebConfig(tls, http2, headers, users, roles, limit);
+        return new WebConfig(tls, http2, headers, users, roles, limit, authentication);
     }
 
     private Optional<Tls> tls(Fields fields) {
@@ -128,7 +125,11 @@ public final class WebConfigFile {
             return Optional.empty();
         }
         check(fields, tls);
-        onTls.accept(new Place(fields, tls));
+        if (checkFiles) {
+            readable(fields, "cert", tls.certificate());
+            readable(fields, "key", tls.key());
+            readable(fields, "client_ca", tls.clientAuthorities());
+        }
         return Optional.of(tls);
     }
 
@@ -151,12 +152,6 @@ public final class WebConfigFile {
                     "names are worth nothing in certificates that are not verified: set"
                             + " client_auth_type to RequireAndVerifyClientCert");
         }
-    }
-
-    private static void checkNamed(Place place) {
-        readable(place.fields(), "cert", place.tls().certificate());
-        readable(place.fields(), "key", place.tls().key());
-        readable(place.fields(), "client_ca", place.tls().clientAuthorities());
     }
 
     private static void readable(Fields fields, String key, Pem pem) {

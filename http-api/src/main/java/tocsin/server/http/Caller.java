@@ -10,7 +10,7 @@ import tocsin.config.web.Role;
 /// The authenticated user of a request.
 ///
 /// @param name empty if authentication is off
-public record Caller(String name, Role role) {
+public record Caller(String name, Role role, Method method) {
     /// The request attribute in which [WebSecurity] stores the caller.
     public static final String ATTRIBUTE = "tocsin.caller";
 
@@ -19,6 +19,21 @@ public record Caller(String name, Role role) {
 
     private static final String NAME = "X-Tocsin-Caller";
     private static final String ROLE = "X-Tocsin-Caller-Role";
+    private static final String METHOD = "X-Tocsin-Caller-Method";
+
+    /// How a caller authenticated.
+    public enum Method {
+        NONE,
+        PASSWORD,
+        TOKEN,
+        PROXY,
+        SESSION
+    }
+
+    /// A caller without credentials.
+    public Caller(String name, Role role) {
+        this(name, role, Method.NONE);
+    }
 
     static Caller of(@Nullable Object attribute) {
         return attribute instanceof Caller caller ? caller : ANONYMOUS;
@@ -31,6 +46,7 @@ public record Caller(String name, Role role) {
         if (!name.isEmpty()) {
             headers.putSingle(NAME, name);
             headers.putSingle(ROLE, role.word());
+            headers.putSingle(METHOD, method.name());
         }
     }
 
@@ -38,6 +54,8 @@ public record Caller(String name, Role role) {
     public static Caller of(HttpHeaders headers) {
         String name = headers.getHeaderString(NAME);
         String role = headers.getHeaderString(ROLE);
-        return name == null || role == null ? ANONYMOUS : new Caller(name, Role.of(role));
+        return name == null || role == null
+                ? ANONYMOUS
+                : new Caller(name, Role.of(role), Method.valueOf(headers.getHeaderString(METHOD)));
     }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Cluster flags.
 final class ClusterFlags {
@@ -52,6 +53,12 @@ final class ClusterFlags {
             description =
                     "File with a shared secret that authenticates members without certificates.")
     String secretFile = "";
+
+    @Option(
+            names = "--cluster.additional-secret-file",
+            paramLabel = "FILE",
+            description = "File with another accepted secret, for rotation. May be repeated.")
+    List<String> additionalSecretFiles = new ArrayList<>();
 
     @Option(
             names = "--cluster.allow-clear-text",
@@ -133,9 +140,15 @@ final class ClusterFlags {
             throw new IllegalArgumentException(
                     "at most one of --cluster.tls-config and --cluster.secret-file may be given");
         }
+        if (secretFile.isEmpty() && !additionalSecretFiles.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--cluster.additional-secret-file requires --cluster.secret-file");
+        }
         return new Options.MeshSecurity(
                 ServerFlags.path(tlsConfig),
-                ServerFlags.path(secretFile),
+                Stream.concat(Stream.of(secretFile), additionalSecretFiles.stream())
+                        .flatMap(file -> ServerFlags.path(file).stream())
+                        .toList(),
                 allowClearText,
                 allowPublic);
     }

@@ -98,13 +98,13 @@ public record Options(
             MeshSecurity security,
             Timing timing) {}
 
-    /// Cluster security. At most one of the two files is set.
+    /// Cluster security. Certificates and secrets exclude each other.
     ///
     /// @param clearText whether encryption is turned off
     /// @param publicAddress whether a public address may be advertised
     public record MeshSecurity(
             Optional<Path> tlsConfig,
-            Optional<Path> secretFile,
+            List<Path> secretFiles,
             boolean clearText,
             boolean publicAddress) {}
 

@@ -26,6 +26,7 @@ import tocsin.server.http.HttpSettings;
 import tocsin.server.http.WebSecurity;
 import tocsin.server.http.security.LiveWebConfig;
 import tocsin.server.http.security.ProbeServer;
+import tocsin.server.http.security.SecurityEnvironment;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.GaugeReading;
@@ -92,9 +93,9 @@ public final class Assembly {
             throws StartException, InterruptedException {
         var registry = new PrometheusRegistry();
         var process = new ProcessMetrics(registry, Version.TOCSIN, Version.ALERTMANAGER);
-        WebSecurity security = security(options, registry);
-        String external = externalUrl(options, security.tls().isPresent());
         Network network = lifecycle.opened("network", new Network(networkRules()));
+        WebSecurity security = security(options, network, registry);
+        String external = externalUrl(options, security.tls().isPresent());
         // Locked and checked first, because loading rule files can write to the data directory.
         Home home = lifecycle.opened("home", Home.open(options.storage().path()));
         var config = new ConfigPart(options, external, network, process);
@@ -258,14 +259,19 @@ public final class Assembly {
         }
     }
 
-    private static WebSecurity security(Options options, PrometheusRegistry registry)
-            throws StartException {
+    private static WebSecurity security(
+            Options options, Network network, PrometheusRegistry registry) throws StartException {
         if (options.web().configFile().isEmpty()) {
             return WebSecurity.OPEN;
         }
         try {
-            return LiveWebConfig.open(
-                    options.web().configFile().get(), new SecureRandom(), registry);
+            var environment =
+                    new SecurityEnvironment(
+                            settings(options.web()).prefix(),
+                            tls -> externalUrl(options, tls),
+                            network,
+                            new SecureRandom());
+            return LiveWebConfig.open(options.web().configFile().get(), environment, registry);
         } catch (IllegalArgumentException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }

@@ -3,6 +3,7 @@ package tocsin.server.wiring;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.files.TextFiles;
 import tocsin.mesh.wire.SharedSecret;
 import tocsin.mesh.wire.Trust;
 import tocsin.mesh.wire.Unproven;
@@ -11,12 +12,15 @@ import tocsin.server.lifecycle.StartException;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
 
-/// How members know each other: by certificates, by a secret that they share, or not at all. In
-/// clear text they talk on loopback, and elsewhere only when that was asked for by name.
+/// Chooses how members authenticate: by certificates, by a shared secret, or not at all.
+/// Connections are unencrypted only on loopback or by explicit request.
 final class MeshTrust {
     private static final Logger LOG = LoggerFactory.getLogger(MeshTrust.class);
 
@@ -26,25 +30,50 @@ final class MeshTrust {
         if (security.tlsConfig().isPresent()) {
             return MeshTls.read(security.tlsConfig().get());
         }
-        if (security.secretFile().isPresent()) {
-            return secret(security.secretFile().get());
+        if (!security.secretFiles().isEmpty()) {
+            return sharedSecret(security.secretFiles());
         }
         if (security.clearText() || listen.isLoopbackAddress()) {
             return Trust.CLEAR_TEXT;
         }
         LOG.warn(
-                "Members talk by TLS but take anyone's word for who he is: name certificates with"
-                        + " --cluster.tls-config or a secret with --cluster.secret-file");
+                "Cluster traffic is encrypted, but members are not authenticated; set"
+                        + " --cluster.secret-file or --cluster.tls-config");
         return new Unproven();
     }
 
-    private static Trust secret(Path file) throws StartException {
+    private static Trust sharedSecret(List<Path> files) throws StartException {
+        var secrets = new ArrayList<String>();
+        for (Path file : files) {
+            secrets.addAll(secrets(file));
+        }
         try {
-            return new SharedSecret(Files.readString(file).strip());
+            return SharedSecret.anyOf(secrets);
+        } catch (GeneralSecurityException e) {
+            throw new StartException("cannot use the cluster secret: " + e.getMessage(), e);
+        }
+    }
+
+    /// The secret in a file. Release 0.1.0 treats a UTF-8 byte order mark as part of the secret, so
+    /// that form is included too.
+    static List<String> secrets(Path file) throws StartException {
+        var secrets = new ArrayList<String>();
+        try {
+            byte[] content = Files.readAllBytes(file);
+            String raw = new String(content, StandardCharsets.UTF_8).strip();
+            if (raw.startsWith("\ufeff")) {
+                secrets.add(raw);
+            }
+            secrets.add(TextFiles.decode(content).strip());
         } catch (IOException e) {
             throw new StartException("cannot read " + file + ": " + e, e);
-        } catch (GeneralSecurityException e) {
-            throw new StartException(file + ": " + e.getMessage(), e);
         }
+        secrets.removeIf(secret -> secret.length() < SharedSecret.SHORTEST);
+        if (secrets.isEmpty()) {
+            throw new StartException(
+                    "%s: a shared secret needs at least %d characters"
+                            .formatted(file, SharedSecret.SHORTEST));
+        }
+        return secrets;
     }
 }

@@ -13,6 +13,7 @@ import tocsin.server.lifecycle.StartException;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -21,8 +22,7 @@ final class MeshTrustTest {
     @TempDir private Path folder;
 
     @Test
-    void clearTextIsSpokenOnLoopbackAndElsewhereWhenItIsAskedForByName()
-            throws StartException, IOException {
+    void clearTextIsUsedOnlyOnLoopbackOrByRequest() throws StartException, IOException {
         assertThat(MeshTrust.of(security(Optional.empty(), false), InetAddress.getByName("::1")))
                 .isSameAs(Trust.CLEAR_TEXT);
         for (String address : new String[] {"0.0.0.0", "10.0.0.1"}) {
@@ -41,7 +41,18 @@ final class MeshTrustTest {
                 .isInstanceOf(SharedSecret.class);
     }
 
+    @Test
+    void aByteOrderMarkIsRemovedAndTheReleasedFormIsStillAccepted() throws Exception {
+        String secret = "a secret of some length";
+        Path file = Files.writeString(folder.resolve("secret"), "\ufeff" + secret + "\r\n");
+        assertThat(MeshTrust.secrets(file)).containsExactly("\ufeff" + secret, secret);
+
+        Files.writeString(file, "\ufeff" + secret + "\r\n", StandardCharsets.UTF_16LE);
+        assertThat(MeshTrust.secrets(file)).containsExactly(secret);
+    }
+
     private static Options.MeshSecurity security(Optional<Path> secret, boolean clearText) {
-        return new Options.MeshSecurity(Optional.empty(), secret, clearText, false);
+        return new Options.MeshSecurity(
+                Optional.empty(), secret.stream().toList(), clearText, false);
     }
 }

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.random.RandomGenerator;
 
 /// The file as it is now. It is looked at for each request and each connection, and read when it,
 /// or a file it names, was replaced: users and certificates change without a restart.
@@ -31,7 +30,7 @@ public final class LiveWebConfig implements WebSecurity {
     private static final Logger LOG = LoggerFactory.getLogger(LiveWebConfig.class);
 
     private final Path file;
-    private final PasswordCheck passwords;
+    private final Authenticator authenticator;
     private final WebConfigMetrics metrics;
     private final boolean http2;
     private final AtomicReference<Seen> seen;
@@ -43,11 +42,12 @@ public final class LiveWebConfig implements WebSecurity {
     private record Seen(String look, WebConfig config) {}
 
     private LiveWebConfig(
-            Path file, Seen first, RandomGenerator random, PrometheusRegistry registry) {
+            Path file, Seen first, SecurityEnvironment environment, PrometheusRegistry registry) {
         this.file = file;
         this.seen = new AtomicReference<>(first);
-        this.passwords = new PasswordCheck(random);
         this.metrics = new WebConfigMetrics(registry);
+        this.authenticator =
+                new Authenticator(environment, first.config().tls().isPresent(), metrics);
         this.http2 = first.config().http2();
     }
 
@@ -55,12 +55,12 @@ public final class LiveWebConfig implements WebSecurity {
     ///
     /// @throws IllegalArgumentException with every problem, a line each
     public static LiveWebConfig open(
-            Path file, RandomGenerator random, PrometheusRegistry registry) {
+            Path file, SecurityEnvironment environment, PrometheusRegistry registry) {
         String look = FileVersion.of(file);
         LoadedWebConfig loaded = LoadedWebConfig.load(file);
-        var live = new LiveWebConfig(file, new Seen(look, loaded.config()), random, registry);
+        var live = new LiveWebConfig(file, new Seen(look, loaded.config()), environment, registry);
         loaded.tls().ifPresent(live::use);
-        live.metrics.read(true);
+        live.metrics.reloaded(true);
         return live;
     }
 
@@ -100,7 +100,7 @@ public final class LiveWebConfig implements WebSecurity {
     }
 
     private void tell(AtomicReference<String> about, String problem) {
-        metrics.read(false);
+        metrics.reloaded(false);
         if (!about.getAndSet(problem).equals(problem)) {
             LOG.atError()
                     .addKeyValue("file", file)
@@ -111,7 +111,7 @@ public final class LiveWebConfig implements WebSecurity {
 
     private void mended(AtomicReference<String> about) {
         about.set("");
-        metrics.read(badFile.get().isEmpty() && badTls.get().isEmpty());
+        metrics.reloaded(badFile.get().isEmpty() && badTls.get().isEmpty());
     }
 
     private ServerTls currentTls() {
@@ -155,6 +155,6 @@ public final class LiveWebConfig implements WebSecurity {
 
     @Override
     public Handler guard(Handler inner) {
-        return new Guard(inner, this::config, passwords, metrics);
+        return new Guard(inner, this::config, authenticator, metrics);
     }
 }

@@ -5,44 +5,69 @@ import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import java.time.Instant;
+import java.util.List;
 
-/// Whether the file is good, whom the guard turned away, and when the certificate ends.
+/// Metrics of the web configuration, the certificate and authentication.
 final class WebConfigMetrics {
-    private final Gauge good;
-    private final Gauge validUntil;
-    private final Counter turnedAway;
+    private final Gauge reloadSuccessful;
+    private final Gauge certificateExpiry;
+    private final Counter rejected;
+    private final Counter deprecatedRejected;
+    private final Counter logins;
 
     WebConfigMetrics(PrometheusRegistry registry) {
-        good =
+        reloadSuccessful =
                 Gauge.builder()
                         .name("tocsin_web_config_last_reload_successful")
-                        .help("Whether the web configuration and its files are good as they are.")
+                        .help(
+                                "Whether the web configuration and its TLS files last loaded"
+                                        + " successfully.")
                         .register(registry);
-        validUntil =
+        certificateExpiry =
                 Gauge.builder()
                         .name("tocsin_web_certificate_not_after_timestamp_seconds")
-                        .help("When the server's certificate ends; 0 without one.")
+                        .help("Expiry time of the server certificate; 0 without TLS.")
                         .register(registry);
-        turnedAway =
+        rejected =
                 Counter.builder()
-                        .name("tocsin_web_requests_turned_away_total")
-                        .help("Requests that the web configuration did not let in.")
+                        .name("tocsin_web_requests_rejected_total")
+                        .help("Requests rejected by authentication or the rate limit.")
                         .labelNames("reason")
                         .register(registry);
-        for (String reason : new String[] {"unauthorized", "busy", "rate_limit"}) {
-            turnedAway.initLabelValues(reason);
+        deprecatedRejected =
+                Counter.builder()
+                        .name("tocsin_web_requests_turned_away_total")
+                        .help("Deprecated: use tocsin_web_requests_rejected_total.")
+                        .labelNames("reason")
+                        .register(registry);
+        logins =
+                Counter.builder()
+                        .name("tocsin_web_logins_total")
+                        .help("OpenID Connect logins.")
+                        .labelNames("result")
+                        .register(registry);
+        for (String reason : List.of("unauthorized", "forbidden", "busy", "rate_limit")) {
+            rejected.initLabelValues(reason);
+            deprecatedRejected.initLabelValues(reason);
         }
+        logins.initLabelValues("success");
+        logins.initLabelValues("failure");
     }
 
-    void read(boolean isGood) {
-        good.set(isGood ? 1 : 0);
+    void reloaded(boolean success) {
+        reloadSuccessful.set(success ? 1 : 0);
     }
 
-    void certificate(Instant until) {
-        validUntil.set((double) until.getEpochSecond());
+    void certificate(Instant expiry) {
+        certificateExpiry.set((double) expiry.getEpochSecond());
     }
 
-    void turnedAway(String reason) {
-        turnedAway.labelValues(reason).inc();
+    void rejected(String reason) {
+        rejected.labelValues(reason).inc();
+        deprecatedRejected.labelValues(reason).inc();
+    }
+
+    void login(boolean success) {
+        logins.labelValues(success ? "success" : "failure").inc();
     }
 }

@@ -19,6 +19,7 @@ import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
 import tocsin.server.http.security.LiveWebConfig;
+import tocsin.server.http.security.SecuredServer;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,7 +35,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 
@@ -64,7 +64,7 @@ class AlertPostHandlerTest {
                                 "/prefix",
                                 8,
                                 timeout),
-                        LiveWebConfig.open(web, new Random(1), metrics),
+                        LiveWebConfig.open(web, SecuredServer.offline(), metrics),
                         List.of(
                                 new Errors(List.of(conventions)),
                                 conventions,

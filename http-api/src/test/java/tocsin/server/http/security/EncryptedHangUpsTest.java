@@ -41,7 +41,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -125,7 +124,7 @@ class EncryptedHangUpsTest {
                                 "",
                                 8,
                                 Duration.ZERO),
-                        LiveWebConfig.open(file, new Random(1), metrics),
+                        LiveWebConfig.open(file, SecuredServer.offline(), metrics),
                         List.of(new Errors(List.of()), new Work()),
                         metrics);
     }

@@ -36,7 +36,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// What users of each role may do, over real sockets.
@@ -103,7 +102,7 @@ class RolesTest {
                                 Duration.ZERO),
                         LiveWebConfig.open(
                                 Files.writeString(folder.resolve("web.yml"), config),
-                                new Random(1),
+                                SecuredServer.offline(),
                                 metrics),
                         List.of(new Errors(List.of()), new Thing(), posts),
                         metrics);

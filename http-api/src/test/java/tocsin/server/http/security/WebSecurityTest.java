@@ -33,7 +33,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Random;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -86,7 +85,7 @@ class WebSecurityTest {
                                 "",
                                 8,
                                 Duration.ZERO),
-                        LiveWebConfig.open(write(text), new Random(1), metrics),
+                        LiveWebConfig.open(write(text), SecuredServer.offline(), metrics),
                         List.of(
                                 new Errors(List.of()),
                                 new ControlPages(() -> {}),
@@ -343,7 +342,7 @@ class WebSecurityTest {
     void aKeyOfAnotherCertificateIsFoundAtTheStart() throws Exception {
         Path file = write("tls_server_config: {cert_file: server.crt, key_file: other.key}\n");
 
-        assertThatThrownBy(() -> LiveWebConfig.open(file, new Random(1), metrics))
+        assertThatThrownBy(() -> LiveWebConfig.open(file, SecuredServer.offline(), metrics))
                 .hasMessageContaining("web.yml: tls_server_config: the private key does not match");
     }
 }

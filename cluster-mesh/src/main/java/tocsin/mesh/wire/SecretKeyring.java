@@ -1,0 +1,118 @@
+package tocsin.mesh.wire;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.MessageDigest;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.X509ExtendedKeyManager;
+
+/// The keys of the shared secrets, and the choice of one for each connection.
+///
+/// The client offers the ids of its keys by ALPN, the server presents one that both have, and the
+/// client responds with the same key. A 0.1.0 client offers none, so the server presents its first
+/// key, and the next one whenever that is rejected.
+final class SecretKeyring extends X509ExtendedKeyManager {
+    private static final int ID_BYTES = 4;
+
+    private final Map<String, Entry> entries = new LinkedHashMap<>();
+    private final AtomicInteger rejections = new AtomicInteger();
+
+    private record Entry(PrivateKey key, X509Certificate certificate) {}
+
+    SecretKeyring(List<KeyPair> pairs) throws GeneralSecurityException {
+        for (KeyPair pair : pairs) {
+            byte[] hash =
+                    MessageDigest.getInstance("SHA-256").digest(pair.getPublic().getEncoded());
+            entries.put(
+                    "tocsin-" + HexFormat.of().formatHex(hash, 0, ID_BYTES),
+                    new Entry(pair.getPrivate(), SelfSigned.by(pair)));
+        }
+    }
+
+    String[] ids() {
+        return entries.keySet().toArray(String[]::new);
+    }
+
+    /// The id of a certificate's key, if it is one of these.
+    Optional<String> idOf(Certificate certificate) {
+        byte[] key = certificate.getPublicKey().getEncoded();
+        return entries.entrySet().stream()
+                .filter(entry ->
+                        Arrays.equals(
+                                key, entry.getValue().certificate().getPublicKey().getEncoded()))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /// The action to run if the client of a new connection rejects the key. Concurrent rejections
+    /// advance by only one key.
+    Runnable onRejection() {
+        int before = rejections.get();
+        return () -> rejections.compareAndSet(before, before + 1);
+    }
+
+    @Override
+    public String chooseEngineServerAlias(String type, Principal[] issuers, SSLEngine engine) {
+        String agreed = engine.getHandshakeApplicationProtocol();
+        return entries.containsKey(agreed)
+                ? agreed
+                : ids()[Math.floorMod(rejections.get(), entries.size())];
+    }
+
+    @Override
+    public @Nullable String chooseEngineClientAlias(
+            String[] types, Principal[] issuers, SSLEngine engine) {
+        try {
+            return idOf(engine.getHandshakeSession().getPeerCertificates()[0]).orElse(null);
+        } catch (SSLPeerUnverifiedException _) {
+            return null;
+        }
+    }
+
+    @Override
+    public X509Certificate[] getCertificateChain(String id) {
+        return new X509Certificate[] {Objects.requireNonNull(entries.get(id)).certificate()};
+    }
+
+    @Override
+    public PrivateKey getPrivateKey(String id) {
+        return Objects.requireNonNull(entries.get(id)).key();
+    }
+
+    @Override
+    public String[] getClientAliases(String type, Principal[] issuers) {
+        return ids();
+    }
+
+    @Override
+    public String[] getServerAliases(String type, Principal[] issuers) {
+        return ids();
+    }
+
+    @Override
+    public String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
+        throw new UnsupportedOperationException("the mesh uses SSLEngine");
+    }
+
+    @Override
+    public String chooseServerAlias(String type, Principal[] issuers, Socket socket) {
+        throw new UnsupportedOperationException("the mesh uses SSLEngine");
+    }
+}

@@ -1,0 +1,87 @@
+package tocsin.config.web;
+
+import tocsin.http.Cidr;
+import tocsin.http.HttpSettings;
+import tocsin.http.Secret;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The authentication methods that Tocsin adds to upstream's `basic_auth_users`.
+///
+/// @param configured whether the file has any of their sections, even an empty one, so that
+///   removing the last token does not turn authentication off
+public record Authentication(
+        boolean configured,
+        List<BearerToken> tokens,
+        Optional<Oidc> oidc,
+        Optional<TrustedProxy> proxy) {
+    /// The minimum length of a bearer token or session secret.
+    public static final int MIN_SECRET_LENGTH = 16;
+
+    static final Authentication NONE =
+            new Authentication(false, List.of(), Optional.empty(), Optional.empty());
+
+    /// Copies the tokens.
+    public Authentication {
+        tokens = List.copyOf(tokens);
+    }
+
+    /// Reads a bearer token or session secret.
+    ///
+    /// @throws IOException if its file cannot be read, or it is short enough to guess
+    public static String revealStrong(Secret secret) throws IOException {
+        String text = secret.reveal().strip();
+        if (text.length() < MIN_SECRET_LENGTH) {
+            throw new IOException(
+                    "the secret must have at least %d characters".formatted(MIN_SECRET_LENGTH));
+        }
+        return text;
+    }
+
+    /// An entry of `bearer_tokens`.
+    public record BearerToken(String name, Secret token, Role role) {}
+
+    /// The `oidc` section.
+    ///
+    /// @param clientSecret empty for a public client
+    /// @param usernameClaims the first one that is present names the user
+    public record Oidc(
+            String issuer,
+            String clientId,
+            Optional<Secret> clientSecret,
+            List<String> scopes,
+            List<String> usernameClaims,
+            String groupsClaim,
+            RoleMapping roles,
+            Secret sessionSecret,
+            Duration sessionDuration,
+            HttpSettings http) {}
+
+    /// The `trusted_proxy` section.
+    public record TrustedProxy(
+            List<Cidr> addresses,
+            String userHeader,
+            Optional<String> groupsHeader,
+            String groupsSeparator,
+            RoleMapping roles) {}
+
+    /// Maps groups to roles.
+    ///
+    /// @param defaultRole for users in none of the groups; empty to deny them access
+    public record RoleMapping(Map<String, Role> groups, Optional<Role> defaultRole) {
+        /// The highest role of a user's groups, or else the default.
+        public Optional<Role> roleOf(Collection<String> memberships) {
+            return memberships.stream()
+                    .filter(groups::containsKey)
+                    .map(groups::get)
+                    .max(Comparator.naturalOrder())
+                    .or(() -> defaultRole);
+        }
+    }
+}

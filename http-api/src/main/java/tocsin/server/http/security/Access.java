@@ -1,0 +1,29 @@
+package tocsin.server.http.security;
+
+import tocsin.config.web.Authentication.RoleMapping;
+import tocsin.server.http.Caller;
+import tocsin.server.http.Caller.Method;
+
+import java.util.List;
+
+/// The result of authenticating a request.
+sealed interface Access {
+    record Granted(Caller caller) implements Access {}
+
+    /// The credentials are missing or wrong.
+    record Unauthenticated() implements Access {}
+
+    record Forbidden(String reason) implements Access {}
+
+    /// Too many password checks are waiting.
+    record Busy() implements Access {}
+
+    static Access byGroups(String user, List<String> groups, RoleMapping roles, Method method) {
+        return roles.roleOf(groups)
+                .<Access>map(role -> new Granted(new Caller(user, role, method)))
+                .orElseGet(() ->
+                        new Forbidden(
+                                "user \"%s\" is in no group that group_roles lists"
+                                        .formatted(user)));
+    }
+}

@@ -1,0 +1,151 @@
+package tocsin.server.http.security;
+
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.jspecify.annotations.Nullable;
+
+import tocsin.config.web.Authentication.Oidc;
+import tocsin.config.web.WebConfig;
+import tocsin.server.http.Caller;
+
+import java.util.Optional;
+import java.util.Set;
+
+/// Tries the configured authentication methods, and responds to requests that pass none.
+final class Authenticator {
+    private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
+    private static final String CROSS_SITE = "cross-site requests are not allowed";
+
+    private final SecurityEnvironment environment;
+    private final String externalUrl;
+    private final WebConfigMetrics metrics;
+    private final AuthorizationHeader authorization;
+    private volatile @Nullable OidcLogin currentLogin;
+
+    Authenticator(SecurityEnvironment environment, boolean tls, WebConfigMetrics metrics) {
+        this.environment = environment;
+        this.externalUrl = environment.externalUrl().apply(tls);
+        this.metrics = metrics;
+        this.authorization = new AuthorizationHeader(environment.random());
+    }
+
+    /// Either stores the [Caller] in the request and returns empty, or returns the response to send
+    /// instead of the application's.
+    Optional<Reply> intercept(Request request, Response response, WebConfig config)
+            throws InterruptedException {
+        Optional<OidcLogin> login = config.authentication().oidc().map(this::login);
+        if (login.isPresent()
+                && OidcLogin.ROUTES.contains(request.getMethod() + " " + path(request))) {
+            return Optional.of(
+                    isCrossSiteWrite(request)
+                            ? forbid(CROSS_SITE)
+                            : login.get().serve(path(request), request, response));
+        }
+        // The proxy comes first, because it may pass on an Authorization header that was meant for
+        // it.
+        Access access =
+                config.authentication()
+                        .proxy()
+                        .flatMap(proxy -> ProxyHeaders.authenticate(request, proxy))
+                        .or(() -> authorization.authenticate(request, config))
+                        .or(() -> login.flatMap(oidc -> oidc.authenticate(request)))
+                        .orElseGet(Access.Unauthenticated::new);
+        return switch (access) {
+            case Access.Granted(Caller caller) -> admit(request, caller);
+            case Access.Forbidden(String reason) -> Optional.of(forbid(reason));
+            case Access.Busy() -> Optional.of(busy(response));
+            case Access.Unauthenticated() ->
+                    Optional.of(
+                            login.isPresent() && isPageLoad(request) && !wantsPassword(request)
+                                    ? login.get().redirectToLogin(pathAndQuery(request))
+                                    : challenge(request, response, config));
+        };
+    }
+
+    private OidcLogin login(Oidc config) {
+        OidcLogin login = currentLogin;
+        if (login == null || !login.config().equals(config)) {
+            login = new OidcLogin(config, externalUrl, environment.network(), metrics);
+            currentLogin = login;
+        }
+        return login;
+    }
+
+    private Optional<Reply> admit(Request request, Caller caller) {
+        boolean usesCookie =
+                caller.method() == Caller.Method.SESSION || caller.method() == Caller.Method.PROXY;
+        if (usesCookie && isCrossSiteWrite(request)) {
+            return Optional.of(forbid(CROSS_SITE));
+        }
+        request.setAttribute(Caller.ATTRIBUTE, caller);
+        return Optional.empty();
+    }
+
+    private Reply forbid(String reason) {
+        metrics.rejected("forbidden");
+        return new Reply.Text(HttpStatus.FORBIDDEN_403, reason);
+    }
+
+    private Reply busy(Response response) {
+        metrics.rejected("busy");
+        response.getHeaders().put(HttpHeader.RETRY_AFTER, "1");
+        return Reply.status(HttpStatus.SERVICE_UNAVAILABLE_503);
+    }
+
+    private Reply challenge(Request request, Response response, WebConfig config) {
+        metrics.rejected("unauthorized");
+        // A page that polls after its session has expired must not open a password dialog.
+        boolean fromExpiredPage =
+                config.authentication().oidc().isPresent()
+                        && request.getHeaders().contains(HttpHeader.REFERER)
+                        && !wantsPassword(request);
+        if (!config.users().isEmpty() && !fromExpiredPage) {
+            response.getHeaders().add(HttpHeader.WWW_AUTHENTICATE, "Basic");
+        }
+        if (config.authentication().configured()) {
+            response.getHeaders().add(HttpHeader.WWW_AUTHENTICATE, "Bearer realm=\"Tocsin\"");
+        }
+        return Reply.status(HttpStatus.UNAUTHORIZED_401);
+    }
+
+    /// `SameSite` is not enough: browsers also send cookies with requests from sibling domains.
+    private boolean isCrossSiteWrite(Request request) {
+        if (SAFE_METHODS.contains(request.getMethod())) {
+            return false;
+        }
+        String site = request.getHeaders().get("Sec-Fetch-Site");
+        if (site != null) {
+            return !site.equals("same-origin") && !site.equals("none");
+        }
+        String origin = request.getHeaders().get(HttpHeader.ORIGIN);
+        return origin != null
+                && !(externalUrl + "/").startsWith(origin + "/")
+                && !origin.endsWith("://" + request.getHttpURI().getAuthority());
+    }
+
+    private static boolean isPageLoad(Request request) {
+        String accept = request.getHeaders().get(HttpHeader.ACCEPT);
+        return request.getMethod().equals("GET") && accept != null && accept.contains("text/html");
+    }
+
+    /// The way to log in while the provider is down.
+    private static boolean wantsPassword(Request request) {
+        return "login=password".equals(request.getHttpURI().getQuery());
+    }
+
+    /// The raw path below the route prefix, or `/` if it is outside.
+    private String path(Request request) {
+        String path = request.getHttpURI().getPath();
+        String prefix = environment.prefix();
+        return path != null && path.startsWith(prefix + "/")
+                ? path.substring(prefix.length())
+                : "/";
+    }
+
+    private String pathAndQuery(Request request) {
+        String query = request.getHttpURI().getQuery();
+        return path(request) + (query == null ? "" : "?" + query);
+    }
+}

@@ -1,0 +1,122 @@
+package tocsin.server.http.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.hash.Hashing;
+import com.nimbusds.jose.EncryptionMethod;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWEAlgorithm;
+import com.nimbusds.jose.JWEHeader;
+import com.nimbusds.jose.JWEObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.DirectDecrypter;
+import com.nimbusds.jose.crypto.DirectEncrypter;
+
+import org.eclipse.jetty.http.HttpCookie;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+
+import tocsin.config.web.Authentication;
+import tocsin.config.web.Authentication.Oidc;
+
+import java.io.IOException;
+import java.net.URI;
+import java.text.ParseException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/// Keeps login state in the browser, encrypted and authenticated with the session secret. Any
+/// member with the same secret can read it, so a load balancer needs no sticky sessions.
+final class EncryptedCookies {
+    /// Browsers silently drop cookies above 4,096 bytes, including the name.
+    private static final int MAX_LENGTH = 4_000;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Oidc config;
+    private final URI externalUrl;
+    private final InstantSource clock;
+
+    EncryptedCookies(Oidc config, URI externalUrl, InstantSource clock) {
+        this.config = config;
+        this.externalUrl = externalUrl;
+        this.clock = clock;
+    }
+
+    /// A cookie's name, and its path below the external URL.
+    record CookieId(String name, String path) {}
+
+    void write(Response response, CookieId key, Record value, Duration lifetime)
+            throws LoginException {
+        ObjectNode content =
+                JSON.createObjectNode().put("exp", clock.instant().plus(lifetime).getEpochSecond());
+        content.set("value", JSON.valueToTree(value));
+        var encrypted =
+                new JWEObject(
+                        new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM),
+                        new Payload(content.toString()));
+        try {
+            encrypted.encrypt(new DirectEncrypter(encryptionKey(key)));
+        } catch (IOException | JOSEException e) {
+            throw new LoginException(500, "the session secret cannot be used", e);
+        }
+        String text = encrypted.serialize();
+        if (text.length() > MAX_LENGTH) {
+            throw new LoginException(500, "the user's name and groups do not fit into a cookie");
+        }
+        set(response, key, text, lifetime);
+    }
+
+    /// Returns empty if the cookie is missing, expired or not authentic.
+    <T extends Record> Optional<T> read(Request request, CookieId key, Class<T> type) {
+        return Request.getCookies(request).stream()
+                .filter(cookie -> cookie.getName().equals(key.name()))
+                .map(HttpCookie::getValue)
+                .filter(text -> text.length() <= MAX_LENGTH)
+                .flatMap(text -> decrypt(key, text, type).stream())
+                .findFirst();
+    }
+
+    void remove(Response response, CookieId key) {
+        set(response, key, "", Duration.ZERO);
+    }
+
+    private <T> Optional<T> decrypt(CookieId key, String text, Class<T> type) {
+        try {
+            JWEObject encrypted = JWEObject.parse(text);
+            encrypted.decrypt(new DirectDecrypter(encryptionKey(key)));
+            JsonNode content = JSON.readTree(encrypted.getPayload().toString());
+            return clock.instant().getEpochSecond() < content.path("exp").asLong()
+                    ? Optional.of(JSON.treeToValue(content.path("value"), type))
+                    : Optional.empty();
+        } catch (IOException | JOSEException | ParseException | RuntimeException _) {
+            // The parser reports some malformed headers with unchecked exceptions.
+            return Optional.empty();
+        }
+    }
+
+    /// Differs for each cookie name, provider and client, so a value is valid only where it was
+    /// issued.
+    private byte[] encryptionKey(CookieId key) throws IOException {
+        byte[] secret = Authentication.revealStrong(config.sessionSecret()).getBytes(UTF_8);
+        String purpose = String.join("\n", config.issuer(), config.clientId(), key.name());
+        return Hashing.hmacSha256(secret).hashString(purpose, UTF_8).asBytes();
+    }
+
+    private void set(Response response, CookieId key, String value, Duration lifetime) {
+        String path = externalUrl.getRawPath() + key.path();
+        Response.addCookie(
+                response,
+                HttpCookie.build(key.name(), value)
+                        .path(path.isEmpty() ? "/" : path)
+                        .maxAge(lifetime.toSeconds())
+                        .httpOnly(true)
+                        .secure(externalUrl.getScheme().equals("https"))
+                        .sameSite(HttpCookie.SameSite.LAX)
+                        .build());
+    }
+}

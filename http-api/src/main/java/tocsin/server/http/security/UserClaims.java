@@ -1,0 +1,52 @@
+package tocsin.server.http.security;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.config.web.Authentication.Oidc;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// Finds the user's name and groups among the claims of an OpenID Connect provider.
+record UserClaims(Map<String, Object> claims, Oidc config) {
+    /// Whether the UserInfo endpoint has nothing to add.
+    boolean isComplete() {
+        return find(claims, config.usernameClaims().getFirst()) != null
+                && (config.roles().groups().isEmpty()
+                        || find(claims, config.groupsClaim()) != null);
+    }
+
+    /// Skips an email address that the provider marks as unverified.
+    String name() throws LoginException {
+        boolean unverified = String.valueOf(claims.get("email_verified")).equals("false");
+        for (String claim : config.usernameClaims()) {
+            if (find(claims, claim) instanceof String name
+                    && !name.isBlank()
+                    && !(claim.equals("email") && unverified)) {
+                return name;
+            }
+        }
+        throw new LoginException(
+                403, "the provider sent no verified user name in " + config.usernameClaims());
+    }
+
+    /// Only the groups that have a role, because a user can have more than fit into a cookie.
+    List<String> mappedGroups() {
+        Object value = find(claims, config.groupsClaim());
+        Stream<?> groups = value instanceof List<?> list ? list.stream() : Stream.ofNullable(value);
+        return groups.map(Objects::toString).filter(config.roles().groups()::containsKey).toList();
+    }
+
+    /// Tries the literal name first, and then a dotted path such as `realm_access.roles`.
+    private static @Nullable Object find(Map<?, ?> claims, String name) {
+        int dot = name.indexOf('.');
+        if (!claims.containsKey(name)
+                && dot > 0
+                && claims.get(name.substring(0, dot)) instanceof Map<?, ?> nested) {
+            return find(nested, name.substring(dot + 1));
+        }
+        return claims.get(name);
+    }
+}
