@@ -101,4 +101,13 @@ class PromisesTest {
         ok(20, "rules", "active-since", "", "0", "1020.0");
         assertThat(RuleChecker.check(history).findings()).hasSize(1);
     }
+
+    @Test
+    void onlyTimersThatStartAfterTheFirstFaultAreResets() {
+        ok(2, "rules", "active-since", "", "0", "1002.0");
+        ok(5, "faults", "pause", "", "", "");
+        assertThat(RuleChecker.check(history).findings()).isEmpty();
+        ok(6, "rules", "active-since", "", "0", "1006.0");
+        assertThat(RuleChecker.check(history).findings()).hasSize(1);
+    }
 }
