@@ -20,7 +20,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// Whom the server lets in by certificate.
+/// Verifies client certificates and their subject alternative names.
 final class ClientTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager authorities;
     private final boolean verified;
@@ -32,11 +32,11 @@ final class ClientTrust extends X509ExtendedTrustManager {
         this.verified = verified;
         this.allowedSans =
                 allowedSans.stream()
-                        .map(ClientTrust::written)
+                        .map(ClientTrust::normalize)
                         .collect(Collectors.toUnmodifiableSet());
     }
 
-    /// By the settings; without authorities of their own, those of Java.
+    /// Uses the JDK's CAs if none is configured.
     static TrustManager of(Tls tls) throws GeneralSecurityException, IOException {
         @Nullable KeyStore store = null;
         if (tls.clientAuthorities().isPresent()) {
@@ -55,11 +55,11 @@ final class ClientTrust extends X509ExtendedTrustManager {
                         authorities, tls.clientAuth().isVerified(), tls.allowedSans());
             }
         }
-        throw new GeneralSecurityException("this Java verifies no certificates");
+        throw new GeneralSecurityException("this JDK has no X.509 trust manager");
     }
 
-    /// A name in the one way to write it: an IPv6 address has several.
-    private static String written(String name) {
+    /// Normalizes IPv6 addresses, which have several notations.
+    private static String normalize(String name) {
         try {
             return name.contains(":") ? InetAddress.ofLiteral(name).getHostAddress() : name;
         } catch (IllegalArgumentException _) {
@@ -74,12 +74,12 @@ final class ClientTrust extends X509ExtendedTrustManager {
         var names = certificate.getSubjectAlternativeNames();
         if (names != null) {
             for (List<?> name : names) {
-                if (name.get(1) instanceof String text && allowedSans.contains(written(text))) {
+                if (name.get(1) instanceof String text && allowedSans.contains(normalize(text))) {
                     return;
                 }
             }
         }
-        throw new CertificateException("no allowed name in the client's certificate");
+        throw new CertificateException("the client certificate has no name from client_allowed_sans");
     }
 
     @Override
@@ -112,22 +112,22 @@ final class ClientTrust extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
             throws CertificateException {
-        throw new CertificateException("this is a server");
+        throw new CertificateException("only clients are verified");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
             throws CertificateException {
-        throw new CertificateException("this is a server");
+        throw new CertificateException("only clients are verified");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type)
             throws CertificateException {
-        throw new CertificateException("this is a server");
+        throw new CertificateException("only clients are verified");
     }
 
-    /// Named to clients, so that they choose a certificate that will do.
+    /// Clients use these to choose a certificate.
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return verified ? authorities.getAcceptedIssuers() : new X509Certificate[0];

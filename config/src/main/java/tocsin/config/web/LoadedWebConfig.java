@@ -14,7 +14,7 @@ public record LoadedWebConfig(WebConfig config, Optional<ServerTls> tls) {
     /// @throws IllegalArgumentException with every problem, one on each line
     public static LoadedWebConfig load(Path file) {
         try {
-            WebConfig config = WebConfigFile.readWithNamed(file);
+            WebConfig config = WebConfigFile.readAndCheckFiles(file);
             return new LoadedWebConfig(
                     config,
                     config.tls().isPresent()

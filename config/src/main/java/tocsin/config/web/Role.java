@@ -3,18 +3,18 @@ package tocsin.config.web;
 import java.util.Arrays;
 import java.util.Locale;
 
-/// What somebody may do. Each role may do what those before it may.
+/// A user's permissions. Each role includes the previous ones.
 public enum Role {
-    /// Sees everything.
+    /// Has read access.
     VIEWER,
-    /// Sends alerts and samples, silences, tests receivers, decides about what is not told yet.
+    /// Also posts alerts and samples, silences, tests receivers and manages the outbox.
     EDITOR,
-    /// Loads configurations anew and deletes samples.
+    /// Also reloads the configuration and deletes samples.
     ADMIN;
 
-    /// By the word in the file.
-    ///
-    /// @throws IllegalArgumentException when there is no such word
+    /// Parses a role's name.
+///
+/// @throws IllegalArgumentException if it is unknown
     public static Role of(String word) {
         return Arrays.stream(values())
                 .filter(role -> role.word().equals(word))
@@ -24,12 +24,12 @@ public enum Role {
                                 "expected viewer, editor or admin, found \"" + word + "\""));
     }
 
-    /// The word of files, pages and messages.
+    /// The name in configuration files, pages and messages.
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// Whether it may do what another may.
+    /// Whether this role has all permissions of another.
     public boolean includes(Role other) {
         return compareTo(other) >= 0;
     }

@@ -21,23 +21,23 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 
-/// Settings and files made into what connections are encrypted with.
+/// The server's TLS context.
 ///
-/// @param looks of the files that this was made from
-/// @param validUntil when the server's certificate ends
-public record ServerTls(Tls settings, List<String> looks, SSLContext context, Instant validUntil) {
+/// @param fileVersions the versions of the files that it was loaded from
+/// @param validUntil when the server certificate expires
+public record ServerTls(Tls settings, List<String> fileVersions, SSLContext context, Instant validUntil) {
     private static final char[] NO_PASSWORD = {};
 
-    /// Copies the looks.
+    /// Copies the versions.
     public ServerTls {
-        looks = List.copyOf(looks);
+        fileVersions = List.copyOf(fileVersions);
     }
 
-    /// Reads the files.
-    ///
-    /// @throws GeneralSecurityException when there is a PEM that will not do
+    /// Loads the certificates and the key.
+///
+/// @throws GeneralSecurityException if one is unreadable or invalid
     public static ServerTls of(Tls settings) throws GeneralSecurityException {
-        List<String> looks = looks(settings);
+        List<String> fileVersions = fileVersions(settings);
         try {
             List<X509Certificate> chain = settings.certificate().certificates();
             PrivateKey key = settings.key().privateKey();
@@ -51,13 +51,13 @@ public record ServerTls(Tls settings, List<String> looks, SSLContext context, In
             context.init(
                     keys.getKeyManagers(), new TrustManager[] {ClientTrust.of(settings)}, null);
             Instant until = chain.getFirst().getNotAfter().toInstant();
-            return new ServerTls(settings, looks, context, until);
+            return new ServerTls(settings, fileVersions, context, until);
         } catch (IOException e) {
             throw new GeneralSecurityException(e.getMessage(), e);
         }
     }
 
-    /// Java notices that a key is another certificate's only when somebody connects.
+    /// Without this check, a mismatched key would fail only at the first handshake.
     private static void requirePair(PublicKey certified, PrivateKey key)
             throws GeneralSecurityException {
         String algorithm =
@@ -66,15 +66,15 @@ public record ServerTls(Tls settings, List<String> looks, SSLContext context, In
                     case "EC" -> "SHA256withECDSA";
                     default -> key.getAlgorithm();
                 };
-        byte[] words = "one of a pair".getBytes(StandardCharsets.US_ASCII);
+        byte[] message = "key pair check".getBytes(StandardCharsets.US_ASCII);
         boolean pair;
         try {
             Signature signing = Signature.getInstance(algorithm);
             signing.initSign(key);
-            signing.update(words);
+            signing.update(message);
             byte[] signed = signing.sign();
             signing.initVerify(certified);
-            signing.update(words);
+            signing.update(message);
             pair = signing.verify(signed);
         } catch (InvalidKeyException | SignatureException _) {
             pair = false;
@@ -85,16 +85,16 @@ public record ServerTls(Tls settings, List<String> looks, SSLContext context, In
         }
     }
 
-    private static List<String> looks(Tls settings) {
+    private static List<String> fileVersions(Tls settings) {
         return List.of(
                 settings.certificate().version(),
                 settings.key().version(),
                 settings.clientAuthorities().version());
     }
 
-    /// Whether the same settings and files would be read again.
-    public boolean isOf(Tls other) {
-        return settings.equals(other) && looks.equals(looks(other));
+    /// Whether this context has these settings and their files are unchanged.
+    public boolean isCurrent(Tls other) {
+        return settings.equals(other) && fileVersions.equals(fileVersions(other));
     }
 
     /// An engine for one connection.
@@ -113,7 +113,7 @@ public record ServerTls(Tls settings, List<String> looks, SSLContext context, In
         if (settings.clientAuth().isRequired()) {
             parameters.setNeedClientAuth(true);
         } else {
-            parameters.setWantClientAuth(settings.clientAuth().isAsked());
+            parameters.setWantClientAuth(settings.clientAuth().isRequested());
         }
         engine.setSSLParameters(parameters);
         return engine;

@@ -11,13 +11,13 @@ import java.util.Set;
 
 import javax.net.ssl.SSLContext;
 
-/// The words of Go's TLS library in those of Java's. What Java, or good sense, no longer offers is
-/// refused with the reason; the file's author meant it, and shall know.
+/// Translates Go's TLS names to Java's. Unsupported and insecure choices are errors, so
+/// that no setting is silently ignored.
 final class TlsNames {
     private static final List<String> VERSIONS = List.of("TLS10", "TLS11", "TLS12", "TLS13");
     private static final List<String> PROTOCOLS = List.of("TLSv1.2", "TLSv1.3");
-    private static final int LOWEST_OFFERED = VERSIONS.indexOf("TLS12");
-    private static final Set<String> NEWEST_SUITES =
+    private static final int MIN_VERSION = VERSIONS.indexOf("TLS12");
+    private static final Set<String> TLS13_SUITES =
             Set.of(
                     "TLS_AES_128_GCM_SHA256",
                     "TLS_AES_256_GCM_SHA384",
@@ -35,17 +35,17 @@ final class TlsNames {
     static List<String> protocols(Fields fields) {
         int min = version(fields, "min_version", "TLS12");
         int max = version(fields, "max_version", "TLS13");
-        if (max < LOWEST_OFFERED) {
+        if (max < MIN_VERSION) {
             fields.problem(
                     "max_version",
-                    "TLS 1.0 and 1.1 are not offered, as they are broken: expected TLS12 or TLS13");
+                    "TLS 1.0 and 1.1 are insecure and not supported: expected TLS12 or TLS13");
             return PROTOCOLS;
         }
         if (min > max) {
             fields.problem("min_version", "is above max_version");
             return PROTOCOLS;
         }
-        return PROTOCOLS.subList(Math.max(min - LOWEST_OFFERED, 0), max - LOWEST_OFFERED + 1);
+        return PROTOCOLS.subList(Math.max(min - MIN_VERSION, 0), max - MIN_VERSION + 1);
     }
 
     private static int version(Fields fields, String key, String otherwise) {
@@ -59,8 +59,8 @@ final class TlsNames {
         return version;
     }
 
-    /// The suites; empty when the file names none. As in Go the choice is for TLS 1.2: those of 1.3
-    /// are always offered.
+    /// The cipher suites; empty for the defaults. As in Go, the setting applies only to TLS
+/// 1.2.
     static List<String> ciphers(Fields fields, List<String> protocols) {
         List<String> named = fields.texts("cipher_suites");
         if (named.isEmpty()) {
@@ -73,20 +73,20 @@ final class TlsNames {
                 fields.problem("cipher_suites", "unknown cipher: " + name);
             } else if (name.startsWith("TLS_RSA_")) {
                 fields.problem(
-                        "cipher_suites", "cipher " + name + " is refused: no forward secrecy");
+                        "cipher_suites", "cipher " + name + " is not supported: no forward secrecy");
             } else if (!offered.contains(name)) {
-                fields.problem("cipher_suites", "cipher " + name + " is not offered by this Java");
-            } else if (!NEWEST_SUITES.contains(name)) {
+                fields.problem("cipher_suites", "cipher " + name + " is not supported by this JDK");
+            } else if (!TLS13_SUITES.contains(name)) {
                 ciphers.add(name);
             }
         }
-        boolean newest = protocols.contains("TLSv1.3");
-        if (ciphers.isEmpty() && !newest) {
+        boolean tls13 = protocols.contains("TLSv1.3");
+        if (ciphers.isEmpty() && !tls13) {
             fields.problem(
-                    "cipher_suites", "no suite is left for TLS 1.2, the only version configured");
+                    "cipher_suites", "max_version is TLS12, but no TLS 1.2 suite is listed");
         }
-        if (newest) {
-            offered.stream().filter(NEWEST_SUITES::contains).forEach(ciphers::add);
+        if (tls13) {
+            offered.stream().filter(TLS13_SUITES::contains).forEach(ciphers::add);
         }
         return ciphers;
     }
@@ -96,11 +96,11 @@ final class TlsNames {
             return Arrays.asList(
                     SSLContext.getDefault().getSupportedSSLParameters().getCipherSuites());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has TLS", e);
+            throw new IllegalStateException("TLS is not available", e);
         }
     }
 
-    /// The groups for key agreement; empty when the file names none.
+    /// The key agreement groups; empty for the defaults.
     static List<String> groups(Fields fields) {
         var groups = new ArrayList<String>();
         for (String name : fields.texts("curve_preferences")) {
@@ -110,8 +110,7 @@ final class TlsNames {
                         "curve_preferences",
                         "curve "
                                 + name
-                                + " is not offered by this Java: expected CurveP256, CurveP384,"
-                                + " CurveP521 or X25519");
+                                + " is not supported: expected CurveP256, CurveP384, CurveP521 or X25519");
             } else {
                 groups.add(group);
             }

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the file says, valid.
+/// A validated web configuration.
 ///
-/// @param tls empty for a server that does not encrypt
-/// @param headers that every answer carries
-/// @param users names and the bcrypt hashes of their passwords; none for a server open to all
-/// @param roles what users may do, by name; when there are none, everything
+/// @param tls empty for plain HTTP
+/// @param headers added to every response
+/// @param users the bcrypt hash of each user's password
+/// @param roles the roles of those users
 public record WebConfig(
         Optional<Tls> tls,
         boolean http2,
@@ -24,7 +24,7 @@ public record WebConfig(
         Map<String, Role> roles,
         Optional<RateLimit> rateLimit,
         Authentication authentication) {
-    /// Neither encryption nor users.
+    /// No TLS and no authentication.
     static final WebConfig OPEN =
             new WebConfig(
                     Optional.empty(),
@@ -53,12 +53,12 @@ public record WebConfig(
         return roles.isEmpty() ? Role.ADMIN : roles.getOrDefault(user, Role.VIEWER);
     }
 
-    /// How to encrypt, and whom to ask for a certificate.
-    ///
-    /// @param allowedSans when not empty, one of them must be among a client's alternative names
-    /// @param protocols in Java's names
-    /// @param ciphers in Java's names; empty for Java's choice
-    /// @param groups in Java's names; empty for Java's choice
+    /// The `tls_server_config` section, with Java's names for protocols, ciphers and
+/// groups.
+///
+/// @param allowedSans if not empty, a client certificate needs one of these names
+/// @param ciphers empty for the defaults
+/// @param groups empty for the defaults
     public record Tls(
             Pem certificate,
             Pem key,
@@ -78,31 +78,26 @@ public record WebConfig(
         }
     }
 
-    /// Whether a client is asked for a certificate, and what it must be.
+    /// Whether a client certificate is requested, required and verified.
     enum ClientAuth {
-        /// Nobody is asked.
         NONE(false, false, false),
-        /// Asked; whatever is shown will do.
         REQUEST(true, false, false),
-        /// One must be shown, of whatever authority.
         REQUIRE_ANY(true, true, false),
-        /// None will do; one that is shown must be of a known authority.
         VERIFY_IF_GIVEN(true, false, true),
-        /// One of a known authority must be shown.
         REQUIRE_AND_VERIFY(true, true, true);
 
-        private final boolean asked;
+        private final boolean requested;
         private final boolean required;
         private final boolean verified;
 
-        ClientAuth(boolean asked, boolean required, boolean verified) {
-            this.asked = asked;
+        ClientAuth(boolean requested, boolean required, boolean verified) {
+            this.requested = requested;
             this.required = required;
             this.verified = verified;
         }
 
-        boolean isAsked() {
-            return asked;
+        boolean isRequested() {
+            return requested;
         }
 
         boolean isRequired() {
@@ -113,11 +108,11 @@ public record WebConfig(
             return verified;
         }
 
-        /// By the word in the file.
-        ///
-        /// @throws IllegalArgumentException when there is no such word
-        static ClientAuth of(String word) {
-            return switch (word) {
+        /// Parses `client_auth_type`.
+///
+/// @throws IllegalArgumentException if the value is unknown
+        static ClientAuth of(String name) {
+            return switch (name) {
                 case "", "NoClientCert" -> NONE;
                 case "RequestClientCert" -> REQUEST;
                 case "RequireAnyClientCert", "RequireClientCert" -> REQUIRE_ANY;
@@ -126,7 +121,7 @@ public record WebConfig(
                 default ->
                         throw new IllegalArgumentException(
                                 "invalid client auth type \""
-                                        + word
+                                        + name
                                         + "\": expected NoClientCert, RequestClientCert,"
                                         + " RequireAnyClientCert, VerifyClientCertIfGiven or"
                                         + " RequireAndVerifyClientCert");
@@ -134,6 +129,6 @@ public record WebConfig(
         }
     }
 
-    /// A request each interval, and some in advance.
+    /// Allows one request per interval, and up to `burst` at once.
     public record RateLimit(Duration interval, int burst) {}
 }

@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Reads the file, and all problems in it at once.
+/// Reads the web configuration and reports all its errors together.
 public final class WebConfigFile {
-    /// The headers that may be set, and the values that they may have; any where none is named.
+    /// The configurable headers and their allowed values. An empty set allows any value.
     private static final Map<String, Set<String>> HEADERS =
             Map.of(
                     "Strict-Transport-Security", Set.of(),
@@ -46,7 +46,7 @@ public final class WebConfigFile {
         this.checkFiles = checkFiles;
     }
 
-    /// A file is wrong, or cannot be read.
+    /// The file is invalid or unreadable.
     public static final class BadFileException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -55,23 +55,27 @@ public final class WebConfigFile {
         }
     }
 
-    /// What the file says; the files that it names are not looked at.
+    /// Reads a changed file, without opening the files that it refers to. A file is empty for a moment while it is saved in place, which must not turn authentication off.
     ///
-    /// @throws BadFileException with every problem, a line each
-    public static WebConfig read(Path file) throws BadFileException {
-        return read(file, false);
+    /// @throws BadFileException with one error on each line
+    public static WebConfig reload(Path file, WebConfig previous) throws BadFileException {
+        String text = text(file);
+        if (text.isEmpty() && previous.requiresAuthentication()) {
+            throw new BadFileException(file + " is empty; write {} to turn authentication off");
+        }
+        return new WebConfigFile(file, false).read(text);
     }
 
-    /// What the file says, when the files that it names are there as well.
-    ///
-    /// @throws BadFileException with every problem, a line each
-    static WebConfig readWithNamed(Path file) throws BadFileException {
-        return read(file, true);
+    /// Reads the file and checks the files that it refers to.
+///
+/// @throws BadFileException with one error on each line
+    static WebConfig readAndCheckFiles(Path file) throws BadFileException {
+        return new WebConfigFile(file, true).read(text(file));
     }
 
-    private static WebConfig read(Path file, boolean checkFiles) throws BadFileException {
+    private static String text(Path file) throws BadFileException {
         try {
-            return new WebConfigFile(file, checkFiles).read(TextFiles.read(file));
+            return TextFiles.read(file);
         } catch (IOException e) {
             throw new BadFileException("cannot read " + file + ": " + e);
         }
@@ -126,9 +130,9 @@ public final class WebConfigFile {
         }
         check(fields, tls);
         if (checkFiles) {
-            readable(fields, "cert", tls.certificate());
-            readable(fields, "key", tls.key());
-            readable(fields, "client_ca", tls.clientAuthorities());
+            checkReadable(fields, "cert", tls.certificate());
+            checkReadable(fields, "key", tls.key());
+            checkReadable(fields, "client_ca", tls.clientAuthorities());
         }
         return Optional.of(tls);
     }
@@ -140,7 +144,7 @@ public final class WebConfigFile {
         if (!tls.key().isPresent()) {
             fields.problem("key_file", "missing one of key or key_file");
         }
-        if (tls.clientAuthorities().isPresent() && !tls.clientAuth().isAsked()) {
+        if (tls.clientAuthorities().isPresent() && !tls.clientAuth().isRequested()) {
             fields.problem(
                     "client_ca_file",
                     "Client CA's have been configured without a Client Auth Policy: set"
@@ -149,12 +153,11 @@ public final class WebConfigFile {
         if (!tls.allowedSans().isEmpty() && !tls.clientAuth().isVerified()) {
             fields.problem(
                     "client_allowed_sans",
-                    "names are worth nothing in certificates that are not verified: set"
-                            + " client_auth_type to RequireAndVerifyClientCert");
+                    "requires verified certificates: set client_auth_type to" + " RequireAndVerifyClientCert");
         }
     }
 
-    private static void readable(Fields fields, String key, Pem pem) {
+    private static void checkReadable(Fields fields, String key, Pem pem) {
         try {
             pem.read();
         } catch (GeneralSecurityException e) {
@@ -185,7 +188,7 @@ public final class WebConfigFile {
                     "invalid value for %s. Expected one of: %s, but got: \"%s\""
                             .formatted(name, allowed.stream().sorted().toList(), value));
         } else if (value.chars().anyMatch(c -> c < ' ' || c > '~')) {
-            fields.problem(name, "a header's value has printable ASCII characters only");
+            fields.problem(name, "the value must contain only printable ASCII characters");
         }
     }
 
@@ -197,7 +200,7 @@ public final class WebConfigFile {
             fields.problem("interval", "must not be negative");
         }
         if (burst < 1 || burst > Integer.MAX_VALUE) {
-            fields.problem("burst", "expected at least 1: with less no request would ever pass");
+            fields.problem("burst", "must be at least 1");
             return Optional.empty();
         }
         return interval.isPositive()
@@ -228,8 +231,7 @@ public final class WebConfigFile {
                         if (!BCRYPT.matcher(hash).matches()) {
                             all.problem(
                                     name,
-                                    "the password is no bcrypt hash with a cost from 4 to 31:"
-                                            + " expected something like $2y$10$ and 53 characters");
+                                    "expected a bcrypt hash with a cost from 4 to 31, such as $2y$10$" + " followed by 53 characters");
                         }
                         users.put(name, hash);
                     }

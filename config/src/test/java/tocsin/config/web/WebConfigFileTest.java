@@ -42,12 +42,12 @@ class WebConfigFileTest {
         Path file = write(text);
         BadFileException thrown =
                 catchThrowableOfType(
-                        BadFileException.class, () -> WebConfigFile.readWithNamed(file));
+                        BadFileException.class, () -> WebConfigFile.readAndCheckFiles(file));
         return thrown.getMessage().replace(folder + "/", "").lines().toList();
     }
 
     @Test
-    void everyProblemIsToldWithItsLineAndField() throws Exception {
+    void everyErrorIsReportedWithItsLineAndField() throws Exception {
         assertThat(problems(WRONG))
                 .containsExactly(
                         "web.yml:2: tls_server_config: missing one of key or key_file",
@@ -58,12 +58,9 @@ class WebConfigFileTest {
                                 + " \"Sometimes\": expected NoClientCert, RequestClientCert,"
                                 + " RequireAnyClientCert, VerifyClientCertIfGiven or"
                                 + " RequireAndVerifyClientCert",
-                        "web.yml:5: tls_server_config.cipher_suites: cipher"
-                                + " TLS_RSA_WITH_AES_128_CBC_SHA is refused: no forward secrecy",
+                        "web.yml:5: tls_server_config.cipher_suites: cipher" + " TLS_RSA_WITH_AES_128_CBC_SHA is not supported: no forward secrecy",
                         "web.yml:5: tls_server_config.cipher_suites: unknown cipher: ROT13",
-                        "web.yml:6: tls_server_config.curve_preferences: curve CurveP224 is not"
-                                + " offered by this Java: expected CurveP256, CurveP384, CurveP521"
-                                + " or X25519",
+                        "web.yml:6: tls_server_config.curve_preferences: curve CurveP224 is not" + " supported: expected CurveP256, CurveP384, CurveP521 or X25519",
                         "web.yml:7: tls_server_config.sni: unknown field \"sni\" in"
                                 + " tls_server_config",
                         "web.yml:10: http_server_config.headers.X-Powered-By: HTTP header"
@@ -71,15 +68,12 @@ class WebConfigFileTest {
                         "web.yml:11: http_server_config.headers.X-Frame-Options: invalid value for"
                                 + " X-Frame-Options. Expected one of: [deny, sameorigin], but got:"
                                 + " \"maybe\"",
-                        "web.yml:13: basic_auth_users.alice: the password is no bcrypt hash with a"
-                                + " cost from 4 to 31: expected something like $2y$10$ and 53"
-                                + " characters",
-                        "web.yml:14: rate_limit.burst: expected at least 1: with less no request"
-                                + " would ever pass");
+                        "web.yml:13: basic_auth_users.alice: expected a bcrypt hash with a cost" + " from 4 to 31, such as $2y$10$ followed by 53 characters",
+                        "web.yml:14: rate_limit.burst: must be at least 1");
     }
 
     @Test
-    void whatTlsNeedsIsNeededTogether() throws Exception {
+    void incompleteOrInsecureTlsSettingsAreRejected() throws Exception {
         assertThat(problems("tls_server_config: {key: x}\n"))
                 .containsExactly("web.yml:1: tls_server_config: missing one of cert or cert_file");
         assertThat(problems("tls_server_config: {cert: x, key: y, client_ca: z}\n"))
@@ -88,20 +82,19 @@ class WebConfigFileTest {
                                 + " Client Auth Policy: set client_auth_type");
         assertThat(problems("tls_server_config: {cert: x, key: y, max_version: TLS11}\n"))
                 .containsExactly(
-                        "web.yml:1: tls_server_config.max_version: TLS 1.0 and 1.1 are not offered,"
-                                + " as they are broken: expected TLS12 or TLS13");
+                        "web.yml:1: tls_server_config.max_version: TLS 1.0 and 1.1 are insecure" + " and not supported: expected TLS12 or TLS13");
     }
 
     @Test
-    void anEmptyFileAsksForNothing() throws Exception {
-        assertThat(WebConfigFile.read(write(""))).isEqualTo(WebConfig.OPEN);
-        assertThat(WebConfigFile.read(write("tls_server_config: {}\n"))).isEqualTo(WebConfig.OPEN);
+    void anEmptyFileEnablesNeitherTlsNorAuthentication() throws Exception {
+        assertThat(WebConfigFile.readAndCheckFiles(write(""))).isEqualTo(WebConfig.OPEN);
+        assertThat(WebConfigFile.readAndCheckFiles(write("tls_server_config: {}\n"))).isEqualTo(WebConfig.OPEN);
     }
 
     @Test
-    void theWordsOfGoBecomeThoseOfJava() throws Exception {
+    void goNamesAreTranslatedToJavaNames() throws Exception {
         WebConfig.Tls tls =
-                WebConfigFile.read(
+                WebConfigFile.readAndCheckFiles(
                                 write(
                                         """
                                         tls_server_config:
@@ -124,7 +117,7 @@ class WebConfigFileTest {
     }
 
     @Test
-    void rolesAreOfUsersThatThereAre() throws Exception {
+    void unknownRolesAndUsersAreRejected() throws Exception {
         assertThat(
                         problems(
                                 """

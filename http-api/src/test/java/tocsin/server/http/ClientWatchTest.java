@@ -33,7 +33,7 @@ class ClientWatchTest {
 
     ClientWatchTest() throws Exception {}
 
-    /// Works until its client has gone, or the test lets it finish.
+    /// Blocks until the client disconnects or the test releases it.
     @Path("work")
     public final class Work {
         @GET
@@ -65,7 +65,7 @@ class ClientWatchTest {
         watch.close();
     }
 
-    private Socket ask(String... names) throws IOException {
+    private Socket connect(String... names) throws IOException {
         var socket = new Socket("127.0.0.1", server.addresses().getFirst().getPort());
         send(socket, names);
         return socket;
@@ -79,7 +79,7 @@ class ClientWatchTest {
         socket.getOutputStream().write(text.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static String answer(Socket socket, String end) throws IOException {
+    private static String readResponse(Socket socket, String end) throws IOException {
         var text = new StringBuilder();
         InputStream in = socket.getInputStream();
         while (text.indexOf("\r\n\r\n" + end) < 0) {
@@ -95,37 +95,37 @@ class ClientWatchTest {
     }
 
     @Test
-    void whoHangsUpIsNoticedAndOthersAreNot() throws Exception {
-        try (Socket stays = ask("a")) {
-            ask("b").close();
+    void onlyDisconnectedClientsAreReported() throws Exception {
+        try (Socket stays = connect("a")) {
+            connect("b").close();
             assertThat(next()).isEqualTo("b is gone");
-            try (Socket reset = ask("c")) {
+            try (Socket reset = connect("c")) {
                 reset.setSoLinger(true, 0);
             }
             assertThat(next()).isEqualTo("c is gone");
             finish.countDown();
             assertThat(next()).isEqualTo("a is done");
-            assertThat(answer(stays, "a")).contains("200 OK");
+            assertThat(readResponse(stays, "a")).contains("200 OK");
         }
     }
 
     @Test
-    void whoSendsTheNextRequestAtOnceIsThere() throws Exception {
-        try (Socket both = ask("a", "b")) {
-            ask("c").close();
+    void aPipelinedRequestIsNotADisconnect() throws Exception {
+        try (Socket both = connect("a", "b")) {
+            connect("c").close();
             assertThat(next()).isEqualTo("c is gone");
             finish.countDown();
             assertThat(next()).isEqualTo("a is done");
             assertThat(next()).isEqualTo("b is done");
-            assertThat(answer(both, "b")).contains("200 OK");
+            assertThat(readResponse(both, "b")).contains("200 OK");
         }
     }
 
     @Test
     void aConnectionIsWatchedForEachOfItsRequests() throws Exception {
-        try (Socket kept = ask("quick")) {
+        try (Socket kept = connect("quick")) {
             assertThat(next()).isEqualTo("quick is done");
-            answer(kept, "quick");
+            readResponse(kept, "quick");
             send(kept, "b");
         }
         assertThat(next()).isEqualTo("b is gone");

@@ -28,19 +28,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// Clients that send too much, or nothing for long, do no harm to others.
+/// Oversized and stalled requests do not affect other clients.
 class HostileClientsTest {
-    /// Takes bodies in all ways.
+    /// Reads bodies as a string, a form and a stream.
     @Path("/")
-    public static final class Taking {
-        /// Whole, as a text.
+    public static final class Bodies {
         @POST
         @Path("text")
         public String text(String body) {
             return "" + body.length();
         }
 
-        /// Whole, as a form.
         @POST
         @Path("form")
         @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
@@ -58,14 +56,14 @@ class HostileClientsTest {
 
     private static HttpServer server() throws Exception {
         return LoopbackServer.start(
-                "", List.of(new Errors(List.of()), new Taking()), new PrometheusRegistry());
+                "", List.of(new Errors(List.of()), new Bodies()), new PrometheusRegistry());
     }
 
     private static String post(HttpServer server, String path, String type, int length)
             throws Exception {
         int port = server.addresses().getFirst().getPort();
         try (var client = HttpClient.newHttpClient()) {
-            var answer =
+            var response =
                     client.send(
                             HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                                     .header("Content-Type", type)
@@ -74,12 +72,12 @@ class HostileClientsTest {
                                     .POST(BodyPublishers.ofString("x".repeat(length)))
                                     .build(),
                             BodyHandlers.ofString());
-            return answer.statusCode() + " " + answer.body();
+            return response.statusCode() + " " + response.body();
         }
     }
 
     @Test
-    void bodiesThatAreTakenWholeHaveALimit() throws Exception {
+    void bufferedBodiesHaveASizeLimit() throws Exception {
         String form = MediaType.APPLICATION_FORM_URLENCODED;
         try (var server = server()) {
             assertThat(post(server, "/text", "text/plain", 1 << 20)).isEqualTo("200 1048576");
@@ -94,7 +92,7 @@ class HostileClientsTest {
         var stalled = new ArrayList<Socket>();
         var metrics = new PrometheusRegistry();
         try (var server =
-                LoopbackServer.start("", List.of(new Errors(List.of()), new Taking()), metrics)) {
+                LoopbackServer.start("", List.of(new Errors(List.of()), new Bodies()), metrics)) {
             assertThat(post(server, "/api/v2/alerts", "application/json", 2)).isEqualTo("200 2");
             InetSocketAddress address = server.addresses().getFirst();
             for (int i = 0; i < 8; i++) {
@@ -134,7 +132,7 @@ class HostileClientsTest {
     void partialBodiesAreCountedUntilTheirClientsDisconnect() throws Exception {
         var stalled = new ArrayList<Socket>();
         var metrics = new PrometheusRegistry();
-        var pages = List.<Object>of(new Errors(List.of()), new Taking());
+        var pages = List.<Object>of(new Errors(List.of()), new Bodies());
         try (var server = LoopbackServer.start("", pages, metrics)) {
             InetSocketAddress address = server.addresses().getFirst();
             String half =

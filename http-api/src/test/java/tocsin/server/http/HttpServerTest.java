@@ -62,7 +62,7 @@ class HttpServerTest {
     }
 
     @Test
-    void itIsHealthyAndReadyWithoutALineBreak() throws Exception {
+    void healthAndReadinessRespondWithOkAndNoNewline() throws Exception {
         try (var server = server("", 8)) {
             assertThat(send(server, "GET", "/-/healthy").body()).isEqualTo("OK");
             assertThat(send(server, "GET", "/-/ready").body()).isEqualTo("OK");
@@ -71,7 +71,7 @@ class HttpServerTest {
     }
 
     @Test
-    void whetherAMemberIsWellIsToldHoweverMuchElseIsAsked() throws Exception {
+    void healthAndMetricsAreExemptFromTheConcurrencyLimit() throws Exception {
         try (var server = server("/x", 0)) {
             for (String path : List.of("/-/ready", "/-/healthy", "/metrics")) {
                 assertThat(send(server, "GET", "/x" + path).statusCode()).isEqualTo(200);
@@ -79,9 +79,9 @@ class HttpServerTest {
         }
     }
 
-    /// A guard that looks for `/-/` would not see these.
+    /// These would bypass an access rule that matches `/-/`.
     @Test
-    void aPathWithAParameterLeadsNowhere() throws Exception {
+    void pathsWithMatrixParametersGet404() throws Exception {
         try (var server = server("", 8)) {
             for (String path : List.of("/-;x/healthy", "/-/healthy;x", "/-/healthy;")) {
                 assertThat(send(server, "GET", path).statusCode()).isEqualTo(404);
@@ -90,17 +90,17 @@ class HttpServerTest {
     }
 
     @Test
-    void aReloadThatIsRefusedSaysWhyAndAGetReloadsNothing() throws Exception {
+    void reloadReportsItsErrorAndRequiresPost() throws Exception {
         try (var server = server("", 8)) {
-            HttpResponse<String> answer = send(server, "POST", "/-/reload");
-            assertThat(answer.statusCode()).isEqualTo(500);
-            assertThat(answer.body()).isEqualTo("failed to reload config: line 3: no\n");
+            HttpResponse<String> response = send(server, "POST", "/-/reload");
+            assertThat(response.statusCode()).isEqualTo(500);
+            assertThat(response.body()).isEqualTo("failed to reload config: line 3: no\n");
             assertThat(send(server, "GET", "/-/reload").statusCode()).isEqualTo(405);
         }
     }
 
     @Test
-    void belowAPrefixAreAllPathsAndTheRootLeadsThere() throws Exception {
+    void routesAreBelowThePrefixAndTheRootRedirectsToIt() throws Exception {
         try (var server = server("/alerts/x", 8)) {
             assertThat(send(server, "GET", "/alerts/x/-/ready").statusCode()).isEqualTo(200);
             assertThat(send(server, "GET", "/-/ready").body()).isEqualTo("404 page not found\n");
@@ -111,16 +111,16 @@ class HttpServerTest {
     }
 
     @Test
-    void doubledSlashesLeadToTheCleanPath() throws Exception {
+    void doubleSlashesRedirectToTheCleanPath() throws Exception {
         try (var server = server("", 8)) {
-            HttpResponse<String> answer = send(server, "GET", "/-//ready?x=1");
-            assertThat(answer.statusCode()).isEqualTo(301);
-            assertThat(answer.headers().firstValue("Location")).contains("/-/ready?x=1");
+            HttpResponse<String> response = send(server, "GET", "/-//ready?x=1");
+            assertThat(response.statusCode()).isEqualTo(301);
+            assertThat(response.headers().firstValue("Location")).contains("/-/ready?x=1");
         }
     }
 
     @Test
-    void metricsAreTextOfVersionFour() throws Exception {
+    void metricsDefaultToThePrometheusTextFormat() throws Exception {
         try (var server = server("", 8)) {
             HttpResponse<String> page = send(server, "GET", "/metrics");
             assertThat(page.headers().firstValue("Content-Type").orElseThrow())
@@ -130,11 +130,11 @@ class HttpServerTest {
     }
 
     @Test
-    void getsBeyondTheLimitAreRefusedAtOnce() throws Exception {
+    void getRequestsAboveTheLimitGet503() throws Exception {
         try (var server = server("", 0)) {
-            HttpResponse<String> answer = send(server, "GET", "/api/v2/status");
-            assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.body())
+            HttpResponse<String> response = send(server, "GET", "/api/v2/status");
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.body())
                     .isEqualTo(
                             "Limit of concurrent GET requests reached (0), try again later.\n\n");
             assertThat(send(server, "GET", "/api/v1/series").statusCode()).isEqualTo(503);

@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
-/// A server for tests, on a free port of this machine.
+/// A test server on a free loopback port.
 public final class LoopbackServer {
     private LoopbackServer() {}
 

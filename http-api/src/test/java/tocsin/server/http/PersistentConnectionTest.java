@@ -91,8 +91,8 @@ class PersistentConnectionTest {
         socket.getOutputStream().write(text.getBytes(UTF_8));
     }
 
-    /// One answer: its first line, and its body.
-    private String answer() throws IOException {
+    /// Reads one response and returns its status line and body.
+    private String readResponse() throws IOException {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
             int next = socket.getInputStream().read();
@@ -107,31 +107,31 @@ class PersistentConnectionTest {
     }
 
     @Test
-    void requestsAreAnsweredOneAfterTheOtherOnOneConnection() throws IOException {
+    void oneConnectionServesSequentialRequests() throws IOException {
         for (int i = 0; i < 100; i++) {
             send(post("yes " + i));
-            assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
+            assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
         }
         assertThat(posts.bodies).hasSize(100).startsWith("yes 0", "yes 1");
     }
 
     @Test
-    void requestsThatComeTogetherAreAnsweredInOrder() throws IOException {
+    void pipelinedRequestsAreServedInOrder() throws IOException {
         send(post("yes a") + post("wrong b") + post("yes c") + post("wrong dd"));
-        assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
-        assertThat(answer()).isEqualTo("HTTP/1.1 400 Bad Request|\"7\"\n");
-        assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
-        assertThat(answer()).isEqualTo("HTTP/1.1 400 Bad Request|\"8\"\n");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 400 Bad Request|\"7\"\n");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 400 Bad Request|\"8\"\n");
         assertThat(posts.bodies).containsExactly("yes a", "wrong b", "yes c", "wrong dd");
     }
 
     @Test
-    void aRequestMayComeInPieces() throws Exception {
+    void aFragmentedRequestIsReassembled() throws Exception {
         String request = post("yes in pieces");
         for (int cut = 1; cut < request.length(); cut += 7) {
             send(request.substring(0, cut));
             send(request.substring(cut));
-            assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
+            assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
         }
     }
 
@@ -141,7 +141,7 @@ class PersistentConnectionTest {
         String body = "yes" + "x".repeat(length);
         for (int i = 0; i < 3; i++) {
             send(post(body));
-            assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
+            assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
         }
         assertThat(posts.bodies).containsExactly(body, body, body);
     }
@@ -150,12 +150,12 @@ class PersistentConnectionTest {
     @ValueSource(ints = {1, 5_000, 20_000, 100_000})
     void aRejectedBodyDoesNotAffectTheNextRequest(int length) throws IOException {
         send(post("yes first"));
-        assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
         send(post("wrong" + "x".repeat(length)) + post("yes after"));
-        assertThat(answer()).isEqualTo("HTTP/1.1 400 Bad Request|\"" + (5 + length) + "\"\n");
-        assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 400 Bad Request|\"" + (5 + length) + "\"\n");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
         send(post("broken"));
-        assertThat(answer()).startsWith("HTTP/1.1 500");
+        assertThat(readResponse()).startsWith("HTTP/1.1 500");
     }
 
     @ParameterizedTest
@@ -168,24 +168,24 @@ class PersistentConnectionTest {
             })
     void extraHeadersDoNotChangeTheResponse(String field) throws IOException {
         send(post("yes", field) + post("yes"));
-        assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
-        assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
     }
 
     @Test
     void aRequestWithoutHostIsRejected() throws IOException {
         send(post("yes").replace("Host: here:9093\r\n", ""));
-        assertThat(answer()).startsWith("HTTP/1.1 400");
+        assertThat(readResponse()).startsWith("HTTP/1.1 400");
         assertThat(posts.bodies).isEmpty();
     }
 
     @Test
     void otherPagesAreServedOnTheSameConnection() throws IOException {
         send(post("yes"));
-        assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
         send("GET /x/-/healthy HTTP/1.1\r\nHost: here\r\n\r\n");
-        assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|OK");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|OK");
         send(post("yes"));
-        assertThat(answer()).isEqualTo("HTTP/1.1 200 OK|");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
     }
 }

@@ -24,9 +24,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Two requests may wait for their clients here.
+/// Uses a limit of two blocked requests.
 class SlowClientLimiterTest {
-    /// More than a connection holds of its own.
+    /// Exceeds the socket buffers.
     private static final int LARGE = 64 << 20;
 
     private final PrometheusRegistry metrics = new PrometheusRegistry();
@@ -34,7 +34,7 @@ class SlowClientLimiterTest {
     private final CountDownLatch writeEnded = new CountDownLatch(1);
     private final ServerConnector connector = new ServerConnector(server);
 
-    /// Answers a post with its body, and all else with a large answer.
+    /// Echoes a POST, and sends a large response to any other request.
     private final class Pages extends Handler.Abstract {
         @Override
         public boolean handle(Request request, Response response, Callback callback)
@@ -64,7 +64,7 @@ class SlowClientLimiterTest {
         server.stop();
     }
 
-    private Socket ask(String text) throws IOException {
+    private Socket connect(String text) throws IOException {
         var socket = new Socket("127.0.0.1", connector.getLocalPort());
         send(socket, text);
         return socket;
@@ -74,9 +74,9 @@ class SlowClientLimiterTest {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private Socket halfAPost(int waitingThen) throws Exception {
-        Socket socket = ask("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 4\r\n\r\nha");
-        awaitWaiting(waitingThen);
+    private Socket partialPost(int expectedWaiting) throws Exception {
+        Socket socket = connect("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 4\r\n\r\nha");
+        awaitWaiting(expectedWaiting);
         return socket;
     }
 
@@ -93,20 +93,20 @@ class SlowClientLimiterTest {
                 .sum();
     }
 
-    private static String answer(Socket socket) throws IOException {
+    private static String readResponse(Socket socket) throws IOException {
         return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
     }
 
     @Test
     void theLongestBlockedRequestGets503() throws Exception {
-        try (Socket first = halfAPost(1);
-                Socket second = halfAPost(2);
-                Socket third = halfAPost(2)) {
-            assertThat(answer(first)).startsWith("HTTP/1.1 503 ");
+        try (Socket first = partialPost(1);
+                Socket second = partialPost(2);
+                Socket third = partialPost(2)) {
+            assertThat(readResponse(first)).startsWith("HTTP/1.1 503 ");
             for (Socket each : new Socket[] {second, third}) {
                 send(each, "lf");
                 each.shutdownOutput();
-                assertThat(answer(each)).startsWith("HTTP/1.1 200 ").endsWith("half");
+                assertThat(readResponse(each)).startsWith("HTTP/1.1 200 ").endsWith("half");
             }
             awaitWaiting(0);
         }
@@ -114,18 +114,18 @@ class SlowClientLimiterTest {
 
     @Test
     void aClientThatDoesNotReadIsAborted() throws Exception {
-        try (Socket first = ask("GET / HTTP/1.0\r\n\r\n")) {
+        try (Socket first = connect("GET / HTTP/1.0\r\n\r\n")) {
             awaitWaiting(1);
-            try (Socket _ = halfAPost(2);
-                    Socket _ = halfAPost(2)) {
+            try (Socket _ = partialPost(2);
+                    Socket _ = partialPost(2)) {
                 // Reading before the abort would let the response complete.
                 assertThat(writeEnded.await(20, TimeUnit.SECONDS)).isTrue();
-                assertThat(taken(first)).isLessThan(LARGE);
+                assertThat(drain(first)).isLessThan(LARGE);
             }
         }
     }
 
-    private static long taken(Socket socket) throws IOException {
+    private static long drain(Socket socket) throws IOException {
         return socket.getInputStream().transferTo(OutputStream.nullOutputStream());
     }
 }

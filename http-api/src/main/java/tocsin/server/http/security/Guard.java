@@ -69,7 +69,7 @@ final class Guard extends Handler.Wrapper {
         return fresh;
     }
 
-    /// An answer whose configured headers stand, whatever a page sets.
+    /// A response whose configured headers override those that the application sets.
     private static final class WithHeaders extends Response.Wrapper {
         private final HttpFields.Mutable headers;
         private final Map<String, String> configured;

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLEngine;
 
-/// Gives each new connection an engine made from the certificate and the settings of that moment.
-/// What Jetty would choose itself, such as suites and versions, is not asked for.
+/// Creates each connection's engine from the current certificate and settings, instead
+/// of Jetty's defaults.
 final class LiveSslContextFactory extends SslContextFactory.Server {
     private final Supplier<ServerTls> current;
 

@@ -21,11 +21,11 @@ import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// The file as it is now. It is looked at for each request and each connection, and read when it,
-/// or a file it names, was replaced: users and certificates change without a restart.
+/// The current web configuration. Each request and connection checks the files for
+/// changes, so users and certificates change without a restart.
 ///
-/// A file that turns bad is told in the log and by a metric, and what was good before stands.
-/// Upstream answers 500 to everybody instead; an alert manager had better go on.
+/// If a file becomes invalid, the previous configuration stays active. Upstream
+/// responds with 500 instead, which would stop incoming alerts.
 public final class LiveWebConfig implements WebSecurity {
     private static final Logger LOG = LoggerFactory.getLogger(LiveWebConfig.class);
 
@@ -33,32 +33,31 @@ public final class LiveWebConfig implements WebSecurity {
     private final Authenticator authenticator;
     private final WebConfigMetrics metrics;
     private final boolean http2;
-    private final AtomicReference<Seen> seen;
+    private final AtomicReference<Snapshot> snapshot;
     private final AtomicReference<@Nullable ServerTls> tls = new AtomicReference<>();
-    private final AtomicReference<String> badFile = new AtomicReference<>("");
-    private final AtomicReference<String> badTls = new AtomicReference<>("");
+    private final AtomicReference<String> fileError = new AtomicReference<>("");
+    private final AtomicReference<String> tlsError = new AtomicReference<>("");
 
-    /// What was read when the file looked so.
-    private record Seen(String look, WebConfig config) {}
+    private record Snapshot(String fileVersion, WebConfig config) {}
 
     private LiveWebConfig(
-            Path file, Seen first, SecurityEnvironment environment, PrometheusRegistry registry) {
+            Path file, Snapshot first, SecurityEnvironment environment, PrometheusRegistry registry) {
         this.file = file;
-        this.seen = new AtomicReference<>(first);
+        this.snapshot = new AtomicReference<>(first);
         this.metrics = new WebConfigMetrics(registry);
         this.authenticator =
                 new Authenticator(environment, first.config().tls().isPresent(), metrics);
         this.http2 = first.config().http2();
     }
 
-    /// Reads the file for the first time.
-    ///
-    /// @throws IllegalArgumentException with every problem, a line each
+    /// Loads the initial configuration.
+///
+/// @throws IllegalArgumentException with one error on each line
     public static LiveWebConfig open(
             Path file, SecurityEnvironment environment, PrometheusRegistry registry) {
-        String look = FileVersion.of(file);
+        String fileVersion = FileVersion.of(file);
         LoadedWebConfig loaded = LoadedWebConfig.load(file);
-        var live = new LiveWebConfig(file, new Seen(look, loaded.config()), environment, registry);
+        var live = new LiveWebConfig(file, new Snapshot(fileVersion, loaded.config()), environment, registry);
         loaded.tls().ifPresent(live::use);
         live.metrics.reloaded(true);
         return live;
@@ -69,75 +68,75 @@ public final class LiveWebConfig implements WebSecurity {
         metrics.certificate(fresh.validUntil());
     }
 
-    /// What the file says now, or said when it was last good.
+    /// The latest valid configuration.
     WebConfig config() {
-        Seen known = seen.get();
-        String look = FileVersion.of(file);
-        if (look.equals(known.look())) {
-            return known.config();
+        Snapshot previous = snapshot.get();
+        String fileVersion = FileVersion.of(file);
+        if (fileVersion.equals(previous.fileVersion())) {
+            return previous.config();
         }
         try {
-            WebConfig config = WebConfigFile.read(file);
-            if (seen.compareAndSet(known, new Seen(look, config))) {
-                tellRead(known.config(), config);
+            WebConfig config = WebConfigFile.reload(file, previous.config());
+            if (snapshot.compareAndSet(previous, new Snapshot(fileVersion, config))) {
+                logReload(previous.config(), config);
             }
             return config;
         } catch (BadFileException e) {
-            seen.compareAndSet(known, new Seen(look, known.config()));
-            tell(badFile, String.valueOf(e.getMessage()));
-            return known.config();
+            snapshot.compareAndSet(previous, new Snapshot(fileVersion, previous.config()));
+            reportError(fileError, String.valueOf(e.getMessage()));
+            return previous.config();
         }
     }
 
-    private void tellRead(WebConfig before, WebConfig now) {
-        mended(badFile);
-        LOG.atInfo().addKeyValue("file", file).log("The web configuration was read anew");
+    private void logReload(WebConfig before, WebConfig now) {
+        clearError(fileError);
+        LOG.atInfo().addKeyValue("file", file).log("Web configuration reloaded");
         if (before.tls().isPresent() != now.tls().isPresent()) {
             LOG.atWarn()
                     .addKeyValue("file", file)
-                    .log("TLS is switched on and off by a restart only");
+                    .log("Turning TLS on or off requires a restart");
         }
     }
 
-    private void tell(AtomicReference<String> about, String problem) {
+    private void reportError(AtomicReference<String> lastError, String problem) {
         metrics.reloaded(false);
-        if (!about.getAndSet(problem).equals(problem)) {
+        if (!lastError.getAndSet(problem).equals(problem)) {
             LOG.atError()
                     .addKeyValue("file", file)
                     .addKeyValue("err", problem)
-                    .log("The web configuration is bad; what was good before stands");
+                    .log("Reloading the web configuration failed; the previous one stays active");
         }
     }
 
-    private void mended(AtomicReference<String> about) {
-        about.set("");
-        metrics.reloaded(badFile.get().isEmpty() && badTls.get().isEmpty());
+    private void clearError(AtomicReference<String> lastError) {
+        lastError.set("");
+        metrics.reloaded(fileError.get().isEmpty() && tlsError.get().isEmpty());
     }
 
     private ServerTls currentTls() {
-        ServerTls known = tls.get();
-        if (known == null) {
-            throw new IllegalStateException("no TLS was configured at the start");
+        ServerTls previous = tls.get();
+        if (previous == null) {
+            throw new IllegalStateException("the server was started without TLS");
         }
-        WebConfig.Tls wanted = config().tls().orElse(known.settings());
+        WebConfig.Tls wanted = config().tls().orElse(previous.settings());
         try {
-            ServerTls now = known.isOf(wanted) ? known : renewed(wanted);
-            if (!badTls.get().isEmpty()) {
-                mended(badTls);
+            ServerTls now = previous.isCurrent(wanted) ? previous : reloadTls(wanted);
+            if (!tlsError.get().isEmpty()) {
+                clearError(tlsError);
             }
             return now;
         } catch (GeneralSecurityException e) {
-            tell(badTls, "tls_server_config: " + e.getMessage());
-            return known;
+            reportError(tlsError, "tls_server_config: " + e.getMessage());
+            return previous;
         }
     }
 
-    private ServerTls renewed(WebConfig.Tls wanted) throws GeneralSecurityException {
+    private ServerTls reloadTls(WebConfig.Tls wanted) throws GeneralSecurityException {
         ServerTls fresh = ServerTls.of(wanted);
         use(fresh);
         LOG.atInfo()
                 .addKeyValue("valid_until", fresh.validUntil())
-                .log("Certificate and key were read anew");
+                .log("Web TLS certificate reloaded");
         return fresh;
     }
 

@@ -13,41 +13,40 @@ import java.util.random.RandomGenerator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Checks passwords against bcrypt hashes. That is slow on purpose, so what a check said is
-/// remembered, as a keyed digest of user, hash and password from which none of them can be learned.
+/// Verifies passwords against bcrypt hashes. That is slow, so results are cached under
+/// a keyed digest of user, hash and password.
 ///
-/// One check runs at a time, so that a flood of guesses costs one core and no more; a bounded
-/// number wait for their turn. Successes are remembered apart from failures: guesses cannot push
-/// out those who are known, and these do not wait behind them.
+/// One check runs at a time behind a bounded queue, which limits guessing to one core.
+/// Successes have their own cache, so guesses neither evict nor delay authenticated
+/// users.
 ///
-/// An unknown user costs as much time as a known one, so that names cannot be found by the clock.
+/// An unknown user takes as long as a known one, so timing reveals no names.
 final class PasswordCheck {
-    private static final int REMEMBERED = 1_000;
-    private static final int WAITING = 64;
+    private static final int CACHE_SIZE = 1_000;
+    private static final int MAX_WAITING = 64;
     private static final int KEY_BYTES = 32;
     private static final String MAC = "HmacSHA256";
     private static final int DEFAULT_COST = 10;
 
-    /// A salt and a hash that no password has.
-    private static final String NOBODYS = ".".repeat(53);
+    /// A salt and hash that match no password.
+    private static final String DUMMY_HASH = ".".repeat(53);
 
-    /// What is beyond 72 bytes does not count, as in Go. All minor versions are computed alike.
+    /// Ignores bytes after the 72nd, as Go does. All minor versions use the same algorithm.
     private static final BCrypt.Verifyer BCRYPT =
             BCrypt.verifyer(
                     BCrypt.Version.VERSION_2Y,
                     LongPasswordStrategies.truncate(BCrypt.Version.VERSION_2Y));
 
     private final SecretKeySpec key;
-    private final RecentKeys admitted = new RecentKeys(REMEMBERED);
-    private final RecentKeys refused = new RecentKeys(REMEMBERED);
-    private final Semaphore turn = new Semaphore(1, true);
-    private final Semaphore waiting = new Semaphore(WAITING);
+    private final RecentKeys admitted = new RecentKeys(CACHE_SIZE);
+    private final RecentKeys refused = new RecentKeys(CACHE_SIZE);
+    private final Semaphore running = new Semaphore(1, true);
+    private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
-    /// What a check says.
     enum Verdict {
         ADMITTED,
         REFUSED,
-        /// Too many are waiting to be checked: come back later.
+        /// The queue is full.
         BUSY
     }
 
@@ -57,10 +56,10 @@ final class PasswordCheck {
         key = new SecretKeySpec(bytes, MAC);
     }
 
-    /// Whether one of `users`, a map from names to hashes, has this name and this password.
+    /// Verifies a password against `users`, which maps names to hashes.
     Verdict check(Map<String, String> users, String user, String password) {
         String known = users.get(user);
-        String hash = known == null ? nobodysHash(users) : known;
+        String hash = known == null ? dummyHash(users) : known;
         ByteBuffer digest = digest(user, hash, password);
         if (admitted.contains(digest)) {
             return Verdict.ADMITTED;
@@ -72,33 +71,33 @@ final class PasswordCheck {
             return Verdict.BUSY;
         }
         try {
-            boolean right = compare(password, hash) && known != null;
-            (right ? admitted : refused).add(digest);
-            return right ? Verdict.ADMITTED : Verdict.REFUSED;
+            boolean valid = compare(password, hash) && known != null;
+            (valid ? admitted : refused).add(digest);
+            return valid ? Verdict.ADMITTED : Verdict.REFUSED;
         } finally {
             waiting.release();
         }
     }
 
     private boolean compare(String password, String hash) {
-        turn.acquireUninterruptibly();
+        running.acquireUninterruptibly();
         try {
             return BCRYPT.verify(
                             password.getBytes(StandardCharsets.UTF_8),
                             hash.getBytes(StandardCharsets.US_ASCII))
                     .verified;
         } finally {
-            turn.release();
+            running.release();
         }
     }
 
-    /// As dear to check as the dearest of the users.
-    private static String nobodysHash(Map<String, String> users) {
+    /// A hash with the highest cost of any user.
+    private static String dummyHash(Map<String, String> users) {
         int cost = 0;
         for (String hash : users.values()) {
             cost = Math.max(cost, Integer.parseInt(hash.substring(4, 6)));
         }
-        return "$2a$%02d$%s".formatted(cost == 0 ? DEFAULT_COST : cost, NOBODYS);
+        return "$2a$%02d$%s".formatted(cost == 0 ? DEFAULT_COST : cost, DUMMY_HASH);
     }
 
     private ByteBuffer digest(String user, String hash, String password) {
@@ -112,7 +111,7 @@ final class PasswordCheck {
             }
             return ByteBuffer.wrap(mac.doFinal());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + MAC, e);
+            throw new IllegalStateException("the JDK lacks " + MAC, e);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// The keys used last, up to a number; of more, the one unused for longest is forgotten.
+/// A bounded set that evicts the least recently used key.
 final class RecentKeys {
     private static final float LOAD = 0.75f;
 

@@ -4,7 +4,7 @@ import tocsin.config.web.WebConfig.RateLimit;
 
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Lets one request pass each interval, and as many at once as have been saved up, at most `burst`.
+/// A rate limiter that gains one token per interval, up to `burst`.
 final class TokenBucket {
     private final RateLimit limit;
     private final ReentrantLock lock = new ReentrantLock();
@@ -17,12 +17,11 @@ final class TokenBucket {
         this.lastNanos = nowNanos;
     }
 
-    /// The limit kept to.
     RateLimit limit() {
         return limit;
     }
 
-    /// Whether one more may pass.
+    /// Takes a token if one is available.
     boolean take(long nowNanos) {
         lock.lock();
         try {

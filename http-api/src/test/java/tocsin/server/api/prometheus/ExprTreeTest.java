@@ -22,7 +22,7 @@ class ExprTreeTest {
     }
 
     @Test
-    void aSelectorHasItsNameItsMatchersAndItsTime() throws IOException {
+    void aSelectorHasItsNameMatchersAndModifiers() throws IOException {
         assertThat(tree("up{job!='a'} offset -1m @ 1.5"))
                 .isEqualTo(
                         "{'anchored':false,'matchers':[{'name':'job','type':'!=','value':'a'},"
@@ -35,7 +35,7 @@ class ExprTreeTest {
     }
 
     @Test
-    void aComputedDurationStandsAsATree() throws IOException {
+    void aDurationExpressionIsASubtree() throws IOException {
         assertThat(tree("rate(up[(step() + 1m)])"))
                 .contains(
                         "'range':0,'rangeExpr':{'lhs':{'lhs':null,'op':'step','rhs':null,"
@@ -45,7 +45,7 @@ class ExprTreeTest {
     }
 
     @Test
-    void matchingIsThereForVectorsOnly() throws IOException {
+    void onlyVectorOperationsHaveMatching() throws IOException {
         assertThat(tree("a / on(job) group_left(team) b"))
                 .contains(
                         "'matching':{'card':'many-to-one','fillValues':{'lhs':null,'rhs':null},"
@@ -55,7 +55,7 @@ class ExprTreeTest {
     }
 
     @Test
-    void callsAndAggregationsTellTheirSignature() throws IOException {
+    void callsAndAggregationsIncludeTheirSignature() throws IOException {
         assertThat(tree("topk without(job) (3, round(-(a), 0.1))"))
                 .isEqualTo(
                         "{'expr':{'args':[{'expr':{'expr':"
@@ -69,7 +69,7 @@ class ExprTreeTest {
     }
 
     @Test
-    void aSubqueryAndTextsAreTold() throws IOException {
+    void subqueriesAndStringsAreSerialized() throws IOException {
         assertThat(tree("max_over_time(a[1h:5m])"))
                 .contains("'range':3600000", "'step':300000", "'stepExpr':null", "'subquery'");
         assertThat(tree("'x'")).isEqualTo("{'type':'stringLiteral','val':'x'}");

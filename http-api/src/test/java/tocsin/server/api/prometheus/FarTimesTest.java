@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/// Times as far away as they can be written get a clear answer.
+/// Extreme timestamps get a result or a clear error.
 final class FarTimesTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final String ALL_TIME = "start=-9007199254740991&end=9007199254740991";
@@ -38,14 +38,14 @@ final class FarTimesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "60", "800000000"})
-    void allOfTimeHasTooManyPoints(String step) throws Exception {
+    void theWidestRangeExceedsThePointLimit(String step) throws Exception {
         assertThat(api.get("query_range?query=1&" + ALL_TIME + "&step=" + step))
                 .startsWith("400 ")
                 .contains("exceeded maximum resolution of 11,000 points per timeseries");
     }
 
     @Test
-    void instantsAtTheEndsOfTimeAreAnswered() throws Exception {
+    void instantQueriesHandleExtremeTimes() throws Exception {
         assertThat(api.get("query?query=1&time=9007199254740991"))
                 .contains("\"result\":[9007199254740991,\"1\"]");
         assertThat(api.get("query?query=m&time=-9007199254740991"))
@@ -58,7 +58,7 @@ final class FarTimesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {ALL_TIME, UPSTREAMS, "start=-9223372036854775.808"})
-    void allOfTimeHasAllSeries(String range) throws Exception {
+    void theWidestRangeIncludesAllSeries(String range) throws Exception {
         assertThat(api.get("series?match[]=m&".replace("[]", "%5B%5D") + range))
                 .endsWith("\"data\":[{\"__name__\":\"m\"}]}");
         assertThat(api.get("labels?" + range)).endsWith("\"data\":[\"__name__\"]}");
@@ -68,7 +68,7 @@ final class FarTimesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1e999999999", "1e-999999999", "%2B999999999-01-01T00:00:00Z", "9e18"})
-    void whatIsNoTimeIsRefusedAtOnce(String time) throws Exception {
+    void unrepresentableTimesAreRejected(String time) throws Exception {
         assertThat(api.get("query?query=1&time=" + time)).startsWith("400 ").contains("timestamp");
         assertThat(api.get("labels?start=" + time)).startsWith("400 ");
         assertThat(api.get("query_range?query=1&start=0&end=1&step=" + time)).startsWith("400 ");

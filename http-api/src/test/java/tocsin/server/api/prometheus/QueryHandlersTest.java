@@ -81,33 +81,33 @@ final class QueryHandlersTest {
         assertThat(store.append(samples)).isEmpty();
     }
 
-    private HttpResponse<byte[]> ask(HttpServer server, String path, String form, boolean packed)
+    private HttpResponse<byte[]> post(HttpServer server, String path, String form, boolean gzip)
             throws IOException, InterruptedException {
         int port = server.addresses().getFirst().getPort();
         var request =
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/" + path))
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .POST(BodyPublishers.ofString(form));
-        if (packed) {
+        if (gzip) {
             request.header("Accept-Encoding", "gzip");
         }
         return client.send(request.build(), BodyHandlers.ofByteArray());
     }
 
-    /// What of an answer has to be the same; what a query took is not.
-    private static List<Object> shown(HttpResponse<byte[]> answer) throws IOException {
-        List<Object> shown = new ArrayList<>();
-        shown.add(answer.statusCode());
+    /// The parts of a response that must be equal, which excludes timings.
+    private static List<Object> comparable(HttpResponse<byte[]> response) throws IOException {
+        List<Object> comparable = new ArrayList<>();
+        comparable.add(response.statusCode());
         for (String name : List.of("Content-Type", "Vary", "Content-Encoding")) {
-            shown.add(String.join(", ", answer.headers().allValues(name)));
+            comparable.add(String.join(", ", response.headers().allValues(name)));
         }
-        byte[] body = answer.body();
-        if (answer.headers().firstValue("Content-Encoding").isPresent()) {
+        byte[] body = response.body();
+        if (response.headers().firstValue("Content-Encoding").isPresent()) {
             body = new GZIPInputStream(new ByteArrayInputStream(body)).readAllBytes();
         }
         String text = new String(body, StandardCharsets.UTF_8);
-        shown.add(text.replaceAll("\"execTotalTime\":[^}]*", ""));
-        return shown;
+        comparable.add(text.replaceAll("\"execTotalTime\":[^}]*", ""));
+        return comparable;
     }
 
     @Test
@@ -118,14 +118,14 @@ final class QueryHandlersTest {
                 HttpServer server = server(store, clients, metrics);
                 client) {
             fill(store);
-            assertThat(ask(server, "query", "query=m", false).statusCode()).isEqualTo(200);
-            assertThat(ask(server, "query", "query=%zz", false).statusCode()).isEqualTo(400);
+            assertThat(post(server, "query", "query=m", false).statusCode()).isEqualTo(200);
+            assertThat(post(server, "query", "query=%zz", false).statusCode()).isEqualTo(400);
             for (String form : FORMS) {
                 for (String path : List.of("query", "query_range")) {
-                    for (boolean packed : new boolean[] {false, true}) {
-                        assertThat(shown(ask(server, path, form, packed)))
-                                .as("%s by %s, packed: %s", form, path, packed)
-                                .isEqualTo(shown(ask(server, path + "?" + form, "", packed)));
+                    for (boolean gzip : new boolean[] {false, true}) {
+                        assertThat(comparable(post(server, path, form, gzip)))
+                                .as("%s by %s, packed: %s", form, path, gzip)
+                                .isEqualTo(comparable(post(server, path + "?" + form, "", gzip)));
                     }
                 }
             }
@@ -154,9 +154,9 @@ final class QueryHandlersTest {
             assertThat(delete.statusCode()).isEqualTo(405);
             assertThat(delete.headers().firstValue("Allow")).contains("GET, POST");
             String form = "x".repeat(100_000);
-            for (boolean packed : new boolean[] {false, true}) {
-                var forwarded = ask(server, "query_range?remote", form, packed);
-                assertThat(shown(forwarded)).startsWith(202).endsWith(form);
+            for (boolean gzip : new boolean[] {false, true}) {
+                var forwarded = post(server, "query_range?remote", form, gzip);
+                assertThat(comparable(forwarded)).startsWith(202).endsWith(form);
                 assertThat(forwarded.headers().firstValue("X-Path"))
                         .contains("/api/v1/query_range");
             }

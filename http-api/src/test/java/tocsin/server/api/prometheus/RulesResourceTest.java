@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.StringJoiner;
 
-/// The filters and pages of `GET /api/v1/rules`.
+/// Filtering and pagination of `GET /api/v1/rules`.
 final class RulesResourceTest {
     private static final List<RuleGroupView> GROUPS =
             List.of(
@@ -111,13 +111,13 @@ final class RulesResourceTest {
     }
 
     private JsonNode data(String query) throws Exception {
-        HttpResponse<String> answer = get(query);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return new ObjectMapper().readTree(answer.body()).get("data");
+        HttpResponse<String> response = get(query);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return new ObjectMapper().readTree(response.body()).get("data");
     }
 
     /// `a.yml/one: Down job:up; a.yml/two: Slow`.
-    private static String shown(JsonNode data) {
+    private static String summary(JsonNode data) {
         var groups = new StringJoiner("; ");
         for (JsonNode group : data.get("groups")) {
             var rules = new StringJoiner(" ");
@@ -146,14 +146,14 @@ final class RulesResourceTest {
                         + " | a.yml/one: Down job:up; b.yml/one: job:rate",
                 "rule_name[]=Nothing | ''"
             })
-    void filtersGoTogetherAndAGroupWithoutRulesIsLeftOut(String query, String expected)
+    void filtersCombineAndEmptyGroupsAreOmitted(String query, String expected)
             throws Exception {
         String encoded =
                 query.replace("[", "%5B")
                         .replace("]", "%5D")
                         .replace("{", "%7B")
                         .replace("}", "%7D");
-        assertThat(shown(data(encoded))).isEqualTo(expected);
+        assertThat(summary(data(encoded))).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -167,7 +167,7 @@ final class RulesResourceTest {
         "exclude_alerts=0, false",
         "exclude_alerts=False, false"
     })
-    void alertsAreLeftOutByAnyWordForTrue(String query, boolean without) throws Exception {
+    void excludeAlertsAcceptsGoBooleans(String query, boolean without) throws Exception {
         JsonNode rule = data(query).at("/groups/0/rules/0");
         assertThat(rule.get("alerts").isNull()).isEqualTo(without);
     }
@@ -184,19 +184,19 @@ final class RulesResourceTest {
                 "group_limit=1&group_next_token=x | invalid group_next_token 'x'",
                 "match%5B%5D=%7B | invalid parameter \\\"match[]\\\""
             })
-    void whatCannotBeReadIsTold(String query, String error) throws Exception {
-        HttpResponse<String> answer = get(query);
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("\"errorType\":\"bad_data\"").contains(error);
+    void invalidParametersGetUpstreamsErrors(String query, String error) throws Exception {
+        HttpResponse<String> response = get(query);
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("\"errorType\":\"bad_data\"").contains(error);
     }
 
     @Test
-    void pagesFollowOneAnotherUntilTheLast() throws Exception {
+    void theNextTokenLeadsToTheLastPage() throws Exception {
         JsonNode first = data("group_limit=2");
-        assertThat(shown(first)).isEqualTo("a.yml/one: Down job:up; a.yml/two: Slow");
+        assertThat(summary(first)).isEqualTo("a.yml/one: Down job:up; a.yml/two: Slow");
         JsonNode last =
                 data("group_limit=2&group_next_token=" + first.get("groupNextToken").asText());
-        assertThat(shown(last)).isEqualTo("b.yml/one: job:rate Down");
+        assertThat(summary(last)).isEqualTo("b.yml/one: job:rate Down");
         assertThat(last.has("groupNextToken")).isFalse();
     }
 }

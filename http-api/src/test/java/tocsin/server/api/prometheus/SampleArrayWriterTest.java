@@ -85,7 +85,7 @@ final class SampleArrayWriterTest {
     }
 
     @Test
-    void valuesAreWrittenAsNumbersWritesThem() throws IOException {
+    void valuesMatchTheGeneralNumberFormat() throws IOException {
         var random = new Random(9);
         var points = new ArrayList<Point>();
         for (int i = 0; i < 20_000; i++) {
@@ -102,7 +102,7 @@ final class SampleArrayWriterTest {
     }
 
     @Test
-    void aPointThatMovesChangesNoDigit() {
+    void plainNotationPreservesEveryDigit() {
         var random = new Random(10);
         for (int i = 0; i < 20_000; i++) {
             double value = (random.nextInt(2_000) - 1_000) * Math.pow(10, random.nextInt(-30, 30));

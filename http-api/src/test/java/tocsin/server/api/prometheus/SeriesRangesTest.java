@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Which series there were in a range. What `/series` gives was the same by a Prometheus 2.42 over
-/// the same folder.
+/// Time ranges of series and label requests. Prometheus 2.42 gave the same `/series`
+/// results for the same data directory.
 final class SeriesRangesTest {
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
     private static final String ANY = "match%5B%5D=%7B__name__%3D~%22.%2B%22%7D";
@@ -35,7 +35,8 @@ final class SeriesRangesTest {
         api.close();
     }
 
-    /// Two series with a sample each five minutes, both since some minutes ago, one of which ended.
+    /// Adds two series with a sample every five minutes, one of which ends early. Times are
+/// in minutes before now.
     private void fill(int since, int ended) {
         for (int ago = since; ago >= 0; ago -= 5) {
             Instant at = NOW.minus(Duration.ofMinutes(ago));
@@ -46,15 +47,15 @@ final class SeriesRangesTest {
         }
     }
 
-    private String ask(String path, int from, int to) throws Exception {
+    private String list(String path, int from, int to) throws Exception {
         Instant start = NOW.minus(Duration.ofMinutes(from));
         Instant end = NOW.minus(Duration.ofMinutes(to));
-        String answer = api.get(path + "?" + ANY + "&start=" + start + "&end=" + end);
-        assertThat(answer).startsWith("200 {\"status\":\"success\",\"data\":[");
-        return answer.replaceAll("^.*\\[|].*$|\"", "").replace("__name__:", "");
+        String response = api.get(path + "?" + ANY + "&start=" + start + "&end=" + end);
+        assertThat(response).startsWith("200 {\"status\":\"success\",\"data\":[");
+        return response.replaceAll("^.*\\[|].*$|\"", "").replace("__name__:", "");
     }
 
-    /// A range is closed by one call, and written by the next.
+    /// The first call closes a range, and the second writes it.
     private void writeBlocks() throws IOException {
         api.store().maintain(NOW);
         api.store().maintain(NOW);
@@ -62,33 +63,33 @@ final class SeriesRangesTest {
     }
 
     @Test
-    void seriesThatEndedAreThoseOfTheirTime() throws Exception {
+    void headSeriesAreFilteredByTime() throws Exception {
         fill(100, 50);
         for (String path : List.of("series", "label/__name__/values")) {
-            assertThat(ask(path, 10, 0)).doesNotContain("ended").contains("lives");
-            assertThat(ask(path, 60, 50)).contains("ended").contains("lives");
-            assertThat(ask(path, 2_900, 2_880)).isEmpty();
-            assertThat(ask(path, -10, -20)).isEmpty();
+            assertThat(list(path, 10, 0)).doesNotContain("ended").contains("lives");
+            assertThat(list(path, 60, 50)).contains("ended").contains("lives");
+            assertThat(list(path, 2_900, 2_880)).isEmpty();
+            assertThat(list(path, -10, -20)).isEmpty();
         }
-        assertThat(ask("labels", 10, 0)).isEqualTo("__name__");
-        assertThat(ask("labels", 2_900, 2_880)).isEmpty();
+        assertThat(list("labels", 10, 0)).isEqualTo("__name__");
+        assertThat(list("labels", 2_900, 2_880)).isEmpty();
     }
 
     @Test
-    void seriesOfBlocksAreThoseOfTheirTime() throws Exception {
+    void blockSeriesAreFilteredByTime() throws Exception {
         fill(600, 500);
         writeBlocks();
-        assertThat(ask("series", 490, 480)).isEqualTo("{lives}");
-        assertThat(ask("series", 600, 480)).isEqualTo("{ended},{lives}");
-        assertThat(ask("series", 600, 0)).isEqualTo("{ended},{lives}");
+        assertThat(list("series", 490, 480)).isEqualTo("{lives}");
+        assertThat(list("series", 600, 480)).isEqualTo("{ended},{lives}");
+        assertThat(list("series", 600, 0)).isEqualTo("{ended},{lives}");
     }
 
     @Test
-    void seriesOfWhichAllIsDeletedAreGone() throws Exception {
+    void fullyDeletedSeriesAreNotListed() throws Exception {
         fill(600, 500);
         writeBlocks();
         List<Matcher> ended = List.of(Matcher.equal("__name__", "ended"));
         api.store().delete(ended, Long.MIN_VALUE, Long.MAX_VALUE);
-        assertThat(ask("series", 600, 0)).isEqualTo("{lives}");
+        assertThat(list("series", 600, 0)).isEqualTo("{lives}");
     }
 }

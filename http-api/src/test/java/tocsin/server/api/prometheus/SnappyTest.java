@@ -18,8 +18,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 
-/// Bodies that were damaged are unpacked to something or refused, and never claim more memory than
-/// a request may.
+/// Decompression handles corrupt input and stays within the memory limit.
 class SnappyTest {
     private static final int MUTANTS = Integer.getInteger("tocsin.fuzz", 20_000);
 
@@ -31,7 +30,7 @@ class SnappyTest {
     }
 
     @Test
-    void whatIsReceivedAtOnceHasALimit() throws IOException {
+    void concurrentBodiesShareAMemoryLimit() throws IOException {
         var memory =
                 new MessageMemory(new MemoryBudget(384 << 20, Map.of()), new PrometheusRegistry());
         byte[] body = Snappy.packed(new byte[MessageMemory.MAX_BYTES]);
@@ -57,7 +56,7 @@ class SnappyTest {
     }
 
     @Test
-    void aDamagedBodyIsUnpackedOrRefused() throws IOException {
+    void aCorruptBodyIsDecodedOrRejected() throws IOException {
         byte[] message = "ab abc abcd abcde ".repeat(20).getBytes(StandardCharsets.UTF_8);
         byte[] packed = Snappy.packed(message);
         assertThat(read(packed)).isEqualTo(message);

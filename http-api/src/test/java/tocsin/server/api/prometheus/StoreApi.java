@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
-/// What there is to ask of a store, over HTTP.
+/// Serves the query, series and exemplar APIs of a local store.
 final class StoreApi implements AutoCloseable {
     private final LocalStore store;
     private final ClientWatch clients = ClientWatch.open();
@@ -66,13 +66,13 @@ final class StoreApi implements AutoCloseable {
         store.append(List.of(new Sample(labels, at.toEpochMilli(), value)));
     }
 
-    /// Status and body of what stands behind `/api/v1/`.
+    /// Returns the status and body for a path below `/api/v1/`.
     String get(String path) throws IOException, InterruptedException {
         int port = server.addresses().getFirst().getPort();
         URI address = URI.create("http://127.0.0.1:" + port + "/api/v1/" + path);
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 client.send(HttpRequest.newBuilder(address).build(), BodyHandlers.ofString());
-        return answer.statusCode() + " " + answer.body().strip();
+        return response.statusCode() + " " + response.body().strip();
     }
 
     @Override

@@ -20,13 +20,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What senders decide by: the status, and from version 2 on how much was written.
+/// The status codes and written counts of remote write.
 class WriteResourceTest {
     private static final String V1 = "application/x-protobuf";
     private static final String V2 = V1 + ";proto=io.prometheus.write.v2.Request";
     private static final byte[] MESSAGE = {1, 2, 3};
 
-    private final List<Protocol> asked = new ArrayList<>();
+    private final List<Protocol> protocols = new ArrayList<>();
     private Outcome outcome = new Outcome.Written(3, 2, 1);
 
     private Response write(@Nullable String encoding, @Nullable String type, byte[] body)
@@ -34,7 +34,7 @@ class WriteResourceTest {
         RemoteWrite storage =
                 (protocol, message) -> {
                     assertThat(message).isEqualTo(MESSAGE);
-                    asked.add(protocol);
+                    protocols.add(protocol);
                     return outcome;
                 };
         return new WriteResource(
@@ -57,7 +57,7 @@ class WriteResourceTest {
     }
 
     @Test
-    void theSecondVersionAlwaysTellsWhatWasWritten() throws IOException {
+    void version2AlwaysReportsWrittenCounts() throws IOException {
         assertThat(write(V2).getStatus()).isEqualTo(204);
         assertThat(written(write(V2))).containsExactly(3L, 2L, 1L);
         outcome = new Outcome.Refused(List.of("out of order sample for series {a=\"b\"}"), 2, 0, 0);
@@ -68,18 +68,18 @@ class WriteResourceTest {
         Response failed = write(V2);
         assertThat(failed.getStatus()).isEqualTo(500);
         assertThat(written(failed)).containsExactly(0L, 0L, 0L);
-        assertThat(asked).containsOnly(Protocol.V2);
+        assertThat(protocols).containsOnly(Protocol.V2);
     }
 
     @Test
-    void theFirstVersionTellsTheStatusOnly() throws IOException {
+    void version1ReportsOnlyTheStatus() throws IOException {
         Response response = write(V1);
         assertThat(response.getStatus()).isEqualTo(204);
         assertThat(written(response)).isEmpty();
-        assertThat(asked).containsExactly(Protocol.V1);
+        assertThat(protocols).containsExactly(Protocol.V1);
     }
 
-    /// As upstream splits it: a blank before `proto` makes it another parameter.
+    /// As upstream, a space before `proto` makes it an unknown parameter.
     @ParameterizedTest
     @CsvSource({
         "'',V1",
@@ -92,14 +92,14 @@ class WriteResourceTest {
         "application/json,",
         "' application/x-protobuf',"
     })
-    void theMediaTypeNamesTheMessage(String type, @Nullable Protocol expected) throws IOException {
+    void theContentTypeSelectsTheProtocol(String type, @Nullable Protocol expected) throws IOException {
         int status = write(type).getStatus();
         assertThat(status).isEqualTo(expected == null ? 415 : 204);
-        assertThat(asked).isEqualTo(expected == null ? List.of() : List.of(expected));
+        assertThat(protocols).isEqualTo(expected == null ? List.of() : List.of(expected));
     }
 
     @Test
-    void bodiesAreCompressedBySnappyWhateverIsSaid() throws IOException {
+    void bodiesMustBeSnappyEvenWithoutContentEncoding() throws IOException {
         assertThat(write(null, V1, Snappy.packed(MESSAGE)).getStatus()).isEqualTo(204);
         assertThat(write("gzip", V1, Snappy.packed(MESSAGE)).getStatus()).isEqualTo(415);
         assertThat(write("snappy", V1, new byte[] {-1, -1, -1}).getStatus()).isEqualTo(400);

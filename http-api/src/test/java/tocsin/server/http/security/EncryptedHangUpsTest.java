@@ -52,13 +52,13 @@ import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/// Clients that hang up while their request is worked on, behind TLS and over HTTP/2.
+/// Detection of disconnected clients over TLS and HTTP/2.
 class EncryptedHangUpsTest {
     /// Would print a stack trace for each of the hundreds of aborted requests.
     private static final Logger JERSEY_LOG = Logger.getLogger("org.glassfish.jersey.server");
 
     @TempDir private static java.nio.file.Path keys;
-    private static TestCertificate certified;
+    private static TestCertificate certificate;
 
     @TempDir private java.nio.file.Path folder;
     private final LinkedBlockingQueue<String> began = new LinkedBlockingQueue<>();
@@ -70,7 +70,7 @@ class EncryptedHangUpsTest {
 
     EncryptedHangUpsTest() throws IOException {}
 
-    /// Works until its client has gone, or the test lets it finish.
+    /// Blocks until the client disconnects or the test releases it.
     @Path("work")
     public final class Work {
         @GET
@@ -95,7 +95,7 @@ class EncryptedHangUpsTest {
 
     @BeforeAll
     static void key() throws Exception {
-        certified = TestCertificate.named(keys, "server");
+        certificate = TestCertificate.named(keys, "server");
     }
 
     @BeforeAll
@@ -110,8 +110,8 @@ class EncryptedHangUpsTest {
 
     @BeforeEach
     void start() throws Exception {
-        certified.write(folder, "server");
-        context = certified.trustedBy();
+        certificate.write(folder, "server");
+        context = certificate.trustedBy();
         var file =
                 Files.writeString(
                         folder.resolve("web.yml"),
@@ -144,7 +144,7 @@ class EncryptedHangUpsTest {
         return String.valueOf(ended.poll(20, TimeUnit.SECONDS));
     }
 
-    private Socket ask(Socket plain, String name) throws IOException, InterruptedException {
+    private Socket startRequest(Socket plain, String name) throws IOException, InterruptedException {
         plain.connect(new InetSocketAddress("127.0.0.1", port()));
         var socket =
                 (SSLSocket)
@@ -160,7 +160,7 @@ class EncryptedHangUpsTest {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static void answered(Socket socket, String end) throws IOException {
+    private static void assertResponse(Socket socket, String end) throws IOException {
         var text = new StringBuilder();
         InputStream in = socket.getInputStream();
         while (text.indexOf("\r\n\r\n" + end) < 0) {
@@ -172,58 +172,58 @@ class EncryptedHangUpsTest {
     }
 
     @Test
-    void whoHangsUpBehindTlsIsNoticedAndOthersAreNot() throws Exception {
-        try (Socket stays = ask(new Socket(), "a")) {
-            ask(new Socket(), "b").close();
+    void onlyDisconnectedTlsClientsAreReported() throws Exception {
+        try (Socket stays = startRequest(new Socket(), "a")) {
+            startRequest(new Socket(), "b").close();
             assertThat(next()).isEqualTo("b is gone");
             try (var reset = new Socket()) {
-                ask(reset, "c");
+                startRequest(reset, "c");
                 reset.setSoLinger(true, 0);
             }
             assertThat(next()).isEqualTo("c is gone");
             finish.countDown();
             assertThat(next()).isEqualTo("a is done");
-            answered(stays, "a");
+            assertResponse(stays, "a");
         }
     }
 
     @Test
-    void theNextRequestIsNeitherLostNorAnEnd() throws Exception {
-        try (Socket both = ask(new Socket(), "a")) {
+    void aPipelinedRequestIsServedAndIsNotADisconnect() throws Exception {
+        try (Socket both = startRequest(new Socket(), "a")) {
             send(both, "b");
-            ask(new Socket(), "c").close();
+            startRequest(new Socket(), "c").close();
             assertThat(next()).isEqualTo("c is gone");
             finish.countDown();
             assertThat(next()).isEqualTo("a is done");
             assertThat(next()).isEqualTo("b is done");
-            answered(both, "a");
-            answered(both, "b");
+            assertResponse(both, "a");
+            assertResponse(both, "b");
         }
     }
 
     @Test
-    void anEndIsSeenBehindTheNextRequest() throws Exception {
-        try (Socket both = ask(new Socket(), "a")) {
+    void aDisconnectAfterAPipelinedRequestIsDetected() throws Exception {
+        try (Socket both = startRequest(new Socket(), "a")) {
             send(both, "b");
         }
         assertThat(next()).isEqualTo("a is gone");
     }
 
-    private CompletableFuture<HttpResponse<String>> ask(HttpClient client, String name)
+    private CompletableFuture<HttpResponse<String>> startRequest(HttpClient client, String name)
             throws InterruptedException {
         var uri = URI.create("https://127.0.0.1:%d/work?n=%s".formatted(port(), name));
-        var answer = client.sendAsync(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+        var response = client.sendAsync(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
         assertThat(began.poll(20, TimeUnit.SECONDS)).isEqualTo(name);
-        return answer;
+        return response;
     }
 
     @Test
-    void whoGivesUpOneOfSeveralRequestsOfHttp2IsNoticed() throws Exception {
+    void cancellingOneHttp2StreamLeavesTheOthersRunning() throws Exception {
         try (var client = HttpClient.newBuilder().sslContext(context).build();
                 var other = HttpClient.newBuilder().sslContext(context).build()) {
-            var stays = ask(client, "a");
-            var leaves = ask(client, "b");
-            var _ = ask(other, "c");
+            var stays = startRequest(client, "a");
+            var leaves = startRequest(client, "b");
+            var _ = startRequest(other, "c");
             leaves.cancel(true);
             assertThat(next()).isEqualTo("b is gone");
             other.shutdownNow();
@@ -248,15 +248,15 @@ class EncryptedHangUpsTest {
         return client.send(request, BodyHandlers.ofString()).body();
     }
 
-    /// Asks so often at once, and sends no body before it is let go.
-    private List<CompletableFuture<?>> keepStill(
-            HttpClient client, int streams, CompletableFuture<Void> letGo) throws Exception {
+    /// Starts concurrent requests that withhold their bodies until released.
+    private List<CompletableFuture<?>> stall(
+            HttpClient client, int streams, CompletableFuture<Void> release) throws Exception {
         var headsSent = new CountDownLatch(streams);
-        var answers = new ArrayList<CompletableFuture<?>>();
+        var responses = new ArrayList<CompletableFuture<?>>();
         for (int i = 0; i < streams; i++) {
             var late = new SubmissionPublisher<ByteBuffer>();
             var _ =
-                    letGo.thenRun(() -> {
+                    release.thenRun(() -> {
                         late.submit(ByteBuffer.wrap(new byte[] {'x'}));
                         late.close();
                     });
@@ -267,31 +267,31 @@ class EncryptedHangUpsTest {
                                 headsSent.countDown();
                             },
                             1);
-            answers.add(
+            responses.add(
                     client.sendAsync(
                             HttpRequest.newBuilder(work()).POST(body).build(),
                             BodyHandlers.discarding()));
         }
         headsSent.await();
-        return answers;
+        return responses;
     }
 
     @Test
-    void bodiesThatDoNotComeHoldUpNobody() throws Exception {
-        var letGo = new CompletableFuture<Void>();
+    void stalledBodiesDoNotBlockOtherRequests() throws Exception {
+        var release = new CompletableFuture<Void>();
         var late = new ArrayList<CompletableFuture<?>>();
         var clients = new ArrayList<HttpClient>();
         for (int i = 0; i < 5; i++) {
             var client = HttpClient.newBuilder().sslContext(context).build();
             clients.add(client);
-            // The first makes the connection, the last comes behind all that keep still.
+            // The first request opens the connection. The last one follows all stalled requests.
             assertThat(post(client)).isEqualTo("all of it");
-            late.addAll(keepStill(client, 240, letGo));
+            late.addAll(stall(client, 240, release));
             assertThat(post(client)).isEqualTo("all of it");
         }
-        letGo.complete(null);
-        for (CompletableFuture<?> answer : late) {
-            answer.handle((_, _) -> "answered, or given up where the heap is small").join();
+        release.complete(null);
+        for (CompletableFuture<?> response : late) {
+            response.handle((_, _) -> "served, or aborted on a small heap").join();
         }
         clients.forEach(HttpClient::close);
     }

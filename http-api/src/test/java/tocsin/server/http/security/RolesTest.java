@@ -38,7 +38,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// What users of each role may do, over real sockets.
+/// The permissions of each role, over real sockets.
 class RolesTest {
     private static final String USERS =
             "basic_auth_users:"
@@ -55,23 +55,20 @@ class RolesTest {
         server.close();
     }
 
-    /// Something to see, to change, and to delete.
+    /// Has one method for each role.
     @Path("/api/tocsin/v1/thing")
     public static final class Thing {
-        /// Sees.
         @GET
         public String see(@Context HttpHeaders headers) {
             Caller caller = Caller.of(headers);
             return caller.name() + " " + caller.role().word();
         }
 
-        /// Changes.
         @POST
         public String change() {
             return "changed";
         }
 
-        /// Deletes.
         @DELETE
         @Needs(Role.ADMIN)
         public String delete() {
@@ -108,7 +105,7 @@ class RolesTest {
                         metrics);
     }
 
-    private HttpResponse<String> ask(String method, String path, String user, String... headers)
+    private HttpResponse<String> send(String method, String path, String user, String... headers)
             throws Exception {
         String login =
                 Base64.getEncoder().encodeToString((user + ":x").getBytes(StandardCharsets.UTF_8));
@@ -135,11 +132,11 @@ class RolesTest {
     }
 
     private int status(String method, String user) throws Exception {
-        return ask(method, "/api/tocsin/v1/thing", user).statusCode();
+        return send(method, "/api/tocsin/v1/thing", user).statusCode();
     }
 
     @Test
-    void eachMayDoWhatHisRoleMay() throws Exception {
+    void eachRoleIncludesTheLowerOnes() throws Exception {
         start(USERS + ROLES);
         for (String user : List.of("vera", "nobody", "eddy", "ada")) {
             assertThat(status("GET", user)).as(user).isEqualTo(200);
@@ -153,27 +150,27 @@ class RolesTest {
     }
 
     @Test
-    void whoMayNotIsToldWhyAsTheApiTellsErrors() throws Exception {
+    void aForbiddenResponseNamesTheRolesInTheApisErrorFormat() throws Exception {
         start(USERS + ROLES);
-        assertThat(ask("POST", "/api/tocsin/v1/thing", "vera").body())
+        assertThat(send("POST", "/api/tocsin/v1/thing", "vera").body())
                 .isEqualTo(
                         "{\"error\":\"user \\\"vera\\\" has the role viewer, and this needs the"
                                 + " role editor: see roles in the web configuration\"}\n");
-        assertThat(ask("POST", "/post", "nobody").body())
+        assertThat(send("POST", "/post", "nobody").body())
                 .startsWith("user \"nobody\" has the role viewer");
     }
 
     @Test
     void aForbiddenPostDoesNotReachTheResource() throws Exception {
         start(USERS + ROLES);
-        assertThat(ask("POST", "/post", "vera").statusCode()).isEqualTo(403);
+        assertThat(send("POST", "/post", "vera").statusCode()).isEqualTo(403);
         assertThat(posts.bodies).isEmpty();
-        assertThat(ask("POST", "/post", "eddy").statusCode()).isEqualTo(200);
+        assertThat(send("POST", "/post", "eddy").statusCode()).isEqualTo(200);
         assertThat(posts.bodies).containsExactly("[]");
     }
 
     @Test
-    void noSpellingOfAPathAndNoHeaderLeadsPast() throws Exception {
+    void pathVariantsAndCallerHeadersDoNotBypassRoles() throws Exception {
         start(USERS + ROLES);
         for (String path :
                 List.of(
@@ -182,10 +179,10 @@ class RolesTest {
                         "/api/tocsin/v1/x/../thing",
                         "/api/tocsin/v1/thing;x=y",
                         "/api/tocsin/v1/thing/")) {
-            assertThat(ask("POST", path, "vera").statusCode()).as(path).isGreaterThanOrEqualTo(400);
+            assertThat(send("POST", path, "vera").statusCode()).as(path).isGreaterThanOrEqualTo(400);
         }
         HttpResponse<String> seen =
-                ask(
+                send(
                         "GET",
                         "/api/tocsin/v1/thing",
                         "vera",
@@ -197,18 +194,18 @@ class RolesTest {
     }
 
     @Test
-    void withoutRolesEveryUserMayDoEverything() throws Exception {
+    void withoutRolesEveryUserIsAnAdmin() throws Exception {
         start(USERS);
         assertThat(status("POST", "vera")).isEqualTo(200);
         assertThat(status("DELETE", "vera")).isEqualTo(200);
-        assertThat(ask("GET", "/api/tocsin/v1/thing", "vera").body()).isEqualTo("vera admin");
+        assertThat(send("GET", "/api/tocsin/v1/thing", "vera").body()).isEqualTo("vera admin");
     }
 
     @Test
-    void withoutUsersEverybodyMayDoEverything() throws Exception {
+    void withoutUsersEveryRequestIsAllowed() throws Exception {
         start("");
         assertThat(status("DELETE", "anybody")).isEqualTo(200);
-        assertThat(ask("GET", "/api/tocsin/v1/thing", "x", "X-Tocsin-Caller", "ada").body())
+        assertThat(send("GET", "/api/tocsin/v1/thing", "x", "X-Tocsin-Caller", "ada").body())
                 .isEqualTo(" admin");
     }
 }

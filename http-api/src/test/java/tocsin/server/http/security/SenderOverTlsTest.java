@@ -44,8 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What notifications are sent with, against a server that wants a certificate: HTTP/2 where both
-/// can, and a certificate that is replaced on the disk is shown from then on.
+/// The notification client against a server that requires a client certificate.
 class SenderOverTlsTest {
     private static TestCertificate host;
     private static TestCertificate old;
@@ -64,17 +63,17 @@ class SenderOverTlsTest {
     @TempDir private Path folder;
     private ServerConnector connector;
 
-    /// Answers with the protocol, who asked, and what was said.
-    private static final class Mirror extends Handler.Abstract {
+    /// Responds with the protocol, the client's subject and the request body.
+    private static final class Echo extends Handler.Abstract {
         @Override
         public boolean handle(Request request, Response response, Callback callback)
                 throws Exception {
             var session = (SslSessionData) request.getAttribute(SslSessionData.ATTRIBUTE);
-            X509Certificate shown = session.peerCertificates()[0];
+            X509Certificate certificate = session.peerCertificates()[0];
             String text =
                     request.getConnectionMetaData().getHttpVersion().asString()
                             + " "
-                            + shown.getSubjectX500Principal().getName()
+                            + certificate.getSubjectX500Principal().getName()
                             + " "
                             + Content.Source.asString(request);
             Content.Sink.write(response, true, text, callback);
@@ -123,7 +122,7 @@ class SenderOverTlsTest {
                         new HttpConnectionFactory(config));
         connector.setHost("127.0.0.1");
         server.addConnector(connector);
-        server.setHandler(new Mirror());
+        server.setHandler(new Echo());
         server.start();
     }
 
@@ -154,7 +153,7 @@ class SenderOverTlsTest {
                 network);
     }
 
-    private String told(HttpSender sender) throws IOException, InterruptedException {
+    private String send(HttpSender sender) throws IOException, InterruptedException {
         URI url = URI.create("https://127.0.0.1:" + connector.getLocalPort() + "/hook");
         return sender.send(
                         HttpSender.Request.json(
@@ -163,21 +162,21 @@ class SenderOverTlsTest {
     }
 
     @Test
-    void itSpeaksHttp2UnlessToldNotTo() throws Exception {
-        assertThat(told(sender(true, true))).isEqualTo("HTTP/2.0 CN=old {}");
-        assertThat(told(sender(false, true))).isEqualTo("HTTP/1.1 CN=old {}");
+    void usesHttp2UnlessDisabled() throws Exception {
+        assertThat(send(sender(true, true))).isEqualTo("HTTP/2.0 CN=old {}");
+        assertThat(send(sender(false, true))).isEqualTo("HTTP/1.1 CN=old {}");
     }
 
     @Test
-    void aReplacedCertificateIsShownWithoutAReload() throws Exception {
+    void aReplacedCertificateIsUsedWithoutAReload() throws Exception {
         HttpSender sender = sender(true, true);
-        assertThat(told(sender)).contains("CN=old");
+        assertThat(send(sender)).contains("CN=old");
         replaced.write(folder, "client");
-        assertThat(told(sender)).contains("CN=replaced");
+        assertThat(send(sender)).contains("CN=replaced");
     }
 
     @Test
-    void withoutACertificateNothingIsTold() {
-        assertThatThrownBy(() -> told(sender(true, false))).isInstanceOf(IOException.class);
+    void sendingFailsWithoutACertificate() {
+        assertThatThrownBy(() -> send(sender(true, false))).isInstanceOf(IOException.class);
     }
 }

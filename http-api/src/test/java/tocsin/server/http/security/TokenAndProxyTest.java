@@ -77,6 +77,16 @@ class TokenAndProxyTest {
     }
 
     @Test
+    void aFileThatIsTruncatedWhileBeingSavedKeepsAuthenticationOn() throws Exception {
+        trust("127.0.0.1");
+        assertThat(server.whoAmI()).isEqualTo("Unauthorized");
+        configure("");
+        assertThat(server.whoAmI()).isEqualTo("Unauthorized");
+        configure("{}");
+        assertThat(server.whoAmI()).isEqualTo("admin");
+    }
+
+    @Test
     void aProxyUserGetsTheHighestRoleOfTheirGroups() throws Exception {
         trust("127.0.0.0/8");
 

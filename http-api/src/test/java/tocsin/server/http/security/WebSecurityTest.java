@@ -73,7 +73,7 @@ class WebSecurityTest {
     }
 
     private Path write(String text) throws IOException {
-        // Another length each time: what a file looks like then differs whatever the clock's grain.
+        // A new length makes the change visible even with coarse file timestamps.
         return Files.writeString(folder.resolve("web.yml"), text + "#".repeat(++version) + "\n");
     }
 
@@ -134,7 +134,7 @@ class WebSecurityTest {
     }
 
     @Test
-    void aKnownUserComesInAndNobodyElse() throws Exception {
+    void onlyAKnownUserWithTheRightPasswordIsAccepted() throws Exception {
         start(users(HASH));
 
         assertThat(plain(basic("alice", "wonder")).statusCode()).isEqualTo(200);
@@ -147,14 +147,14 @@ class WebSecurityTest {
         assertThat(plain(basic("alice", "w".repeat(500))).statusCode()).isEqualTo(401);
         assertThat(plain("Authorization", "Bearer wonder").statusCode()).isEqualTo(401);
         assertThat(plain("Authorization", "Basic ???").statusCode()).isEqualTo(401);
-        HttpResponse<String> nobody = plain();
-        assertThat(nobody.statusCode()).isEqualTo(401);
-        assertThat(nobody.body()).isEqualTo("Unauthorized\n");
-        assertThat(nobody.headers().firstValue("WWW-Authenticate")).contains("Basic");
+        HttpResponse<String> anonymous = plain();
+        assertThat(anonymous.statusCode()).isEqualTo(401);
+        assertThat(anonymous.body()).isEqualTo("Unauthorized\n");
+        assertThat(anonymous.headers().firstValue("WWW-Authenticate")).contains("Basic");
     }
 
     @Test
-    void usersChangeWithTheFileAndABadFileChangesNothing() throws Exception {
+    void usersAreReloadedUnlessTheFileIsInvalid() throws Exception {
         start(users(HASH));
         assertThat(plain(basic("alice", "wonder")).statusCode()).isEqualTo(200);
 
@@ -186,19 +186,19 @@ class WebSecurityTest {
     }
 
     @Test
-    void anEncryptedServerTalksHttp2ToThoseWhoCan() throws Exception {
+    void aTlsServerOffersHttp2() throws Exception {
         start(TLS);
 
-        HttpResponse<String> answer = encrypted(first.trustedBy());
+        HttpResponse<String> response = encrypted(first.trustedBy());
 
-        assertThat(answer.body()).isEqualTo("OK");
-        assertThat(answer.version()).isEqualTo(HttpClient.Version.HTTP_2);
+        assertThat(response.body()).isEqualTo("OK");
+        assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
         assertThatThrownBy(() -> encrypted(second.trustedBy())).isInstanceOf(SSLException.class);
         assertThatThrownBy(this::plain).isInstanceOf(IOException.class);
     }
 
     @Test
-    void anEncryptedServerTalksHttp1ToThoseWhoAskForIt() throws Exception {
+    void aTlsServerAlsoServesHttp1() throws Exception {
         start(TLS);
 
         try (var client =
@@ -221,7 +221,7 @@ class WebSecurityTest {
     }
 
     @Test
-    void aReplacedCertificateIsShownToTheNextConnectionAndABadOneIsNot() throws Exception {
+    void newConnectionsUseAReplacedCertificateUnlessItIsInvalid() throws Exception {
         start(TLS);
         assertThat(encrypted(first.trustedBy()).statusCode()).isEqualTo(200);
 
@@ -236,7 +236,7 @@ class WebSecurityTest {
     }
 
     @Test
-    void aClientShowsACertificateOfTheRightAuthorityAndName() throws Exception {
+    void aClientCertificateNeedsTheConfiguredCaAndName() throws Exception {
         start(
                 """
                 tls_server_config:
@@ -265,7 +265,7 @@ class WebSecurityTest {
     }
 
     @Test
-    void addressesOfClientsMayBeWrittenShort() throws Exception {
+    void allowedNamesMayBeAbbreviatedIpv6Addresses() throws Exception {
         start(
                 """
                 tls_server_config:
@@ -279,7 +279,7 @@ class WebSecurityTest {
     }
 
     @Test
-    void versionsAndSuitesAreThoseOfTheFile() throws Exception {
+    void onlyConfiguredVersionsAndSuitesAreOffered() throws Exception {
         start(
                 """
                 tls_server_config:
@@ -312,7 +312,7 @@ class WebSecurityTest {
     }
 
     @Test
-    void configuredHeadersAreOnEveryAnswerOnce() throws Exception {
+    void everyResponseHasTheConfiguredHeadersOnce() throws Exception {
         start(
                 users(HASH)
                         + """
@@ -320,15 +320,15 @@ class WebSecurityTest {
                           headers: {X-Frame-Options: deny, X-Content-Type-Options: nosniff}
                         """);
 
-        for (HttpResponse<String> answer : List.of(plain(), plain(basic("alice", "wonder")))) {
-            assertThat(answer.headers().allValues("X-Frame-Options")).containsExactly("deny");
-            assertThat(answer.headers().allValues("X-Content-Type-Options"))
+        for (HttpResponse<String> response : List.of(plain(), plain(basic("alice", "wonder")))) {
+            assertThat(response.headers().allValues("X-Frame-Options")).containsExactly("deny");
+            assertThat(response.headers().allValues("X-Content-Type-Options"))
                     .containsExactly("nosniff");
         }
     }
 
     @Test
-    void requestsBeyondTheRateAreRefused() throws Exception {
+    void requestsAboveTheRateLimitGet429() throws Exception {
         start("rate_limit: {interval: 1h, burst: 2}\n");
 
         assertThat(plain().statusCode()).isEqualTo(200);
@@ -339,7 +339,7 @@ class WebSecurityTest {
     }
 
     @Test
-    void aKeyOfAnotherCertificateIsFoundAtTheStart() throws Exception {
+    void aMismatchedKeyFailsAtStart() throws Exception {
         Path file = write("tls_server_config: {cert_file: server.crt, key_file: other.key}\n");
 
         assertThatThrownBy(() -> LiveWebConfig.open(file, SecuredServer.offline(), metrics))
