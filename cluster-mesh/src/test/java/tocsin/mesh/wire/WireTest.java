@@ -1,11 +1,11 @@
 package tocsin.mesh.wire;
 
-import io.netty.handler.ssl.SslHandler;
-import io.netty.channel.Channel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.channel.Channel;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslHandler;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -142,7 +142,8 @@ final class WireTest {
     void aReleasedPeerWithTheSecondSecretConnectsOnItsNextAttempt() throws Exception {
         Trust both = SharedSecret.anyOf(List.of("the new shared secret", "the old shared secret"));
         Trust released = new WithoutAlpn(new SharedSecret("the old shared secret"));
-        assertThat(ask(wire("a", "x", both), member("b", "x", released), "echo", "1")).isEqualTo("b heard 1");
+        assertThat(ask(wire("a", "x", both), member("b", "x", released), "echo", "1"))
+                .isEqualTo("b heard 1");
 
         String c = member("c", "x", both);
         assertThat(failure(wire("d", "x", released), c, "echo")).isNotNull();

@@ -79,7 +79,8 @@ final class ClientTrust extends X509ExtendedTrustManager {
                 }
             }
         }
-        throw new CertificateException("the client certificate has no name from client_allowed_sans");
+        throw new CertificateException(
+                "the client certificate has no name from client_allowed_sans");
     }
 
     @Override

@@ -13,8 +13,8 @@ public enum Role {
     ADMIN;
 
     /// Parses a role's name.
-///
-/// @throws IllegalArgumentException if it is unknown
+    ///
+    /// @throws IllegalArgumentException if it is unknown
     public static Role of(String word) {
         return Arrays.stream(values())
                 .filter(role -> role.word().equals(word))

@@ -25,7 +25,8 @@ import javax.net.ssl.TrustManager;
 ///
 /// @param fileVersions the versions of the files that it was loaded from
 /// @param validUntil when the server certificate expires
-public record ServerTls(Tls settings, List<String> fileVersions, SSLContext context, Instant validUntil) {
+public record ServerTls(
+        Tls settings, List<String> fileVersions, SSLContext context, Instant validUntil) {
     private static final char[] NO_PASSWORD = {};
 
     /// Copies the versions.
@@ -34,8 +35,8 @@ public record ServerTls(Tls settings, List<String> fileVersions, SSLContext cont
     }
 
     /// Loads the certificates and the key.
-///
-/// @throws GeneralSecurityException if one is unreadable or invalid
+    ///
+    /// @throws GeneralSecurityException if one is unreadable or invalid
     public static ServerTls of(Tls settings) throws GeneralSecurityException {
         List<String> fileVersions = fileVersions(settings);
         try {

@@ -11,8 +11,8 @@ import java.util.Set;
 
 import javax.net.ssl.SSLContext;
 
-/// Translates Go's TLS names to Java's. Unsupported and insecure choices are errors, so
-/// that no setting is silently ignored.
+/// Translates Go's TLS names to Java's. Unsupported and insecure choices are errors, so that no
+/// setting is silently ignored.
 final class TlsNames {
     private static final List<String> VERSIONS = List.of("TLS10", "TLS11", "TLS12", "TLS13");
     private static final List<String> PROTOCOLS = List.of("TLSv1.2", "TLSv1.3");
@@ -59,8 +59,7 @@ final class TlsNames {
         return version;
     }
 
-    /// The cipher suites; empty for the defaults. As in Go, the setting applies only to TLS
-/// 1.2.
+    /// The cipher suites; empty for the defaults. As in Go, the setting applies only to TLS 1.2.
     static List<String> ciphers(Fields fields, List<String> protocols) {
         List<String> named = fields.texts("cipher_suites");
         if (named.isEmpty()) {
@@ -73,7 +72,8 @@ final class TlsNames {
                 fields.problem("cipher_suites", "unknown cipher: " + name);
             } else if (name.startsWith("TLS_RSA_")) {
                 fields.problem(
-                        "cipher_suites", "cipher " + name + " is not supported: no forward secrecy");
+                        "cipher_suites",
+                        "cipher " + name + " is not supported: no forward secrecy");
             } else if (!offered.contains(name)) {
                 fields.problem("cipher_suites", "cipher " + name + " is not supported by this JDK");
             } else if (!TLS13_SUITES.contains(name)) {
@@ -82,8 +82,7 @@ final class TlsNames {
         }
         boolean tls13 = protocols.contains("TLSv1.3");
         if (ciphers.isEmpty() && !tls13) {
-            fields.problem(
-                    "cipher_suites", "max_version is TLS12, but no TLS 1.2 suite is listed");
+            fields.problem("cipher_suites", "max_version is TLS12, but no TLS 1.2 suite is listed");
         }
         if (tls13) {
             offered.stream().filter(TLS13_SUITES::contains).forEach(ciphers::add);
@@ -110,7 +109,8 @@ final class TlsNames {
                         "curve_preferences",
                         "curve "
                                 + name
-                                + " is not supported: expected CurveP256, CurveP384, CurveP521 or X25519");
+                                + " is not supported: expected CurveP256, CurveP384, CurveP521 or"
+                                + " X25519");
             } else {
                 groups.add(group);
             }

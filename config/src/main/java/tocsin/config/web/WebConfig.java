@@ -53,12 +53,11 @@ public record WebConfig(
         return roles.isEmpty() ? Role.ADMIN : roles.getOrDefault(user, Role.VIEWER);
     }
 
-    /// The `tls_server_config` section, with Java's names for protocols, ciphers and
-/// groups.
-///
-/// @param allowedSans if not empty, a client certificate needs one of these names
-/// @param ciphers empty for the defaults
-/// @param groups empty for the defaults
+    /// The `tls_server_config` section, with Java's names for protocols, ciphers and groups.
+    ///
+    /// @param allowedSans if not empty, a client certificate needs one of these names
+    /// @param ciphers empty for the defaults
+    /// @param groups empty for the defaults
     public record Tls(
             Pem certificate,
             Pem key,
@@ -109,8 +108,8 @@ public record WebConfig(
         }
 
         /// Parses `client_auth_type`.
-///
-/// @throws IllegalArgumentException if the value is unknown
+        ///
+        /// @throws IllegalArgumentException if the value is unknown
         static ClientAuth of(String name) {
             return switch (name) {
                 case "", "NoClientCert" -> NONE;

@@ -55,7 +55,8 @@ public final class WebConfigFile {
         }
     }
 
-    /// Reads a changed file, without opening the files that it refers to. A file is empty for a moment while it is saved in place, which must not turn authentication off.
+    /// Reads a changed file, without opening the files that it refers to. A file is empty for a
+    /// moment while it is saved in place, which must not turn authentication off.
     ///
     /// @throws BadFileException with one error on each line
     public static WebConfig reload(Path file, WebConfig previous) throws BadFileException {
@@ -67,8 +68,8 @@ public final class WebConfigFile {
     }
 
     /// Reads the file and checks the files that it refers to.
-///
-/// @throws BadFileException with one error on each line
+    ///
+    /// @throws BadFileException with one error on each line
     static WebConfig readAndCheckFiles(Path file) throws BadFileException {
         return new WebConfigFile(file, true).read(text(file));
     }
@@ -153,7 +154,8 @@ public final class WebConfigFile {
         if (!tls.allowedSans().isEmpty() && !tls.clientAuth().isVerified()) {
             fields.problem(
                     "client_allowed_sans",
-                    "requires verified certificates: set client_auth_type to" + " RequireAndVerifyClientCert");
+                    "requires verified certificates: set client_auth_type to"
+                            + " RequireAndVerifyClientCert");
         }
     }
 
@@ -231,7 +233,8 @@ public final class WebConfigFile {
                         if (!BCRYPT.matcher(hash).matches()) {
                             all.problem(
                                     name,
-                                    "expected a bcrypt hash with a cost from 4 to 31, such as $2y$10$" + " followed by 53 characters");
+                                    "expected a bcrypt hash with a cost from 4 to 31, such as"
+                                            + " $2y$10$ followed by 53 characters");
                         }
                         users.put(name, hash);
                     }

@@ -58,9 +58,11 @@ class WebConfigFileTest {
                                 + " \"Sometimes\": expected NoClientCert, RequestClientCert,"
                                 + " RequireAnyClientCert, VerifyClientCertIfGiven or"
                                 + " RequireAndVerifyClientCert",
-                        "web.yml:5: tls_server_config.cipher_suites: cipher" + " TLS_RSA_WITH_AES_128_CBC_SHA is not supported: no forward secrecy",
+                        "web.yml:5: tls_server_config.cipher_suites: cipher"
+                            + " TLS_RSA_WITH_AES_128_CBC_SHA is not supported: no forward secrecy",
                         "web.yml:5: tls_server_config.cipher_suites: unknown cipher: ROT13",
-                        "web.yml:6: tls_server_config.curve_preferences: curve CurveP224 is not" + " supported: expected CurveP256, CurveP384, CurveP521 or X25519",
+                        "web.yml:6: tls_server_config.curve_preferences: curve CurveP224 is not"
+                                + " supported: expected CurveP256, CurveP384, CurveP521 or X25519",
                         "web.yml:7: tls_server_config.sni: unknown field \"sni\" in"
                                 + " tls_server_config",
                         "web.yml:10: http_server_config.headers.X-Powered-By: HTTP header"
@@ -68,7 +70,8 @@ class WebConfigFileTest {
                         "web.yml:11: http_server_config.headers.X-Frame-Options: invalid value for"
                                 + " X-Frame-Options. Expected one of: [deny, sameorigin], but got:"
                                 + " \"maybe\"",
-                        "web.yml:13: basic_auth_users.alice: expected a bcrypt hash with a cost" + " from 4 to 31, such as $2y$10$ followed by 53 characters",
+                        "web.yml:13: basic_auth_users.alice: expected a bcrypt hash with a cost"
+                                + " from 4 to 31, such as $2y$10$ followed by 53 characters",
                         "web.yml:14: rate_limit.burst: must be at least 1");
     }
 
@@ -82,13 +85,15 @@ class WebConfigFileTest {
                                 + " Client Auth Policy: set client_auth_type");
         assertThat(problems("tls_server_config: {cert: x, key: y, max_version: TLS11}\n"))
                 .containsExactly(
-                        "web.yml:1: tls_server_config.max_version: TLS 1.0 and 1.1 are insecure" + " and not supported: expected TLS12 or TLS13");
+                        "web.yml:1: tls_server_config.max_version: TLS 1.0 and 1.1 are insecure"
+                                + " and not supported: expected TLS12 or TLS13");
     }
 
     @Test
     void anEmptyFileEnablesNeitherTlsNorAuthentication() throws Exception {
         assertThat(WebConfigFile.readAndCheckFiles(write(""))).isEqualTo(WebConfig.OPEN);
-        assertThat(WebConfigFile.readAndCheckFiles(write("tls_server_config: {}\n"))).isEqualTo(WebConfig.OPEN);
+        assertThat(WebConfigFile.readAndCheckFiles(write("tls_server_config: {}\n")))
+                .isEqualTo(WebConfig.OPEN);
     }
 
     @Test

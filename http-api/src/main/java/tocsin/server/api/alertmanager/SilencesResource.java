@@ -4,12 +4,14 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.labels.Matcher;
 import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
+import tocsin.server.http.Caller;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -75,9 +77,10 @@ public final class SilencesResource {
 
     /// Makes or changes a silence.
     @POST
-    public Response post(InputStream body) throws IOException, InterruptedException {
+    public Response post(InputStream body, @Context HttpHeaders headers)
+            throws IOException, InterruptedException {
         var posted = SilencePosts.read(body, alerting.now(), names);
-        return switch (alerting.putSilence(posted)) {
+        return switch (alerting.putSilence(SilenceAuthors.fromApi(posted, Caller.of(headers)))) {
             case SilenceAnswer.Stored(String id) ->
                     ViewWriter.answer(writer -> {
                         writer.json().writeStartObject();

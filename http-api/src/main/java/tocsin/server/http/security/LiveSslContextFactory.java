@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLEngine;
 
-/// Creates each connection's engine from the current certificate and settings, instead
-/// of Jetty's defaults.
+/// Creates each connection's engine from the current certificate and settings, instead of Jetty's
+/// defaults.
 final class LiveSslContextFactory extends SslContextFactory.Server {
     private final Supplier<ServerTls> current;
 

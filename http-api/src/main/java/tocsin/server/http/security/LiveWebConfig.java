@@ -21,11 +21,11 @@ import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// The current web configuration. Each request and connection checks the files for
-/// changes, so users and certificates change without a restart.
+/// The current web configuration. Each request and connection checks the files for changes, so
+/// users and certificates change without a restart.
 ///
-/// If a file becomes invalid, the previous configuration stays active. Upstream
-/// responds with 500 instead, which would stop incoming alerts.
+/// If a file becomes invalid, the previous configuration stays active. Upstream responds with 500
+/// instead, which would stop incoming alerts.
 public final class LiveWebConfig implements WebSecurity {
     private static final Logger LOG = LoggerFactory.getLogger(LiveWebConfig.class);
 
@@ -41,7 +41,10 @@ public final class LiveWebConfig implements WebSecurity {
     private record Snapshot(String fileVersion, WebConfig config) {}
 
     private LiveWebConfig(
-            Path file, Snapshot first, SecurityEnvironment environment, PrometheusRegistry registry) {
+            Path file,
+            Snapshot first,
+            SecurityEnvironment environment,
+            PrometheusRegistry registry) {
         this.file = file;
         this.snapshot = new AtomicReference<>(first);
         this.metrics = new WebConfigMetrics(registry);
@@ -51,13 +54,15 @@ public final class LiveWebConfig implements WebSecurity {
     }
 
     /// Loads the initial configuration.
-///
-/// @throws IllegalArgumentException with one error on each line
+    ///
+    /// @throws IllegalArgumentException with one error on each line
     public static LiveWebConfig open(
             Path file, SecurityEnvironment environment, PrometheusRegistry registry) {
         String fileVersion = FileVersion.of(file);
         LoadedWebConfig loaded = LoadedWebConfig.load(file);
-        var live = new LiveWebConfig(file, new Snapshot(fileVersion, loaded.config()), environment, registry);
+        var live =
+                new LiveWebConfig(
+                        file, new Snapshot(fileVersion, loaded.config()), environment, registry);
         loaded.tls().ifPresent(live::use);
         live.metrics.reloaded(true);
         return live;
@@ -92,9 +97,7 @@ public final class LiveWebConfig implements WebSecurity {
         clearError(fileError);
         LOG.atInfo().addKeyValue("file", file).log("Web configuration reloaded");
         if (before.tls().isPresent() != now.tls().isPresent()) {
-            LOG.atWarn()
-                    .addKeyValue("file", file)
-                    .log("Turning TLS on or off requires a restart");
+            LOG.atWarn().addKeyValue("file", file).log("Turning TLS on or off requires a restart");
         }
     }
 

@@ -13,12 +13,11 @@ import java.util.random.RandomGenerator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Verifies passwords against bcrypt hashes. That is slow, so results are cached under
-/// a keyed digest of user, hash and password.
+/// Verifies passwords against bcrypt hashes. That is slow, so results are cached under a keyed
+/// digest of user, hash and password.
 ///
-/// One check runs at a time behind a bounded queue, which limits guessing to one core.
-/// Successes have their own cache, so guesses neither evict nor delay authenticated
-/// users.
+/// One check runs at a time behind a bounded queue, which limits guessing to one core. Successes
+/// have their own cache, so guesses neither evict nor delay authenticated users.
 ///
 /// An unknown user takes as long as a known one, so timing reveals no names.
 final class PasswordCheck {

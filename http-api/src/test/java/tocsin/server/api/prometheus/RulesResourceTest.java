@@ -146,8 +146,7 @@ final class RulesResourceTest {
                         + " | a.yml/one: Down job:up; b.yml/one: job:rate",
                 "rule_name[]=Nothing | ''"
             })
-    void filtersCombineAndEmptyGroupsAreOmitted(String query, String expected)
-            throws Exception {
+    void filtersCombineAndEmptyGroupsAreOmitted(String query, String expected) throws Exception {
         String encoded =
                 query.replace("[", "%5B")
                         .replace("]", "%5D")

@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Time ranges of series and label requests. Prometheus 2.42 gave the same `/series`
-/// results for the same data directory.
+/// Time ranges of series and label requests. Prometheus 2.42 gave the same `/series` results for
+/// the same data directory.
 final class SeriesRangesTest {
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
     private static final String ANY = "match%5B%5D=%7B__name__%3D~%22.%2B%22%7D";
@@ -35,8 +35,8 @@ final class SeriesRangesTest {
         api.close();
     }
 
-    /// Adds two series with a sample every five minutes, one of which ends early. Times are
-/// in minutes before now.
+    /// Adds two series with a sample every five minutes, one of which ends early. Times are in
+    /// minutes before now.
     private void fill(int since, int ended) {
         for (int ago = since; ago >= 0; ago -= 5) {
             Instant at = NOW.minus(Duration.ofMinutes(ago));

@@ -92,7 +92,8 @@ class WriteResourceTest {
         "application/json,",
         "' application/x-protobuf',"
     })
-    void theContentTypeSelectsTheProtocol(String type, @Nullable Protocol expected) throws IOException {
+    void theContentTypeSelectsTheProtocol(String type, @Nullable Protocol expected)
+            throws IOException {
         int status = write(type).getStatus();
         assertThat(status).isEqualTo(expected == null ? 415 : 204);
         assertThat(protocols).isEqualTo(expected == null ? List.of() : List.of(expected));

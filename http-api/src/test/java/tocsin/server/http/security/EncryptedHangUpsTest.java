@@ -144,7 +144,8 @@ class EncryptedHangUpsTest {
         return String.valueOf(ended.poll(20, TimeUnit.SECONDS));
     }
 
-    private Socket startRequest(Socket plain, String name) throws IOException, InterruptedException {
+    private Socket startRequest(Socket plain, String name)
+            throws IOException, InterruptedException {
         plain.connect(new InetSocketAddress("127.0.0.1", port()));
         var socket =
                 (SSLSocket)
@@ -212,7 +213,8 @@ class EncryptedHangUpsTest {
     private CompletableFuture<HttpResponse<String>> startRequest(HttpClient client, String name)
             throws InterruptedException {
         var uri = URI.create("https://127.0.0.1:%d/work?n=%s".formatted(port(), name));
-        var response = client.sendAsync(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+        var response =
+                client.sendAsync(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
         assertThat(began.poll(20, TimeUnit.SECONDS)).isEqualTo(name);
         return response;
     }

@@ -179,7 +179,9 @@ class RolesTest {
                         "/api/tocsin/v1/x/../thing",
                         "/api/tocsin/v1/thing;x=y",
                         "/api/tocsin/v1/thing/")) {
-            assertThat(send("POST", path, "vera").statusCode()).as(path).isGreaterThanOrEqualTo(400);
+            assertThat(send("POST", path, "vera").statusCode())
+                    .as(path)
+                    .isGreaterThanOrEqualTo(400);
         }
         HttpResponse<String> seen =
                 send(

@@ -93,6 +93,7 @@ public final class Rendering {
             boolean hasEditor,
             String user,
             String role,
+            boolean hasSession,
             int refreshSeconds) {}
 
     /// A page to render.
@@ -184,6 +185,7 @@ public final class Rendering {
                 assets.has("editor.js"),
                 caller.name(),
                 caller.role().word(),
+                caller.method() == Caller.Method.SESSION,
                 page.refreshSeconds());
     }
 

@@ -5,6 +5,8 @@ import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.PostedSilence;
 import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
+import tocsin.server.api.alertmanager.SilenceAuthors;
+import tocsin.server.http.Caller;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.alerts.ListedAlert;
@@ -78,7 +80,8 @@ record SilenceEditor(
     }
 
     /// Saves the form. Its first silence replaces or recreates `edited`.
-    Outcome save(SilenceForm form, Optional<SilenceView> edited) throws InterruptedException {
+    Outcome save(SilenceForm form, Optional<SilenceView> edited, Caller caller)
+            throws InterruptedException {
         Errors errors = validate(form);
         if (errors.equals(Errors.NONE)) {
             errors = Errors.of(generalError(form));
@@ -89,7 +92,8 @@ record SilenceEditor(
         List<String> filters = form.filters();
         var ids = new ArrayList<String>();
         for (String filter : filters) {
-            SilenceAnswer answer = put(request(form, filter, edited.filter(_ -> ids.isEmpty())));
+            SilenceAnswer answer =
+                    put(caller, request(form, filter, edited.filter(_ -> ids.isEmpty())));
             if (!(answer instanceof SilenceAnswer.Stored(String id))) {
                 String saved =
                         ids.isEmpty()
@@ -143,11 +147,13 @@ record SilenceEditor(
         return stored.filter(text -> Fields.normalize(text).equals(typed)).orElse(typed);
     }
 
-    SilenceAnswer extend(SilenceView silence, Duration by) throws InterruptedException {
+    SilenceAnswer extend(SilenceView silence, Duration by, Caller caller)
+            throws InterruptedException {
         if (silence.state().equals("expired")) {
             return new SilenceAnswer.Invalid("This silence has expired. Recreate it instead.");
         }
         return put(
+                caller,
                 new PostedSilence(
                         Optional.of(silence.id()),
                         silence.matchers(),
@@ -158,8 +164,8 @@ record SilenceEditor(
                         silence.annotations()));
     }
 
-    private SilenceAnswer put(PostedSilence silence) throws InterruptedException {
-        SilenceAnswer answer = alerting.putSilence(silence);
+    private SilenceAnswer put(Caller caller, PostedSilence silence) throws InterruptedException {
+        SilenceAnswer answer = alerting.putSilence(SilenceAuthors.savedBy(silence, caller));
         snapshots.invalidate();
         return answer;
     }

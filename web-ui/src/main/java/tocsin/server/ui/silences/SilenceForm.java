@@ -42,6 +42,10 @@ record SilenceForm(
                 fields.get("comment"));
     }
 
+    SilenceForm withAuthor(String author) {
+        return new SilenceForm(filter, also, starts, ends, duration, author, comment);
+    }
+
     static SilenceForm creating(List<List<Matcher>> silences) {
         List<String> texts = silences.stream().map(AlertQuery::text).toList();
         return new SilenceForm(

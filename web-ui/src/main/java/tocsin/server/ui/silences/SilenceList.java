@@ -2,6 +2,7 @@ package tocsin.server.ui.silences;
 
 import tocsin.labels.Matcher;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
+import tocsin.server.api.alertmanager.SilenceAuthors;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.ListedAlert;
 import tocsin.server.ui.alerts.Snapshot;
@@ -47,6 +48,7 @@ record SilenceList(
             String state,
             List<String> matchers,
             String createdBy,
+            String savedBy,
             LinkedText comment,
             Ago starts,
             Ago ends,
@@ -60,6 +62,7 @@ record SilenceList(
                     silence.state(),
                     silence.matchers().stream().map(Matcher::toString).toList(),
                     silence.createdBy(),
+                    silence.annotations().getOrDefault(SilenceAuthors.ANNOTATION, ""),
                     LinkedText.of(silence.comment()),
                     Ago.of(silence.startsAt(), now),
                     Ago.of(silence.endsAt(), now),

@@ -18,6 +18,7 @@ import tocsin.labels.Matcher;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
+import tocsin.server.http.Caller;
 import tocsin.server.http.Needs;
 import tocsin.server.ui.alerts.AlertFinder;
 import tocsin.server.ui.alerts.AlertListing;
@@ -239,7 +240,7 @@ public final class SilencesPage {
             return render.error(
                     422, SECTION, "Invalid duration", String.valueOf(e.getMessage()), uri);
         }
-        SilenceAnswer answer = editor.extend(silence.get(), by);
+        SilenceAnswer answer = editor.extend(silence.get(), by, Caller.of(headers));
         if (!(answer instanceof SilenceAnswer.Stored(String stored))) {
             return render.error(
                     422,
@@ -270,7 +271,8 @@ public final class SilencesPage {
             Fields fields, Optional<SilenceView> edited, UriInfo uri, HttpHeaders headers)
             throws InterruptedException {
         origin.require(headers);
-        return switch (editor.save(SilenceForm.of(fields), edited)) {
+        SilenceForm submitted = SilenceForm.of(fields).withAuthor(fields.author(headers));
+        return switch (editor.save(submitted, edited, Caller.of(headers))) {
             case Outcome.Saved(var ids) ->
                     Rendering.redirect(
                             uri, ids.size() == 1 ? "silences/" + ids.getFirst() : "silences");

@@ -47,10 +47,11 @@ export class Region {
     }
     clearTimeout(timeout);
     if (this.#pending === call) this.#pending = null;
-    one("#offline").hidden = failing.size === 0;
+    one("#offline").hidden = failing.size === 0 || !one("#expired").hidden;
   }
 
   async #show(response) {
+    one("#expired").hidden = response.status !== 401;
     if (response.status === 304) return;
     if (!response.ok && response.status !== 404) throw new Error(`status ${response.status}`);
     const content = await parse(response);
