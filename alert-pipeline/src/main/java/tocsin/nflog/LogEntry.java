@@ -89,6 +89,20 @@ public record LogEntry(
         return new LogEntry(at, fires, resolved, isOwed, receiverData, expiresAt);
     }
 
+    /// Applies an inherited notification that is not older than this entry. A later one replaces
+    /// it, and the same one only adds alerts. No outstanding resolution is lost.
+    LogEntry inheriting(LogEntry sent) {
+        if (sent.at.isAfter(at)) {
+            return sent.saying(
+                    sent.firing, without(without(awaited(), sent.firing), sent.resolved));
+        }
+        var allFiring = new HashSet<>(firing);
+        allFiring.addAll(without(sent.firing, owed));
+        var allResolved = new HashSet<>(resolved);
+        allResolved.addAll(without(sent.resolved, owed));
+        return new LogEntry(at, allFiring, allResolved, owed, receiverData, expiresAt);
+    }
+
     LogEntry until(Instant end) {
         return new LogEntry(at, firing, resolved, owed, receiverData, end);
     }

@@ -131,6 +131,21 @@ public final class NotificationLog {
                 Instant.EPOCH);
     }
 
+    /// Records a notification that another system sent, unless this log has a later one. Further
+    /// calls for the same notification add the alerts that have arrived since.
+    public void inherit(LogKey key, LogEntry sent, Duration repeatInterval) {
+        Basis basis = basis(key, Set.of());
+        Optional<LogEntry> last = basis.last();
+        if ((sent.firing().isEmpty() && sent.resolved().isEmpty())
+                || last.filter(own -> own.at().isAfter(sent.at())).isPresent()) {
+            return;
+        }
+        LogEntry entry = last.map(own -> own.inheriting(sent)).orElse(sent);
+        if (!last.equals(Optional.of(entry))) {
+            map.put(key, next(basis, entry, repeatInterval));
+        }
+    }
+
     /// Calls back for the key of each entry that still needs a resolved notification.
     public void forEachUnresolved(Consumer<LogKey> action) {
         map.forEach((key, entry) -> {

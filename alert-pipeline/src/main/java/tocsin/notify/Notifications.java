@@ -10,6 +10,7 @@ import tocsin.history.Recorder;
 import tocsin.incident.Escalations;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
+import tocsin.nflog.InheritedLog;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.NotificationLog;
@@ -65,6 +66,7 @@ public final class Notifications {
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private Function<String, List<Route>> liveRoutes = _ -> List.of();
     private Consumer<Letters.Entry> reviver = _ -> {};
+    private InheritedLog inherited = (_, _) -> Optional.empty();
     private boolean shuttingDown;
 
     /// The configuration, which a reload replaces.
@@ -191,6 +193,11 @@ public final class Notifications {
         reviver = by;
     }
 
+    /// Sets the notifications that count as already sent.
+    public void inherit(InheritedLog log) {
+        inherited = log;
+    }
+
     /// Adds an observer of all deliveries.
     public void listen(DeliveryListener listener) {
         listeners.add(listener);
@@ -236,6 +243,10 @@ public final class Notifications {
     /// @param late resolved alerts that the target must also be sent as firing
     private void accept(DeliveryTarget target, PendingFlush flush, List<Alert> late) {
         LogKey key = target.key();
+        inherited
+                .last(key, flush.flush().alerts())
+                .ifPresent(sent ->
+                        store.log().inherit(key, sent, flush.flush().route().repeatInterval()));
         store.recordRefired(key, flush.flush());
         DeliveryEvent event = new DeliveryEvent.Flushed();
         DeliveryRunner runner = runners.get(key);

@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,6 +40,10 @@ public final class Silences {
     private final BoundedMatching matching = new BoundedMatching();
     private FingerprintMap<CachedMatches> cache = new FingerprintMap<>();
     private final List<Runnable> listeners = new ArrayList<>();
+
+    /// The versions that [#adopt] wrote, until they are superseded.
+    private final Map<String, Silence> adopted = new HashMap<>();
+
     private long lastPlace;
     private Instant latest = Instant.MIN;
 
@@ -66,7 +72,42 @@ public final class Silences {
         index.remove(id);
         matching.changed(id);
         after.ifPresent(silence -> index.put(silence, ++lastPlace));
+        keepNewestAdopted(id, after);
         listeners.forEach(Runnable::run);
+    }
+
+    /// Stores silences from another system under their own IDs, unless the version here is at least
+    /// as new. The configured limits do not apply. Completes with the number written, once they are
+    /// durable.
+    public CompletionStage<Integer> adopt(List<Silence> silences) {
+        List<Silence> newer =
+                silences.stream()
+                        .filter(each -> isShown(each, loop.now()) && isNewer(each))
+                        .toList();
+        ReplicatedMap.Writes<String, Silence> writes = map.writes();
+        for (Silence silence : newer) {
+            adopted.put(silence.id(), silence);
+            writes.put(silence.id(), silence);
+        }
+        return writes.done().thenApply(_ -> newer.size());
+    }
+
+    private boolean isNewer(Silence silence) {
+        return map.get(silence.id())
+                .map(known -> silence.updatedAt().isAfter(known.updatedAt()))
+                .orElse(true);
+    }
+
+    /// The map keeps the last write, which may be a peer's concurrent import of an older version.
+    private void keepNewestAdopted(String id, Optional<Silence> current) {
+        Silence ours = adopted.get(id);
+        if (ours == null || current.equals(Optional.of(ours))) {
+            return;
+        }
+        adopted.remove(id);
+        if (current.isPresent() && isNewer(ours)) {
+            loop.surely(() -> adopt(List.of(ours)));
+        }
     }
 
     /// Adds a listener for changes to any silence.

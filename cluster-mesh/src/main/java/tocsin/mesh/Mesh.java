@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -198,6 +199,30 @@ public final class Mesh implements Replication, AutoCloseable {
                                         peer.name(), peer.address(), skews.of(peer.name())))
                         .toList();
         return new MeshView(links.self(), members, maps);
+    }
+
+    /// The log records of all maps, by name. The maps of one loop are captured in one turn, so they
+    /// are consistent with each other. Must not be called on a map's loop.
+    public Map<String, Iterable<byte[]>> snapshot() {
+        var records = new ConcurrentSkipListMap<String, Iterable<byte[]>>();
+        CompletableFuture.allOf(
+                        replicas.values().stream()
+                                .map(MapReplica::loop)
+                                .distinct()
+                                .map(loop ->
+                                        CompletableFuture.runAsync(
+                                                () -> capture(loop, records), loop))
+                                .toArray(CompletableFuture[]::new))
+                .join();
+        return records;
+    }
+
+    private void capture(EventLoop loop, Map<String, Iterable<byte[]>> into) {
+        replicas.forEach((name, replica) -> {
+            if (replica.loop().equals(loop)) {
+                into.put(name, replica.store().snapshot());
+            }
+        });
     }
 
     /// Stops replication. The caller closes the logs and links.

@@ -9,6 +9,7 @@ import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.util.BufferUtil;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.memory.MemoryLease;
@@ -18,6 +19,7 @@ import tocsin.url.WebUrl;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -46,10 +48,13 @@ final class Exchange implements Response.Listener {
     private final int limit;
     private final List<String> credentials;
     private final MemoryLease memory;
+    private final @Nullable OutputStream sink;
     private boolean hasHeaders;
     private boolean full;
 
-    private Exchange(int limit, List<String> credentials, MemoryLease memory) {
+    private Exchange(
+            int limit, List<String> credentials, MemoryLease memory, @Nullable OutputStream sink) {
+        this.sink = sink;
         this.memory = memory;
         this.limit = limit;
         this.credentials = credentials;
@@ -118,9 +123,15 @@ final class Exchange implements Response.Listener {
         }
     }
 
-    static Raw run(HttpClient client, RawRequest rawRequest, int limit, MemoryPool memory)
+    /// @param sink if not null, receives the body of a 200 response without a size limit
+    static Raw run(
+            HttpClient client,
+            RawRequest rawRequest,
+            int limit,
+            MemoryPool memory,
+            @Nullable OutputStream sink)
             throws IOException, InterruptedException {
-        var exchange = new Exchange(limit, rawRequest.credentials(), memory.lease());
+        var exchange = new Exchange(limit, rawRequest.credentials(), memory.lease(), sink);
         Request request;
         try {
             request = request(client, rawRequest.url()).method(rawRequest.method());
@@ -164,6 +175,18 @@ final class Exchange implements Response.Listener {
 
     @Override
     public void onContent(Response response, ByteBuffer content) {
+        if (sink == null || response.getStatus() != 200) {
+            buffer(response, content);
+            return;
+        }
+        try {
+            BufferUtil.writeTo(content, sink);
+        } catch (IOException e) {
+            var _ = response.abort(e);
+        }
+    }
+
+    private void buffer(Response response, ByteBuffer content) {
         try {
             memory.grow(BODY_COPIES * content.remaining());
         } catch (MemoryLimitException e) {

@@ -2,6 +2,7 @@ package tocsin.http;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpHeader;
+import org.jspecify.annotations.Nullable;
 
 import tocsin.http.HttpSettings.Authorization;
 import tocsin.memory.MemoryBudget;
@@ -11,6 +12,7 @@ import tocsin.notify.Delivery;
 import tocsin.url.WebUrl;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -115,12 +117,19 @@ public final class HttpSender {
     /// Like [#whole], for a response of any duration from a URL whose path and query are not
     /// secret. The timeout limits each wait for data, and not the whole exchange.
     public Whole download(Request request) throws IOException, InterruptedException {
+        return download(request, null);
+    }
+
+    /// Like [#download(Request)], but streams the body of a 200 response to `sink`, if that is
+    /// given.
+    public Whole download(Request request, @Nullable OutputStream sink)
+            throws IOException, InterruptedException {
         Duration idle =
                 request.timeout().isPositive()
                         ? request.timeout()
                         : network.rules().limits().whole();
         return complete(
-                exchange(request, new Policy(Duration.ZERO, idle, false)),
+                exchange(request, new Policy(Duration.ZERO, idle, false, sink)),
                 secrets(request.url(), false));
     }
 
@@ -178,7 +187,11 @@ public final class HttpSender {
     }
 
     /// The timeouts and redirect handling of one exchange.
-    private record Policy(Duration total, Duration idle, boolean fetchesResultPage) {}
+    private record Policy(
+            Duration total,
+            Duration idle,
+            boolean fetchesResultPage,
+            @Nullable OutputStream sink) {}
 
     /// One request in a chain of redirects.
     ///
@@ -211,13 +224,14 @@ public final class HttpSender {
             throws IOException, InterruptedException {
         if (request.timeout().isPositive()) {
             return exchange(
-                    request, new Policy(request.timeout(), request.timeout(), fetchesResultPage));
+                    request,
+                    new Policy(request.timeout(), request.timeout(), fetchesResultPage, null));
         }
         Duration usual = network.rules().limits().whole();
         Duration whole = adaptiveTimeout;
         long begun = System.nanoTime();
         try {
-            Exchange.Raw raw = exchange(request, new Policy(whole, whole, fetchesResultPage));
+            Exchange.Raw raw = exchange(request, new Policy(whole, whole, fetchesResultPage, null));
             if (System.nanoTime() - begun < usual.toNanos()) {
                 adaptiveTimeout = usual;
             }
@@ -274,7 +288,8 @@ public final class HttpSender {
                         policy.total(),
                         policy.idle()),
                 network.rules().limits().answerBytes(),
-                responseMemory);
+                responseMemory,
+                policy.sink());
     }
 
     private static URI checked(URI url) throws UnsendableException {

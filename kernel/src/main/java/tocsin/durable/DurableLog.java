@@ -7,6 +7,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.replica.NewerVersionException;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -27,6 +28,9 @@ import java.util.stream.Stream;
 /// After a disk error, the segment is truncated to its last synced size and the pending writes
 /// fail. Each later batch tries again.
 public final class DurableLog implements RecordLog {
+    /// The file name for the output of [#writeSegment].
+    public static final String FIRST_SEGMENT = "0000000001.log";
+
     private static final Logger LOG = LoggerFactory.getLogger(DurableLog.class);
     private static final long SMALLEST_COMPACTION = 1 << 20;
     private static final int BUFFER = 256 << 10;
@@ -89,6 +93,18 @@ public final class DurableLog implements RecordLog {
                         .log("Format check skipped an unreadable segment");
             }
         }
+    }
+
+    /// Writes records in the format of a segment, and returns their number.
+    public static int writeSegment(Iterable<byte[]> records, OutputStream out) throws IOException {
+        int count = 0;
+        for (byte[] record : records) {
+            var framed = new byte[Segment.HEADER + record.length];
+            Segment.frame(record, ByteBuffer.wrap(framed));
+            out.write(framed);
+            count++;
+        }
+        return count;
     }
 
     private static void checkRecord(byte[] record, Consumer<byte[]> decoder) {

@@ -34,12 +34,14 @@ class EndpointRolesTest {
             POST /alerts/{fingerprint}/acknowledgement editor
             POST /alerts/{fingerprint}/acknowledgement/end editor
             POST /api/tocsin/v1/acks editor
+            POST /api/tocsin/v1/backup admin
             POST /api/tocsin/v1/inbox editor
             POST /api/tocsin/v1/outbox/retry editor
             POST /api/tocsin/v1/outbox/{id}/retry editor
             POST /api/tocsin/v1/receivers/test editor
             POST /api/tocsin/v1/receivers/{name}/test editor
             POST /api/tocsin/v1/replay editor
+            POST /api/tocsin/v1/shadow/webhook editor
             POST /api/tocsin/v1/template/render editor
             POST /api/v1/admin/tsdb/clean_tombstones admin
             POST /api/v1/admin/tsdb/delete_series admin

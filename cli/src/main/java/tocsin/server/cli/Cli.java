@@ -10,6 +10,8 @@ import tocsin.server.cli.alert.AckCommands;
 import tocsin.server.cli.alert.AlertAdd;
 import tocsin.server.cli.alert.AlertQuery;
 import tocsin.server.cli.alert.Explain;
+import tocsin.server.cli.backup.BackupCommand;
+import tocsin.server.cli.backup.RestoreCommand;
 import tocsin.server.cli.cluster.ClusterMembers;
 import tocsin.server.cli.cluster.ClusterShow;
 import tocsin.server.cli.command.CommandException;
@@ -33,6 +35,7 @@ import tocsin.server.cli.query.SeriesQuery;
 import tocsin.server.cli.rules.CheckRules;
 import tocsin.server.cli.rules.Replay;
 import tocsin.server.cli.rules.TestRules;
+import tocsin.server.cli.shadow.ShadowReportCommand;
 import tocsin.server.cli.silence.SilenceAdd;
 import tocsin.server.cli.silence.SilenceExpire;
 import tocsin.server.cli.silence.SilenceImport;
@@ -61,6 +64,7 @@ public final class Cli {
             Map.ofEntries(
                     entry("ack", AckCommands::all),
                     entry("alert", g -> group(new AlertQuery(g), new AlertAdd(g))),
+                    entry("backup", BackupCommand::new),
                     entry(
                             "check",
                             g ->
@@ -77,6 +81,8 @@ public final class Cli {
                     entry("query", Cli::query),
                     entry("receiver", ReceiverCommands::all),
                     entry("replay", Replay::new),
+                    entry("restore", RestoreCommand::new),
+                    entry("shadow", g -> group(new ShadowReportCommand(g))),
                     entry("silence", Cli::silence),
                     entry("template", g -> group(new TemplateRenderCommand(g))),
                     entry("test", g -> group(new TestRules(g))),

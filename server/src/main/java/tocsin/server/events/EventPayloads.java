@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 
-import io.airlift.compress.v3.xxhash.XxHash64JavaHasher;
-
 import tocsin.alert.Alert;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
@@ -15,10 +13,10 @@ import tocsin.labels.MatcherText;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.routing.Route;
+import tocsin.server.migration.ImportedEntry;
 import tocsin.silence.Silence;
 import tocsin.version.Version;
 
-import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -177,19 +175,7 @@ final class EventPayloads {
 
     /// Refers to an alert by the hash of Alertmanager's notification log.
     private static ProtoMessage reference(Alert alert) {
-        var bytes = new ByteArrayOutputStream();
-        alert.labels()
-                .forEachLabel((name, value) -> {
-                    bytes.writeBytes(name.getBytes(UTF_8));
-                    bytes.write(0xff);
-                    bytes.writeBytes(value.getBytes(UTF_8));
-                    bytes.write(0xff);
-                });
-        return new ProtoMessage()
-                .uint64(
-                        1,
-                        "hash",
-                        XxHash64JavaHasher.hash(bytes.toByteArray(), 0, bytes.size(), 0));
+        return new ProtoMessage().uint64(1, "hash", ImportedEntry.hash(alert.labels()));
     }
 
     private static ProtoMessage group(

@@ -7,6 +7,7 @@ import tocsin.server.log.LogFormat;
 import tocsin.server.log.LogLevel;
 import tocsin.storage.ha.HaSettings;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,7 @@ public record Options(
         Query query,
         Memory memory,
         Alertmanagers.Limits alertmanagers,
+        Shadow shadow,
         Log log,
         MatcherParser.Mode matchers,
         SequencedMap<String, String> flags) {
@@ -159,4 +161,13 @@ public record Options(
 
     /// The memory budget in bytes, and the limits that flags override.
     public record Memory(long budget, Map<MemoryUse, Long> limits) {}
+
+    /// Shadow mode settings.
+    ///
+    /// @param alertmanagers the replicas of the Alertmanager to follow
+    public record Shadow(List<URI> alertmanagers, Optional<Path> httpConfig) {
+        public boolean enabled() {
+            return !alertmanagers.isEmpty();
+        }
+    }
 }

@@ -126,6 +126,9 @@ public class ServerFlags {
     @ArgGroup(validate = false, heading = "%nExternal Alertmanagers%n")
     AlertmanagerFlags alertmanagers = new AlertmanagerFlags();
 
+    @ArgGroup(validate = false, heading = "%nShadow mode%n")
+    ShadowFlags shadow = new ShadowFlags();
+
     @Option(names = "--version", description = "Show the version.")
     boolean version;
 
@@ -157,6 +160,7 @@ public class ServerFlags {
                 query(),
                 memory.options(),
                 alertmanagers.limits(),
+                shadow.options(),
                 new Options.Log(
                         choice("log.level", logLevel, LogLevel.class),
                         choice("log.format", logFormat, LogFormat.class)),

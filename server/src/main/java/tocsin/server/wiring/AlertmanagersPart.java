@@ -40,12 +40,14 @@ public final class AlertmanagersPart {
     private static final Duration DRAIN = Duration.ofSeconds(30);
 
     private final Network network;
+    private final boolean shadowMode;
     private final Alertmanagers alertmanagers;
     private volatile Labels external = Labels.EMPTY;
     private volatile List<RelabelRule> relabel = List.of();
     private volatile boolean ownPipeline = true;
 
-    private AlertmanagersPart(Network network, Alertmanagers alertmanagers) {
+    private AlertmanagersPart(Network network, Alertmanagers alertmanagers, boolean shadowMode) {
+        this.shadowMode = shadowMode;
         this.network = network;
         this.alertmanagers = alertmanagers;
     }
@@ -68,7 +70,7 @@ public final class AlertmanagersPart {
                 new Alertmanagers(
                         loop, io, options.alertmanagers(), new AlertmanagersMetrics(registry));
         lifecycle.opened("alertmanagers", () -> drain(alertmanagers));
-        var part = new AlertmanagersPart(network, alertmanagers);
+        var part = new AlertmanagersPart(network, alertmanagers, options.shadow().enabled());
         part.use(own);
         return part;
     }
@@ -135,6 +137,9 @@ public final class AlertmanagersPart {
 
     /// Alerts that the queue rejects are sent again after the resend delay.
     void send(List<Alert> alerts) {
+        if (shadowMode) {
+            return;
+        }
         try {
             alertmanagers.send(alerts, external);
         } catch (RejectedExecutionException e) {

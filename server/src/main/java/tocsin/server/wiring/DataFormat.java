@@ -18,7 +18,9 @@ import tocsin.outbox.PauseSchema;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
 import tocsin.server.lifecycle.StartException;
+import tocsin.server.migration.ImportedLogSchema;
 import tocsin.server.notebooks.NotebookSchema;
+import tocsin.server.shadow.ObservationSchema;
 import tocsin.silence.SilenceSchema;
 import tocsin.storage.ha.ElectionSchema;
 import tocsin.storage.local.LocalStore;
@@ -56,7 +58,9 @@ public final class DataFormat {
                         new ElectionSchema(),
                         new GroupSchema(),
                         new IncidentSchema(Duration.ZERO),
+                        new ImportedLogSchema(),
                         new LogSchema(),
+                        new ObservationSchema(),
                         new NotebookSchema(),
                         new OutboxSchema(),
                         new PauseSchema(),

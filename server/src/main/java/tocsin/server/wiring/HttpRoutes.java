@@ -43,11 +43,14 @@ import tocsin.server.api.tocsin.Outgoing;
 import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.backup.BackupResource;
+import tocsin.server.backup.BackupSource;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.Errors;
 import tocsin.server.http.MetricsPage;
 import tocsin.server.reload.ConfigPart;
 import tocsin.server.replay.Replays;
+import tocsin.server.shadow.ShadowResource;
 import tocsin.server.storages.Forwarding;
 import tocsin.server.ui.UserInterface;
 import tocsin.server.ui.rules.ReplayPage;
@@ -125,6 +128,15 @@ record HttpRoutes(
                         Version.TOCSIN));
         pages.add(new LedgerResource(stand()));
         pages.add(new ReplayResource(replays, making, InstantSource.system()));
+        pages.add(new ShadowResource(pipeline.shadow()));
+        pages.add(
+                new BackupResource(
+                        new BackupSource(
+                                store.dataDirectory(),
+                                DataFormat.VERSION,
+                                mesh::snapshot,
+                                store.store()),
+                        mesh::view));
         pages.add(new MetricsPage(registry));
         return pages;
     }
@@ -218,6 +230,7 @@ record HttpRoutes(
         versions.put("Java", System.getProperty("java.version"));
         return new UserInterface.Ports(
                 new PipelineAlerting(pipeline),
+                pipeline.shadow(),
                 mesh::view,
                 stand(),
                 new ReplayPage.Replaying(replays, making),

@@ -347,4 +347,8 @@ public final class MeshPart {
         peers.sort(java.util.Comparator.comparing(ClusterStatus.Peer::name));
         return new ClusterStatus(links.self(), settled ? "ready" : "settling", peers);
     }
+
+    Map<String, Iterable<byte[]>> snapshot() {
+        return mesh.snapshot();
+    }
 }

@@ -104,9 +104,16 @@ public final class PipelineOutgoing implements Outgoing {
         }
         var tested = new ArrayList<Tested>();
         for (Integration each : receiver.get().integrations()) {
-            tested.add(test(name, each));
+            tested.add(part.shadow().isPresent() ? refused(name, each) : test(name, each));
         }
         return Optional.of(tested);
+    }
+
+    private static Tested refused(String receiver, Integration integration) {
+        return new Tested(
+                new Place(receiver, integration.name(), integration.index()),
+                new Delivery.Refused(Delivery.Reason.OTHER, "nothing is sent in shadow mode"),
+                Duration.ZERO);
     }
 
     /// Resolves the test alert at once if it opened an incident.

@@ -20,10 +20,13 @@ import tocsin.pipeline.PipelineSettings;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
+import tocsin.server.migration.AlertmanagerImport;
+import tocsin.server.shadow.ShadowMode;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -46,15 +49,18 @@ public final class PipelinePart {
     private final EventLoop loop;
     private final AlertPipeline pipeline;
     private final Telemetry telemetry;
+    private final MigrationPart migration;
     private volatile AlertmanagerFile.Read config;
 
     private PipelinePart(
+            MigrationPart migration,
             EventLoop loop,
             AlertPipeline pipeline,
             AlertmanagerFile.Read config,
             Telemetry telemetry) {
         this.telemetry = telemetry;
         this.loop = loop;
+        this.migration = migration;
         this.pipeline = pipeline;
         this.config = config;
     }
@@ -69,6 +75,7 @@ public final class PipelinePart {
             Lifecycle lifecycle,
             PrometheusRegistry registry)
             throws StartException {
+        Optional<AlertmanagerImport> files = MigrationPart.readFiles(options.storage().path());
         DiskHistory history = lifecycle.opened("history", history(options, registry));
         ExecutorService senders =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("send-", 0).factory());
@@ -92,7 +99,13 @@ public final class PipelinePart {
                         .join();
         lifecycle.opened("notifications", () -> leave(loop, pipeline, mesh));
         telemetry.attach(loop, pipeline);
-        return new PipelinePart(loop, pipeline, config, telemetry);
+        var migration =
+                new MigrationPart(options, files, loop, pipeline, mesh, lifecycle, registry);
+        var part = new PipelinePart(migration, loop, pipeline, config, telemetry);
+        if (part.shadow().isPresent()) {
+            part.use(config);
+        }
+        return part;
     }
 
     /// Waits for sends in flight to be recorded and replicated, so that peers do not repeat them.
@@ -148,15 +161,18 @@ public final class PipelinePart {
 
     /// Begins to notify, after the start delay.
     public void open(Options options) {
+        migration.importFiles();
         loop.after(options.alerts().startDelay(), pipeline::open);
     }
 
     /// Replaces the configuration.
     public void use(AlertmanagerFile.Read read) {
         PipelineConfig observed = telemetry.use(read);
+        PipelineConfig effective =
+                shadow().map(mode -> mode.withoutSending(observed)).orElse(observed);
         loop.ask(
                         () -> {
-                            pipeline.use(observed);
+                            pipeline.use(effective);
                             return read;
                         })
                 .join();
@@ -180,5 +196,9 @@ public final class PipelinePart {
 
     Telemetry telemetry() {
         return telemetry;
+    }
+
+    Optional<ShadowMode> shadow() {
+        return migration.shadow();
     }
 }

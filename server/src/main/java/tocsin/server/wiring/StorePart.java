@@ -27,6 +27,7 @@ import tocsin.storage.read.ReadRefusedException;
 import tocsin.storage.read.RemoteReadServer;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,16 +41,23 @@ public final class StorePart {
 
     private static final int LOOP_LIMIT = 1_000;
 
+    private final Path dataDirectory;
     private final LocalStore store;
     private final LoopThread loop;
     private final Executor io;
     private final Metadata metadata;
     private final MemoryBudget memory;
 
-    private StorePart(LocalStore store, LoopThread loop, Executor io, MemoryBudget memory) {
+    private StorePart(
+            Path dataDirectory,
+            LocalStore store,
+            LoopThread loop,
+            Executor io,
+            MemoryBudget memory) {
         this.memory = memory;
         this.metadata = new Metadata(memory);
         this.store = store;
+        this.dataDirectory = dataDirectory;
         this.loop = loop;
         this.io = io;
     }
@@ -87,7 +95,7 @@ public final class StorePart {
                         Executors.newThreadPerTaskExecutor(
                                 Thread.ofVirtual().name("store-", 0).factory()));
         lifecycle.opened("housekeeping", Housekeeping.start(store, loop, io));
-        return new StorePart(store, loop, io, memory);
+        return new StorePart(home.folder(), store, loop, io, memory);
     }
 
     MemoryBudget memory() {
@@ -176,5 +184,9 @@ public final class StorePart {
                                 new ExemplarSource.Exemplar(
                                         each.labels(), each.value(), each.timestampMillis()))
                         .toList());
+    }
+
+    Path dataDirectory() {
+        return dataDirectory;
     }
 }

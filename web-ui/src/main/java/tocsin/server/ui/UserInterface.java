@@ -9,6 +9,7 @@ import tocsin.server.api.tocsin.Outgoing;
 import tocsin.server.api.tocsin.Responding;
 import tocsin.server.api.tocsin.RuleStand;
 import tocsin.server.notebooks.NotebookStore;
+import tocsin.server.shadow.ShadowMode;
 import tocsin.server.ui.alerts.AcksPage;
 import tocsin.server.ui.alerts.AlertFinder;
 import tocsin.server.ui.alerts.AlertPage;
@@ -38,10 +39,12 @@ import tocsin.server.ui.status.HealthChecks;
 import tocsin.server.ui.status.Received;
 import tocsin.server.ui.status.ReceiverPage;
 import tocsin.server.ui.status.RoutesPage;
+import tocsin.server.ui.status.ShadowPage;
 import tocsin.server.ui.status.StatusPages;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -57,6 +60,7 @@ public final class UserInterface {
     /// @param externalOrigin the scheme, host and port of the external URL
     public record Ports(
             Alerting alerting,
+            Optional<ShadowMode> shadow,
             Supplier<ClusterStatus> cluster,
             RuleStand rules,
             ReplayPage.Replaying replaying,
@@ -83,6 +87,7 @@ public final class UserInterface {
                         new HealthChecks(ports.outgoing(), ports.rules(), ports.build(), cluster)
                                 .all());
         checks.addAll(ports.checks());
+        checks.addAll(0, ShadowPage.checks(ports.shadow()));
         var render = new Rendering(assets, new Banner(checks, ports.alerting()::now));
         var snapshots = new Snapshots(ports.alerting(), ports.responding());
         var finder = new AlertFinder(snapshots, matchers, ports.outgoing());
@@ -92,6 +97,7 @@ public final class UserInterface {
                 assets,
                 new ForeignCalls(origin),
                 new BannerPage(render),
+                new ShadowPage(ports.shadow(), ports.alerting()::now, render),
                 new AlertsPage(finder, render),
                 new AlertPage(snapshots, alertRules, render),
                 new CompletionsResource(snapshots),

@@ -75,6 +75,7 @@ public final class Site implements AutoCloseable {
                 UserInterface.pages(
                         new UserInterface.Ports(
                                 alerting,
+                                Optional.empty(),
                                 () ->
                                         new ClusterStatus(
                                                 "a",

@@ -12,6 +12,7 @@ import tocsin.version.Version;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -101,8 +102,23 @@ public final class ApiServer implements AutoCloseable {
         return send("Post", path, "application/x-www-form-urlencoded", body);
     }
 
+    /// Posts an empty request, and streams a successful response to `sink`.
+    Response download(String path, Duration extraTimeout, OutputStream sink) {
+        return send("Post", path, "application/json", "", timeout.plus(extraTimeout), sink);
+    }
+
     /// The method is spelled as in amtool's error messages.
     private Response send(String method, String path, @Nullable String contentType, String body) {
+        return send(method, path, contentType, body, timeout, null);
+    }
+
+    private Response send(
+            String method,
+            String path,
+            @Nullable String contentType,
+            String body,
+            Duration idleTimeout,
+            @Nullable OutputStream sink) {
         var headers = new HashMap<>(Map.of("Accept", "application/json"));
         if (contentType != null) {
             headers.put("Content-Type", contentType);
@@ -116,7 +132,8 @@ public final class ApiServer implements AutoCloseable {
                                     URI.create(base + path),
                                     body.getBytes(StandardCharsets.UTF_8),
                                     headers,
-                                    timeout));
+                                    idleTimeout),
+                            sink);
             return new Response(
                     response.status(), new String(response.body(), StandardCharsets.UTF_8));
         } catch (SocketTimeoutException _) {

@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import tocsin.server.cli.command.ApiServer.Response;
 import tocsin.server.cli.output.Json;
 
+import java.io.OutputStream;
+import java.time.Duration;
+
 /// A client of Tocsin's own API.
 public final class TocsinApi {
     private static final String BASE = "/api/tocsin/v1";
@@ -26,6 +29,16 @@ public final class TocsinApi {
 
     public JsonNode post(String path, JsonNode body) {
         return json(http.postJson(BASE + path, body.toString()));
+    }
+
+    /// Posts an empty request and streams the response to `sink`.
+    ///
+    /// @param extraTimeout added to `--timeout`
+    public void download(String path, Duration extraTimeout, OutputStream sink) {
+        Response response = http.download(BASE + path, extraTimeout, sink);
+        if (!response.isSuccess()) {
+            json(response); // throws the server's error
+        }
     }
 
     public JsonNode delete(String path) {

@@ -1,0 +1,113 @@
+package tocsin.server.cli.backup;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import tocsin.server.cli.command.CommandException;
+import tocsin.server.cli.command.Globals;
+import tocsin.storage.block.BlockFolders;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/// `restore`: unpacks an archive into an unused data directory. It never replaces data.
+@Command(name = "restore", description = "Restore an archive into an empty data directory.")
+public final class RestoreCommand implements Callable<Integer> {
+    private static final List<String> DIRECTORIES = List.of("state", "history", "samples");
+
+    private final Globals globals;
+
+    @Parameters(paramLabel = "FILE", description = "An archive from tocsin backup.")
+    Path file = Path.of("");
+
+    @Option(
+            names = "--storage.path",
+            paramLabel = "DIR",
+            description = "The data directory (default: data).")
+    Path directory = Path.of("data");
+
+    @Option(names = "--dry-run", description = "Only verify the archive.")
+    boolean dryRun;
+
+    public RestoreCommand(Globals globals) {
+        this.globals = globals;
+    }
+
+    @Override
+    public Integer call() {
+        try {
+            Manifest manifest = dryRun ? ArchiveReader.verify(file) : restore();
+            String done = dryRun ? "Verified " + file : "Restored " + file + " into " + directory;
+            globals.streams().out().print(done + " (" + manifest.summary() + ")\n");
+            return 0;
+        } catch (IOException e) {
+            throw new CommandException("cannot restore " + file + ": " + BackupFiles.describe(e));
+        }
+    }
+
+    private Manifest restore() throws IOException {
+        for (String name : DIRECTORIES) {
+            if (Files.exists(directory.resolve(name))) {
+                throw new IOException(
+                        directory
+                                + " already contains data ("
+                                + name
+                                + "); stop its member and move the directory away");
+            }
+        }
+        Files.createDirectories(directory);
+        try (FileChannel lock =
+                FileChannel.open(
+                        directory.resolve("lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE)) {
+            if (lock.tryLock() == null) {
+                throw new IOException("another process uses " + directory);
+            }
+            return unpack(directory.resolve("restore.partial"));
+        }
+    }
+
+    private Manifest unpack(Path staging) throws IOException {
+        if (Files.exists(staging)) {
+            BlockFolders.remove(staging);
+        }
+        Files.createDirectory(staging);
+        try {
+            Manifest manifest = ArchiveReader.extract(file, staging);
+            // Otherwise the member would count as long absent, and drop the entries that its peers
+            // lack.
+            Files.writeString(staging.resolve("alive"), Instant.now() + "\n");
+            install(staging);
+            return manifest;
+        } finally {
+            BlockFolders.remove(staging);
+        }
+    }
+
+    private void install(Path staging) throws IOException {
+        try (Stream<Path> all = Files.walk(staging)) {
+            for (Path path : all.toList()) {
+                BackupFiles.sync(path);
+            }
+        }
+        try (Stream<Path> children = Files.list(staging)) {
+            for (Path child : children.sorted().toList()) {
+                Files.move(
+                        child,
+                        directory.resolve(staging.relativize(child)),
+                        StandardCopyOption.ATOMIC_MOVE);
+            }
+        }
+        BackupFiles.sync(directory);
+    }
+}

@@ -1,0 +1,106 @@
+package tocsin.server.cli.shadow;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import tocsin.server.cli.command.CommandException;
+import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.output.Table;
+
+import java.io.PrintStream;
+import java.net.URLEncoder;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// `shadow report`: prints the comparison with Alertmanager.
+@Command(name = "report", description = "Compare shadow mode's notifications with Alertmanager's.")
+public final class ShadowReportCommand implements Callable<Integer> {
+    private final Globals globals;
+
+    @Option(
+            names = "--since",
+            paramLabel = "DURATION",
+            description = "How far to look back (default: 7d).")
+    String since = "";
+
+    @Option(
+            names = "--tolerance",
+            paramLabel = "DURATION",
+            description = "Delay after which a notification is late (default: 30s).")
+    String tolerance = "";
+
+    @Option(
+            names = "--result",
+            paramLabel = "RESULT",
+            description = "List only matching, missing, extra, late or pending notifications.")
+    String result = "";
+
+    @Option(
+            names = "--check",
+            description =
+                    "Exit with status 2 on a warning or on any missing, extra or late"
+                            + " notification.")
+    boolean check;
+
+    public ShadowReportCommand(Globals globals) {
+        this.globals = globals;
+    }
+
+    @Override
+    public Integer call() {
+        JsonNode report =
+                globals.own()
+                        .get(
+                                "/shadow?since=%s&tolerance=%s&result=%s"
+                                        .formatted(
+                                                URLEncoder.encode(since, UTF_8),
+                                                URLEncoder.encode(tolerance, UTF_8),
+                                                URLEncoder.encode(result, UTF_8)));
+        if (!report.path("enabled").asBoolean()) {
+            throw new CommandException(
+                    "the server is not in shadow mode; start it with --shadow.alertmanager-url");
+        }
+        if (globals.wantsJson()) {
+            globals.format().json(report);
+        } else {
+            print(report);
+        }
+        boolean differs =
+                Stream.of("missing", "extra", "late")
+                        .anyMatch(each -> report.path("counts").path(each).asInt() > 0);
+        return check && (differs || !report.path("warnings").isEmpty()) ? 2 : 0;
+    }
+
+    private void print(JsonNode report) {
+        PrintStream out = globals.streams().out();
+        report.path("warnings")
+                .forEach(warning ->
+                        globals.streams().err().print("Warning: " + warning.asText() + "\n"));
+        var table =
+                new Table("Time", "Result", "Receiver", "Group", "Firing", "Resolved", "Reason");
+        for (JsonNode row : report.path("notifications")) {
+            table.line(
+                    Stream.of(
+                                    "at",
+                                    "result",
+                                    "receiver",
+                                    "groupKey",
+                                    "firing",
+                                    "resolved",
+                                    "reason")
+                            .map(field -> row.path(field).asText())
+                            .toArray(String[]::new));
+        }
+        table.print(out);
+        out.print(
+                report.path("counts")
+                        .propertyStream()
+                        .map(count -> count.getValue() + " " + count.getKey())
+                        .collect(Collectors.joining(", ", "\n", "\n")));
+    }
+}

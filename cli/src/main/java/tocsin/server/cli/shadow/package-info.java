@@ -1,0 +1,5 @@
+/// The `shadow` subcommand.
+@NullMarked
+package tocsin.server.cli.shadow;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package tocsin.server.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpServer;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.server.cli.CliRun;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.zip.ZipFile;
+
+class ArchiveTest {
+    @TempDir Path root;
+
+    private Path archive(String name, boolean finished) throws IOException {
+        Path file = root.resolve("backup.zip");
+        try (var writer = new ArchiveWriter(Files.newOutputStream(file))) {
+            writer.addText(name, "contents");
+            if (finished) {
+                writer.finish(Instant.EPOCH, false);
+            }
+        }
+        return file;
+    }
+
+    private CliRun restore(Path archive) {
+        return CliRun.of("restore", archive.toString(), "--storage.path=" + root.resolve("data"));
+    }
+
+    @Test
+    void restoresIntoAFreshVolumeButNeverOverData() throws IOException {
+        Files.createDirectories(root.resolve("data/lost+found"));
+        assertThat(restore(archive("state/a/1.log", true)).out())
+                .contains("Restored", "without samples");
+        assertThat(restore(archive("state/b/1.log", true)).err()).contains("already contains data");
+        assertThat(root.resolve("data/state/a/1.log")).hasContent("contents");
+        assertThat(root.resolve("data/state/b")).doesNotExist();
+    }
+
+    @Test
+    void aDamagedOrUnfinishedArchiveRestoresNothing() throws IOException {
+        String name = "state/a/1.log";
+        assertThat(restore(archive(name, false)).err()).contains("manifest.json is missing");
+        Path file = archive(name, true);
+        byte[] bytes = Files.readAllBytes(file);
+        assertThat(restore(Files.write(file, Arrays.copyOf(bytes, bytes.length / 2))).err())
+                .contains("damaged");
+        int firstContents = ZipFile.LOCHDR + name.length();
+        bytes[firstContents + 2] ^= 1;
+        assertThat(restore(Files.write(file, bytes)).err()).contains("wrong checksum");
+        assertThat(root.resolve("data").toFile().list()).containsExactly("lock");
+    }
+
+    @Test
+    void pathsCannotLeaveTheDirectory() throws IOException {
+        assertThat(restore(archive("state/../../../outside", true)).err())
+                .contains("unexpected path");
+        assertThat(root.resolve("outside")).doesNotExist();
+    }
+
+    @Test
+    void aFailedBackupKeepsThePreviousOne() throws IOException {
+        Path previous = Files.writeString(root.resolve("backup.zip"), "previous");
+        var server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(
+                "/",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, 0);
+                    exchange.getResponseBody().write("PK".getBytes(UTF_8));
+                    exchange.close();
+                });
+        server.start();
+        try {
+            String url = "--alertmanager.url=http://127.0.0.1:" + server.getAddress().getPort();
+            assertThat(CliRun.of("backup", previous.toString(), url).err()).contains("use --force");
+            assertThat(CliRun.of("backup", previous.toString(), url, "--force").err())
+                    .contains("incomplete");
+        } finally {
+            server.stop(0);
+        }
+        assertThat(previous).hasContent("previous");
+        assertThat(root.toFile().list()).containsExactly("backup.zip");
+    }
+}

@@ -1,0 +1,188 @@
+package tocsin.server.shadow;
+
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.loop.EventLoop;
+import tocsin.nflog.LogKey;
+import tocsin.notify.Delivery;
+import tocsin.notify.Integration;
+import tocsin.notify.Notification;
+import tocsin.notify.Receiver;
+import tocsin.pipeline.AlertPipeline;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.replica.Replication;
+import tocsin.url.WebUrl;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+
+/// Replaces every notifier with one that only records. The rest of the pipeline runs unchanged, so
+/// its notification log is current when shadow mode ends. Methods block; do not call them on the
+/// loop.
+public final class ShadowMode implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ShadowMode.class);
+
+    private final EventLoop loop;
+    private final AlertPipeline pipeline;
+    private final BiConsumer<LogKey, GroupNotification> sentByAlertmanager;
+    private final ObservationLog log;
+    private final SilenceFollower follower;
+    private final RemoteDiagnosis diagnosis;
+    private final Thread poller;
+
+    /// Starts following Alertmanager.
+    ///
+    /// @param sentByAlertmanager called on the loop for each integration that a copy applies to
+    public ShadowMode(
+            AlertmanagerClient client,
+            EventLoop loop,
+            AlertPipeline pipeline,
+            Replication replication,
+            BiConsumer<LogKey, GroupNotification> sentByAlertmanager,
+            PrometheusRegistry registry) {
+        this.loop = loop;
+        this.pipeline = pipeline;
+        this.sentByAlertmanager = sentByAlertmanager;
+        log = loop.ask(() -> new ObservationLog(replication, loop, registry)).join();
+        diagnosis = new RemoteDiagnosis(client);
+        follower =
+                new SilenceFollower(
+                        client,
+                        silences ->
+                                loop.ask(() -> pipeline.silences().adopt(silences))
+                                        .thenCompose(written -> written)
+                                        .join());
+        GaugeWithCallback.builder()
+                .name("tocsin_shadow_alertmanager_up")
+                .help("Whether the last poll of the shadowed Alertmanager succeeded.")
+                .callback(gauge -> gauge.call(follower.error().isEmpty() ? 1 : 0))
+                .register(registry);
+        LOG.atWarn()
+                .addKeyValue(
+                        "alertmanager",
+                        client.replicas().stream().map(WebUrl::withoutLogin).toList())
+                .log("Shadow mode is on: no notifications will be sent");
+        poller = Thread.ofVirtual().name("shadow").start(follower::run);
+    }
+
+    /// A copy of a configuration that cannot send.
+    public PipelineConfig withoutSending(PipelineConfig config) {
+        return new PipelineConfig(
+                config.route(),
+                config.receivers().stream().map(this::recording).toList(),
+                config.inhibitRules(),
+                config.timeIntervals(),
+                config.resolveTimeout(),
+                config.routeLabels(),
+                config.outbox());
+    }
+
+    /// Alertmanager sends one copy for a receiver, so one integration represents it in the report:
+    /// the first of those that behave most like a webhook.
+    private Receiver recording(Receiver receiver) {
+        Optional<Integration> reported =
+                receiver.integrations().stream()
+                        .min(
+                                Comparator.comparing((Integration each) -> !each.sendResolved())
+                                        .thenComparing(Integration::closesIncidents));
+        var integrations = new ArrayList<Integration>();
+        for (Integration real : receiver.integrations()) {
+            boolean isReported = reported.equals(Optional.of(real));
+            integrations.add(
+                    new Integration(
+                            real.name(),
+                            real.index(),
+                            real.sendResolved(),
+                            real.closesIncidents(),
+                            real.settings(),
+                            notification -> record(notification, isReported)));
+        }
+        return new Receiver(receiver.name(), receiver.labels(), integrations);
+    }
+
+    /// While Alertmanager is down, neither system pages. The notification then stays in the outbox,
+    /// so that it is sent if shadow mode ends.
+    private Delivery record(Notification notification, boolean isReported)
+            throws InterruptedException {
+        follower.refresh();
+        Optional<String> problem = problem();
+        if (problem.isPresent()) {
+            return new Delivery.TryLater(Duration.ZERO, Delivery.Reason.OTHER, problem.get());
+        }
+        if (isReported) {
+            GroupNotification sent = GroupNotification.of(notification);
+            Observation observation =
+                    Observation.of(
+                            false,
+                            Instant.now(),
+                            sent,
+                            diagnosis.find(sent, notification.groupLabels()));
+            loop.surely(() -> log.add(observation));
+            LOG.atInfo()
+                    .addKeyValue("receiver", sent.receiver())
+                    .addKeyValue("aggrGroup", sent.groupKey())
+                    .addKeyValue("firing", sent.firing().size())
+                    .addKeyValue("resolved", sent.resolved().size())
+                    .log("Shadow mode: notification recorded, not sent");
+        }
+        return new Delivery.Delivered(
+                notification.receiverData(), "shadow mode: recorded, not sent");
+    }
+
+    /// Records a copy of one of Alertmanager's notifications.
+    void receive(GroupNotification copy) {
+        loop.ask(() -> receiveOnLoop(copy)).thenCompose(written -> written).join();
+    }
+
+    private CompletionStage<Void> receiveOnLoop(GroupNotification copy) {
+        var local = new LocalDiagnosis(pipeline, copy, loop.now());
+        if (copy.truncated() == 0) {
+            local.integrations()
+                    .forEach(each ->
+                            sentByAlertmanager.accept(
+                                    each.key(copy.groupKey(), copy.receiver()), copy));
+        }
+        return log.add(Observation.of(true, loop.now(), copy, local.find()));
+    }
+
+    /// Why Alertmanager cannot be followed, if it cannot.
+    public Optional<String> problem() {
+        return follower.error().map(error -> "Shadow mode cannot follow Alertmanager: " + error);
+    }
+
+    public ShadowReport report(ReportQuery query) {
+        List<Observation> all = loop.ask(log::all).join();
+        var warnings = new ArrayList<String>();
+        problem().ifPresent(warnings::add);
+        if (all.stream().noneMatch(Observation::fromAlertmanager)) {
+            warnings.add(
+                    "No copies have arrived from Alertmanager. Give each of its receivers a webhook"
+                            + " to /api/tocsin/v1/shadow/webhook");
+        }
+        if (all.size() >= ObservationLog.MAX_ENTRIES) {
+            warnings.add(
+                    "The report is full; new notifications are left out until old ones expire");
+        }
+        Instant now = Instant.now();
+        return new ShadowReport(
+                warnings,
+                GroupComparison.compare(all, query.tolerance(), now).stream()
+                        .filter(row -> row.notification().at().isAfter(now.minus(query.since())))
+                        .toList());
+    }
+
+    @Override
+    public void close() {
+        poller.interrupt();
+    }
+}

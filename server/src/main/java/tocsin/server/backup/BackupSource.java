@@ -1,0 +1,82 @@
+package tocsin.server.backup;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.server.cli.backup.ArchiveWriter;
+import tocsin.storage.block.BlockFolders;
+import tocsin.storage.local.LocalStore;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// What a backup is taken from.
+///
+/// @param maps takes a snapshot of the replicated maps
+public record BackupSource(
+        Path directory,
+        int dataFormat,
+        Supplier<Map<String, Iterable<byte[]>>> maps,
+        LocalStore store) {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupSource.class);
+
+    /// Samples are captured after the maps, so that they cover every evaluation in the rule state.
+    void writeTo(OutputStream out, boolean withSamples) throws IOException {
+        Instant now = Instant.now();
+        Map<String, Iterable<byte[]>> state = maps.get();
+        Optional<Path> samples =
+                withSamples
+                        ? Optional.of(
+                                directory
+                                        .resolve("samples/snapshots")
+                                        .resolve(store.snapshot(true, now)))
+                        : Optional.empty();
+        try (var archive = new ArchiveWriter(out)) {
+            archive.addText("format-version", dataFormat + "\n");
+            for (var map : state.entrySet()) {
+                archive.addMap(map.getKey(), map.getValue());
+            }
+            addHistory(archive);
+            if (samples.isPresent()) {
+                addSamples(archive, samples.get());
+            }
+            archive.finish(now, withSamples);
+        } finally {
+            if (samples.isPresent()) {
+                BlockFolders.remove(samples.get());
+            }
+        }
+        LOG.atInfo().addKeyValue("samples", withSamples).log("Backup completed");
+    }
+
+    /// History files are append-only, and their reader ignores an incomplete last record.
+    private void addHistory(ArchiveWriter archive) throws IOException {
+        try (var files = Files.newDirectoryStream(directory.resolve("history"), "[0-9]*.events")) {
+            for (Path file : files) {
+                try {
+                    archive.addFile("history/" + file.getFileName(), file);
+                } catch (NoSuchFileException _) {
+                    LOG.atDebug()
+                            .addKeyValue("file", file)
+                            .log("A history file expired during the backup");
+                }
+            }
+        }
+    }
+
+    private static void addSamples(ArchiveWriter archive, Path snapshot) throws IOException {
+        try (Stream<Path> files = Files.walk(snapshot)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                archive.addFile("samples/" + snapshot.relativize(file), file);
+            }
+        }
+    }
+}

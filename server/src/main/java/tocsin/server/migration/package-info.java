@@ -1,0 +1,5 @@
+/// Imports Alertmanager's silences and notification log.
+@NullMarked
+package tocsin.server.migration;
+
+import org.jspecify.annotations.NullMarked;
