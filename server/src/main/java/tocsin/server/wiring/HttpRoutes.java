@@ -48,6 +48,7 @@ import tocsin.server.backup.BackupSource;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.Errors;
 import tocsin.server.http.MetricsPage;
+import tocsin.server.openapi.OpenApiResource;
 import tocsin.server.reload.ConfigPart;
 import tocsin.server.replay.Replays;
 import tocsin.server.shadow.ShadowResource;
@@ -137,6 +138,7 @@ record HttpRoutes(
                                 mesh::snapshot,
                                 store.store()),
                         mesh::view));
+        pages.add(new OpenApiResource(externalUrl));
         pages.add(new MetricsPage(registry));
         return pages;
     }

@@ -22,6 +22,7 @@ import tocsin.server.ui.explain.WhyPage;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.notebooks.NotebooksPage;
+import tocsin.server.ui.openapi.ApiPage;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.BannerPage;
@@ -97,6 +98,7 @@ public final class UserInterface {
                 assets,
                 new ForeignCalls(origin),
                 new BannerPage(render),
+                new ApiPage(render),
                 new ShadowPage(ports.shadow(), ports.alerting()::now, render),
                 new AlertsPage(finder, render),
                 new AlertPage(snapshots, alertRules, render),

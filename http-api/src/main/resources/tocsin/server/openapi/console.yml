@@ -1,0 +1,299 @@
+paths:
+  /:
+    get:
+      summary: Alerts
+      parameters: [{name: filter, in: query, description: Search text or matchers, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /alerts:
+    get:
+      summary: Alerts
+      parameters: [{name: filter, in: query, description: Search text or matchers, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /alerts/{fingerprint}:
+    get: {summary: An alert, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /alerts/{fingerprint}/why:
+    get:
+      summary: Why an alert did or did not notify
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /banner:
+    get: {summary: Health warnings, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /cluster:
+    get: {summary: Cluster, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /members:
+    get: {summary: Cluster, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /graph:
+    get:
+      summary: Query
+      parameters: [{name: g0.expr, in: query, description: A PromQL expression, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: Run a long query
+      x-role: viewer
+      requestBody:
+        required: true
+        content: {application/x-www-form-urlencoded: {schema: {type: object, properties: {g0.expr: {type: string}}}, example: {g0.expr: "1"}}}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /query:
+    get:
+      summary: Query
+      parameters: [{name: g0.expr, in: query, description: A PromQL expression, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: Run a long query
+      x-role: viewer
+      requestBody:
+        required: true
+        content: {application/x-www-form-urlencoded: {schema: {type: object, properties: {g0.expr: {type: string}}}, example: {g0.expr: "1"}}}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /history:
+    get: {summary: History, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /notebooks:
+    get: {summary: Notebooks, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /notebooks/new:
+    get:
+      summary: A new notebook
+      parameters: [{name: alert, in: query, description: The fingerprint of an alert to investigate, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /notebooks/{id}:
+    get: {summary: A notebook, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+    post:
+      summary: Save a notebook
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              required: [title]
+              properties:
+                title: {type: string}
+                version: {type: string}
+                copy: {type: string}
+                kind: {type: array, items: {type: string}}
+                content: {type: array, items: {type: string}}
+            example: {title: Outage, copy: "1"}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /receiver:
+    get:
+      summary: A receiver
+      parameters: [{name: name, in: query, required: true, description: A receiver name, schema: {type: string}, example: team}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: "Test a receiver, retry or discard a notification, or render a template"
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              required: [name, do]
+              properties:
+                name: {type: string}
+                do: {type: string, enum: [test, retry, drop, render]}
+                letter: {type: string}
+                group: {type: string}
+                template: {type: string}
+                type: {type: string}
+            example: {name: team, do: test}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /receivers:
+    get: {summary: Receivers, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /routes:
+    get:
+      summary: Routing tree
+      parameters: [{name: labels, in: query, description: Labels to route, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /rules:
+    get: {summary: Rules, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /rules/ledger:
+    get: {summary: Rule evaluations, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /rules/replay:
+    get: {summary: Replay form, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+    post:
+      summary: Start a replay
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              required: [file, rules]
+              properties:
+                file: {type: string}
+                rules: {type: string}
+                config: {type: string}
+                last: {type: string}
+                night: {type: string}
+                zone: {type: string}
+            example: {file: rules.yml, rules: "groups: []", last: "1h"}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /rules/replay/{id}:
+    get: {summary: A replay, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /silences:
+    get:
+      summary: Silences
+      parameters:
+        - {name: state, in: query, description: The state to show, schema: {type: string}}
+        - {name: search, in: query, description: Search text or matchers, schema: {type: string}}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /silences/new:
+    get:
+      summary: Silence form
+      parameters: [{name: filter, in: query, description: Matchers, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: Create silences
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {$ref: "#/components/schemas/SilenceForm"}
+            example: {filter: "job=\"backup\"", duration: "2h", comment: Maintenance}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /silences/preview:
+    get:
+      summary: Alerts that a silence would mute
+      parameters: [{name: filter, in: query, description: Matchers, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: Alerts that a silence would mute
+      x-role: viewer
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {$ref: "#/components/schemas/SilenceForm"}
+            example: {filter: "job=\"backup\"", duration: "2h", comment: Maintenance}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /silences/selection:
+    get:
+      summary: Silence form for a search
+      parameters: [{name: filter, in: query, description: Search text or matchers, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: Silence form for selected alerts
+      x-example-status: 404
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              properties: {selectedAlert: {type: array, items: {type: string}}, selectedGroup: {type: array, items: {type: string}}}
+            example: {}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /silences/{id}:
+    get: {summary: A silence, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /silences/{id}/edit:
+    get:
+      summary: Form to edit a silence
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: Update or recreate a silence
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {$ref: "#/components/schemas/SilenceForm"}
+            example: {filter: "job=\"backup\"", duration: "2h", comment: Maintenance}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /shadow:
+    get:
+      summary: Shadow report
+      parameters:
+        - {name: since, in: query, description: How far back to compare; defaults to 7d, schema: {type: string}}
+        - {name: tolerance, in: query, description: The delay that still counts as matching; defaults to 30s, schema: {type: string}}
+        - name: result
+          in: query
+          description: List only notifications with this result
+          schema: {type: string, enum: [matching, missing, extra, late, pending]}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /status:
+    get: {summary: Status, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /alerts/completions:
+    get:
+      summary: Complete a label name or value
+      parameters:
+        - {name: label, in: query, description: The label whose values to list, schema: {type: string}}
+        - {name: text, in: query, description: Text that they contain, schema: {type: string}}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: array
+                items: {type: object, required: [label, count], properties: {label: {type: string}, value: {type: string}, count: {type: integer}}}
+        default: {$ref: "#/components/responses/PageError"}
+  /assets/{name}:
+    get:
+      summary: "A script, stylesheet or image"
+      parameters: [{name: v, in: query, description: "The content hash, which enables caching", schema: {type: string}}]
+      responses:
+        "200": {description: OK, content: {text/css: {}, text/javascript: {}, "image/svg+xml": {}}}
+        default: {$ref: "#/components/responses/PageError"}
+  /alerts/{fingerprint}/acknowledgement:
+    post:
+      summary: Acknowledge an alert
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {type: object, properties: {createdBy: {type: string}, comment: {type: string}, duration: {type: string}}}
+            example: {duration: "4h"}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /alerts/{fingerprint}/acknowledgement/end:
+    post:
+      summary: Remove an acknowledgement
+      requestBody:
+        required: true
+        content: {application/x-www-form-urlencoded: {schema: {type: object, properties: {createdBy: {type: string}}}, example: {}}}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /notebooks/text:
+    post:
+      summary: Preview Markdown
+      x-role: viewer
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {type: object, required: [content], properties: {content: {type: string}}}
+            example: {content: Notes}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /notebooks/{id}/delete:
+    post:
+      summary: Delete a notebook
+      x-example-status: 409
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {type: object, required: [version], properties: {version: {type: string}}}
+            example: {version: outdated}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /silences/{id}/extend:
+    post:
+      summary: Extend a silence
+      requestBody:
+        required: true
+        content: {application/x-www-form-urlencoded: {schema: {type: object, required: [by], properties: {by: {type: string}}}, example: {by: "1h"}}}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /silences/{id}/expire:
+    post:
+      summary: Expire a silence
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+components:
+  responses:
+    PageError: {description: "An error page, or the form with its errors", content: {text/html: {}, text/plain: {}}}
+  schemas:
+    SilenceForm:
+      type: object
+      required: [filter]
+      properties:
+        filter: {type: string}
+        also: {type: array, items: {type: string}, description: The matchers of further silences}
+        starts: {type: string}
+        ends: {type: string}
+        duration: {type: string}
+        createdBy: {type: string}
+        comment: {type: string}

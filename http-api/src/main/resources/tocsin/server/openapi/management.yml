@@ -1,0 +1,43 @@
+paths:
+  /-/healthy:
+    get: {summary: Check liveness, responses: {"200": {description: OK, content: {text/plain: {}}}}}
+    head: {summary: Check liveness, responses: {"200": {description: OK}}}
+  /-/ready:
+    get: {summary: Check readiness, responses: {"200": {description: OK, content: {text/plain: {}}}, "503": {description: The member is not ready}}}
+    head: {summary: Check readiness, responses: {"200": {description: OK}, "503": {description: The member is not ready}}}
+  /-/reload:
+    post:
+      summary: Reload the configuration
+      x-role: admin
+      responses: {"200": {description: OK}, "500": {description: The configuration is invalid; the previous one stays active}}
+  /metrics:
+    get: {summary: Get the member's metrics, responses: {"200": {description: OK, content: {text/plain: {}, application/openmetrics-text: {}}}}}
+  /api/openapi.json:
+    get: {summary: Get the OpenAPI description, responses: {"200": {description: OK, content: {application/json: {schema: {type: object}}}}}}
+  /api/docs:
+    get: {summary: Browse the OpenAPI description, responses: {"200": {$ref: "#/components/responses/Page"}}}
+  /-/login:
+    get:
+      summary: Start an OpenID Connect login
+      description: Requires oidc in the web configuration.
+      x-role: none
+      x-example-status: 502
+      parameters: [{name: next, in: query, description: The path to return to, schema: {type: string}}]
+      responses: {"302": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/Page"}}
+  /-/login/callback:
+    get:
+      summary: Complete an OpenID Connect login
+      description: Requires oidc in the web configuration.
+      x-role: none
+      x-example-status: 400
+      parameters:
+        - {name: state, in: query, description: The id of the login attempt, schema: {type: string}}
+        - {name: code, in: query, description: The authorization code, schema: {type: string}}
+        - {name: error, in: query, description: The provider's error, schema: {type: string}}
+      responses: {"302": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/Page"}}
+  /-/logout:
+    post:
+      summary: Remove the session cookie
+      description: Requires oidc in the web configuration.
+      x-role: none
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/Page"}}

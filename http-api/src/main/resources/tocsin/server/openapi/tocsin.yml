@@ -1,0 +1,612 @@
+paths:
+  /api/tocsin/v1/acks:
+    post:
+      summary: Acknowledge alerts
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                fingerprint: {type: string}
+                matchers: {type: array, items: {type: string}, description: "Applies if there is no fingerprint. At most 1,000 alerts may match"}
+                createdBy: {type: string, description: Required without authentication}
+                comment: {type: string}
+                duration: {type: string, description: At most 30d}
+            example: {matchers: ["alertname=\"DiskFull\""], createdBy: ops, duration: "4h"}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Acknowledgement"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    get:
+      summary: List acknowledged alerts
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Acknowledgement"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/acks/{fingerprint}:
+    delete:
+      summary: Remove an acknowledgement
+      parameters: [{name: by, in: query, description: The user; required without authentication, schema: {type: string}}]
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Acknowledgement"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/cluster:
+    get:
+      summary: "Get members, clock skew and replication lag"
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/explain:
+    get:
+      summary: Explain why an alert did or did not notify
+      parameters: [{name: fingerprint, in: query, required: true, description: The alert's fingerprint, schema: {type: string}}]
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Explanation"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/history:
+    get:
+      summary: "List events, oldest first"
+      parameters:
+        - {name: filter, in: query, description: Label matchers that must all match, schema: {type: array, items: {type: string}}}
+        - {name: fingerprint, in: query, description: An alert's fingerprint, schema: {type: string}}
+        - {name: receiver, in: query, description: A regular expression for the receiver's name, schema: {type: string}}
+        - {name: event, in: query, description: Event kinds, schema: {type: array, items: {type: string}}}
+        - {name: since, in: query, description: The start time, schema: {type: string, format: date-time}}
+        - {name: until, in: query, description: The end time, schema: {type: string, format: date-time}}
+        - {name: limit, in: query, description: The number of newest events, schema: {type: integer, default: 500, maximum: 10000}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Event"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/history/alerts:
+    get:
+      summary: List the fingerprints of current and past alerts
+      parameters: [{name: filter, in: query, description: Label matchers that must all match, schema: {type: array, items: {type: string}}}]
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: string}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/inbox:
+    post:
+      summary: Send a notification to the built-in receiver
+      description: The body is a webhook notification of at most 256 KiB.
+      requestBody: {required: true, content: {application/json: {schema: {type: object}, example: {receiver: team, status: firing, alerts: []}}}}
+      responses: {"200": {description: OK}, default: {$ref: "#/components/responses/TocsinError"}}
+    get:
+      summary: List the last 100 notifications of the built-in receiver
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  type: object
+                  required: [at, receiver, status, title, message]
+                  properties:
+                    at: {type: string, format: date-time}
+                    receiver: {type: string}
+                    status: {type: string}
+                    title: {type: string}
+                    message: {}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/outbox:
+    get:
+      summary: List undelivered notifications
+      parameters:
+        - {name: state, in: query, description: The state of the entries, schema: {type: string, enum: [pending, dead]}}
+        - {name: receiver, in: query, description: A receiver name, schema: {type: string}, example: team}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/OutboxEntry"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    delete:
+      summary: Discard undelivered notifications
+      description: Requires state or receiver.
+      parameters:
+        - {name: state, in: query, description: The state of the entries, schema: {type: string, enum: [pending, dead]}}
+        - {name: receiver, in: query, description: A receiver name, schema: {type: string}, example: team}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/OutboxCount"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/outbox/retry:
+    post:
+      summary: Retry undelivered notifications
+      parameters:
+        - {name: state, in: query, description: The state of the entries, schema: {type: string, enum: [pending, dead]}}
+        - {name: receiver, in: query, description: A receiver name, schema: {type: string}, example: team}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/OutboxCount"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/outbox/{id}:
+    get:
+      summary: Get an undelivered notification
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/OutboxEntry"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    delete:
+      summary: Discard an undelivered notification
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/OutboxCount"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/outbox/{id}/retry:
+    post:
+      summary: Retry an undelivered notification
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/OutboxCount"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/receivers:
+    get:
+      summary: Get the health of each integration
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/IntegrationHealth"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/receivers/test:
+    post:
+      summary: Send a test notification (the name may contain slashes)
+      parameters: [{name: name, in: query, required: true, description: A receiver name, schema: {type: string}, example: team}]
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/TestResult"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/receivers/{name}/test:
+    post:
+      summary: Send a test notification
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/TestResult"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/template/data:
+    get:
+      summary: Get a group's template data
+      x-role: editor
+      parameters: [{name: group, in: query, required: true, description: A group key, schema: {type: string}, example: "{}:{alertname=\"DiskFull\"}"}]
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/TemplateData"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/template/render:
+    post:
+      summary: Render a template for a group
+      parameters:
+        - {name: group, in: query, required: true, description: A group key, schema: {type: string}, example: "{}:{alertname=\"DiskFull\"}"}
+        - {name: type, in: query, description: The escaping; defaults to text, schema: {type: string, enum: [text, html]}}
+      requestBody: {required: true, content: {text/plain: {schema: {type: string}, example: "{{ .Status }}"}}}
+      responses: {"200": {description: OK, content: {text/plain: {}}}, default: {$ref: "#/components/responses/TocsinError"}}
+  /api/tocsin/v1/rules/ledger:
+    get:
+      summary: List recent rule evaluations
+      parameters:
+        - {name: group, in: query, description: A group name, schema: {type: string}}
+        - {name: file, in: query, description: A rule file, schema: {type: string}}
+        - {name: rule, in: query, description: A rule name, schema: {type: string}}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema: {type: object, required: [groups], properties: {groups: {type: array, items: {$ref: "#/components/schemas/GroupEvaluations"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/rules/report:
+    get:
+      summary: List rules that need attention
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [failing, matchNothing, neverFired, cycles, quarantined]
+                properties:
+                  failing: {type: array, items: {$ref: "#/components/schemas/RuleFinding"}}
+                  matchNothing: {type: array, items: {$ref: "#/components/schemas/RuleFinding"}}
+                  neverFired: {type: array, items: {$ref: "#/components/schemas/RuleFinding"}}
+                  cycles: {type: array, items: {type: array, items: {type: string}}}
+                  quarantined:
+                    type: array
+                    items:
+                      type: object
+                      required: [file, since, lastGoodVersionRuns, reason]
+                      properties:
+                        file: {type: string}
+                        since: {type: string, format: date-time}
+                        lastGoodVersionRuns: {type: boolean}
+                        reason: {type: string}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/replay:
+    post:
+      summary: Start a replay of rules and routing
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [from]
+              properties:
+                from: {type: string, format: date-time}
+                to: {type: string, format: date-time, description: Defaults to now. At most a year after from}
+                rules: {type: string, description: The text of a rule file; defaults to the loaded rules}
+                file: {type: string, description: The loaded file that rules replaces; defaults to all}
+                config: {type: string, description: The text of an alertmanager.yml}
+                compare: {type: boolean, description: Also replay the current configuration}
+                night: {type: string, description: "Defaults to 22:00-06:00"}
+                timeZone: {type: string, description: Defaults to UTC}
+            example: {from: "2026-01-01T00:00:00Z", to: "2026-01-01T00:00:10Z", compare: true}
+      responses:
+        "202": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}}
+        "429": {description: Too many replays are waiting}
+        default: {$ref: "#/components/responses/TocsinError"}
+    get:
+      summary: List replays
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema: {type: object, required: [replays], properties: {replays: {type: array, items: {$ref: "#/components/schemas/Replay"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/replay/{id}:
+    get:
+      summary: Get a replay's progress and report
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    delete:
+      summary: Cancel a replay
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/replay/{id}/report.html:
+    get:
+      summary: Get a replay's report as a page
+      responses:
+        "200": {$ref: "#/components/responses/Page"}
+        "409": {description: The replay has not finished}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/shadow:
+    get:
+      summary: Compare shadow notifications with Alertmanager's
+      parameters:
+        - {name: since, in: query, description: How far back to compare; defaults to 7d, schema: {type: string}}
+        - {name: tolerance, in: query, description: The delay that still counts as matching; defaults to 30s, schema: {type: string}}
+        - name: result
+          in: query
+          description: List only notifications with this result
+          schema: {type: string, enum: [matching, missing, extra, late, pending]}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ShadowReport"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/shadow/webhook:
+    post:
+      summary: Receive a copy of an Alertmanager notification
+      description: Outside shadow mode it is discarded.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object}
+            example: {receiver: team, groupKey: "{}:{}", alerts: [{status: firing, labels: {alertname: DiskFull}}]}
+      responses: {"204": {description: OK}, default: {$ref: "#/components/responses/TocsinError"}}
+  /api/tocsin/v1/backup:
+    post:
+      summary: Download a backup
+      x-role: admin
+      parameters: [{name: samples, in: query, description: Include samples, schema: {type: boolean}}]
+      responses:
+        "200": {description: OK, content: {application/zip: {}}}
+        "409": {description: Another backup is in progress}
+        default: {$ref: "#/components/responses/TocsinError"}
+components:
+  responses:
+    TocsinError:
+      description: "400 or 422 for invalid input, 404 for an unknown object, 503 under overload"
+      content: {application/json: {schema: {type: object, required: [error], properties: {error: {type: string}}}}, text/plain: {}}
+  schemas:
+    ShadowReport:
+      type: object
+      required: [enabled, warnings, counts, notifications]
+      properties:
+        enabled: {type: boolean}
+        warnings: {type: array, items: {type: string}}
+        counts: {type: object, additionalProperties: {type: integer}}
+        notifications:
+          type: array
+          items:
+            type: object
+            required: [result, at, receiver, groupKey, firing, resolved, exampleAlert, reason]
+            properties:
+              result: {type: string, enum: [matching, missing, extra, late, pending]}
+              at: {type: string, format: date-time}
+              receiver: {type: string}
+              groupKey: {type: string}
+              firing: {type: integer}
+              resolved: {type: integer}
+              exampleAlert: {type: string}
+              delaySeconds: {type: number}
+              reason: {type: string}
+    Acknowledgement:
+      type: object
+      required: [fingerprint, labels, createdBy, comment, createdAt, endsAt]
+      properties:
+        fingerprint: {type: string}
+        labels: {$ref: "#/components/schemas/Labels"}
+        createdBy: {type: string}
+        comment: {type: string}
+        createdAt: {type: string, format: date-time}
+        endsAt: {type: string, format: date-time}
+    Cluster:
+      type: object
+      required: [name, status, version, members, configurations, maps]
+      properties:
+        name: {type: string}
+        status: {type: string, enum: [ready, settling, disabled]}
+        version: {type: string}
+        members:
+          type: array
+          items:
+            type: object
+            required: [name, address, clockSkewSeconds]
+            properties: {name: {type: string}, address: {type: string}, clockSkewSeconds: {type: number}}
+        configurations:
+          type: array
+          items:
+            type: object
+            required: [member, rulesHash, routingHash, samplesComplete, ownedGroups, outdatedGroups]
+            properties:
+              member: {type: string}
+              rulesHash: {type: string}
+              routingHash: {type: string}
+              samplesComplete: {type: boolean}
+              ownedGroups: {type: integer}
+              outdatedGroups: {type: array, items: {type: string}}
+        maps: {type: array, items: {$ref: "#/components/schemas/ReplicatedMap"}}
+    ReplicatedMap:
+      type: object
+      required: [name, entries, digest, durable, error, trouble, peers]
+      properties:
+        name: {type: string}
+        entries: {type: integer}
+        digest: {type: string}
+        durable: {type: boolean}
+        error: {type: string}
+        trouble: {type: string, description: Use error, deprecated: true}
+        peers:
+          type: array
+          items:
+            type: object
+            required: [name, lagSeconds, waiting, inSync, inStep]
+            properties:
+              name: {type: string}
+              lagSeconds: {type: number}
+              waiting: {type: integer}
+              inSync: {type: boolean}
+              inStep: {type: boolean, description: Use inSync, deprecated: true}
+    Explanation:
+      type: object
+      required: [fingerprint, state, history]
+      properties:
+        fingerprint: {type: string}
+        state: {type: string}
+        labels: {$ref: "#/components/schemas/Labels"}
+        annotations: {$ref: "#/components/schemas/Labels"}
+        startsAt: {type: string, format: date-time}
+        endsAt: {type: string, format: date-time}
+        updatedAt: {type: string, format: date-time}
+        silencedBy: {type: array, items: {type: string}}
+        inhibitedBy: {type: array, items: {type: string}}
+        routes: {type: array, items: {$ref: "#/components/schemas/RouteMatch"}}
+        history: {type: array, items: {$ref: "#/components/schemas/Event"}}
+    RouteMatch:
+      type: object
+      required: [route, receiver, groupKey, groupLabels, mutedBy, integrations]
+      properties:
+        route: {type: string}
+        receiver: {type: string}
+        groupKey: {type: string}
+        groupLabels: {$ref: "#/components/schemas/Labels"}
+        nextFlush: {type: string, format: date-time}
+        mutedBy: {type: array, items: {type: string}}
+        integrations:
+          type: array
+          items:
+            type: object
+            required: [integration, why]
+            properties: {integration: {type: string}, why: {type: string}, lastTold: {$ref: "#/components/schemas/LastNotification"}}
+    LastNotification:
+      type: object
+      required: [at, member, asFiring, asResolved]
+      properties: {at: {type: string, format: date-time}, member: {type: string}, asFiring: {type: boolean}, asResolved: {type: boolean}}
+    Event:
+      type: object
+      required: [at, event, alerts]
+      properties:
+        at: {type: string, format: date-time}
+        event: {type: string}
+        alerts: {type: array, items: {type: string}, description: Fingerprints}
+        labels: {$ref: "#/components/schemas/Labels"}
+        groupKey: {type: string}
+        receiver: {type: string}
+        detail: {type: string}
+    OutboxEntry:
+      type: object
+      required: [id, state, receiver, integration, index, groupKey, since, lastAt, attempts, firing, resolved, reason, cause]
+      properties:
+        id: {type: string}
+        state: {type: string}
+        receiver: {type: string}
+        integration: {type: string}
+        index: {type: integer}
+        groupKey: {type: string}
+        since: {type: string, format: date-time}
+        lastAt: {type: string, format: date-time}
+        attempts: {type: integer}
+        firing: {type: integer}
+        resolved: {type: integer}
+        reason: {type: string}
+        cause: {type: string}
+    OutboxCount: {type: object, required: [letters], properties: {letters: {type: integer, description: The number of affected entries}}}
+    IntegrationHealth:
+      type: object
+      required: [receiver, integration, index, sendResolved, attempts, failuresInARow, lastLatencySeconds, queued, pending, dead, oldestSeconds, degradations]
+      properties:
+        receiver: {type: string}
+        integration: {type: string}
+        index: {type: integer}
+        sendResolved: {type: boolean}
+        lastSuccess: {type: string, format: date-time}
+        lastError:
+          type: object
+          required: [at, reason, error]
+          properties: {at: {type: string, format: date-time}, reason: {type: string}, error: {type: string}}
+        attempts: {type: integer}
+        failuresInARow: {type: integer}
+        lastLatencySeconds: {type: number}
+        queued: {type: integer}
+        pending: {type: integer}
+        dead: {type: integer}
+        oldestSeconds: {type: number}
+        pausedUntil: {type: string, format: date-time}
+        degradations:
+          type: array
+          items:
+            type: object
+            required: [at, cause, error]
+            properties: {at: {type: string, format: date-time}, cause: {type: string}, error: {type: string}}
+    TestResult:
+      type: object
+      required: [integration, index, outcome, detail, seconds]
+      properties:
+        integration: {type: string}
+        index: {type: integer}
+        outcome: {type: string, enum: [delivered, failed, refused]}
+        reason: {type: string}
+        detail: {type: string}
+        seconds: {type: number}
+    TemplateData:
+      type: object
+      required: [receiver, status, alerts, notification_reason, groupLabels, commonLabels, commonAnnotations, routeLabels, externalURL]
+      properties:
+        receiver: {type: string}
+        status: {type: string}
+        alerts:
+          type: array
+          items:
+            type: object
+            required: [status, labels, annotations, startsAt, endsAt, generatorURL, fingerprint]
+            properties:
+              status: {type: string}
+              labels: {$ref: "#/components/schemas/Labels"}
+              annotations: {$ref: "#/components/schemas/Labels"}
+              startsAt: {type: string}
+              endsAt: {type: string}
+              generatorURL: {type: string}
+              fingerprint: {type: string}
+        notification_reason: {type: string}
+        groupLabels: {$ref: "#/components/schemas/Labels"}
+        commonLabels: {$ref: "#/components/schemas/Labels"}
+        commonAnnotations: {$ref: "#/components/schemas/Labels"}
+        routeLabels: {$ref: "#/components/schemas/Labels"}
+        externalURL: {type: string}
+    GroupEvaluations:
+      type: object
+      required: [name, file, interval, slots, rules]
+      properties:
+        name: {type: string}
+        file: {type: string}
+        interval: {type: number}
+        slots: {type: array, items: {$ref: "#/components/schemas/Iteration"}}
+        rules:
+          type: array
+          items:
+            type: object
+            required: [name, type, line, health, matchedNothing, evaluations]
+            properties:
+              name: {type: string}
+              type: {type: string, enum: [alerting, recording]}
+              line: {type: integer}
+              health: {type: string}
+              matchedNothing: {type: boolean}
+              lastFired: {type: string, format: date-time}
+              evaluations: {type: array, items: {$ref: "#/components/schemas/Evaluation"}}
+    Iteration:
+      type: object
+      required: [due, member, how, lateness, took, failedRules]
+      properties:
+        due: {type: string, format: date-time}
+        member: {type: string}
+        how: {type: string}
+        lateness: {type: number, description: Seconds}
+        took: {type: number, description: Seconds}
+        failedRules: {type: integer}
+    Evaluation:
+      type: object
+      required: [due, started, lateness]
+      properties:
+        due: {type: string, format: date-time}
+        started: {type: string, format: date-time}
+        lateness: {type: number, description: Seconds}
+        finished: {type: string, format: date-time}
+        took: {type: number, description: Seconds}
+        samplesIn: {type: integer}
+        seriesOut: {type: integer}
+        error: {type: string}
+        skipped: {type: string, description: Why it was skipped}
+    RuleFinding:
+      type: object
+      required: [rule, group, file, line, lastError]
+      properties: {rule: {type: string}, group: {type: string}, file: {type: string}, line: {type: integer}, lastError: {type: string}}
+    Replay:
+      type: object
+      required: [id, progress, state]
+      properties:
+        id: {type: string}
+        progress: {type: number}
+        state: {type: string, enum: [waiting, running, failed, done]}
+        error: {type: string}
+        report: {$ref: "#/components/schemas/ReplayReport"}
+    ReplayReport:
+      type: object
+      required: [from, to, verdict, night, after]
+      properties:
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time}
+        verdict: {type: string}
+        night: {type: string}
+        before: {$ref: "#/components/schemas/ReplayRun"}
+        after: {$ref: "#/components/schemas/ReplayRun"}
+    ReplayRun:
+      type: object
+      required: [rules, tookSeconds, fired, notifications, notificationsAtNight, firedByAlertAndDay, notificationsByReceiverAndDay, episodes, moreEpisodes, notices, moreNotices, failing]
+      properties:
+        rules: {type: integer}
+        tookSeconds: {type: number}
+        fired: {type: integer}
+        notifications: {$ref: "#/components/schemas/NotificationCounts"}
+        notificationsAtNight: {type: integer}
+        firedByAlertAndDay: {type: object, additionalProperties: {type: object, additionalProperties: {type: integer}}}
+        notificationsByReceiverAndDay:
+          type: object
+          additionalProperties: {type: object, additionalProperties: {$ref: "#/components/schemas/NotificationCounts"}}
+        episodes:
+          type: array
+          items:
+            type: object
+            required: [alert, labels, start]
+            properties:
+              alert: {type: string}
+              labels: {$ref: "#/components/schemas/Labels"}
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
+        moreEpisodes: {type: integer}
+        notices: {type: array, items: {$ref: "#/components/schemas/ReplayedNotification"}}
+        moreNotices: {type: integer}
+        failing: {type: object, additionalProperties: {type: string}}
+    ReplayedNotification:
+      type: object
+      required: [at, receiver, integration, groupLabels, status, reason, alerts]
+      properties:
+        at: {type: string, format: date-time}
+        receiver: {type: string}
+        integration: {type: string}
+        groupLabels: {$ref: "#/components/schemas/Labels"}
+        status: {type: string}
+        reason: {type: string}
+        alerts: {type: integer}
+    NotificationCounts: {type: object, required: [firing, resolved], properties: {firing: {type: integer}, resolved: {type: integer}}}

@@ -1,0 +1,195 @@
+package tocsin.server.openapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import at.favre.lib.crypto.bcrypt.BCrypt;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import tocsin.ports.FreePort;
+import tocsin.server.flags.CommandLineReader;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.wiring.Assembly;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.UUID;
+
+/// A complete member with authentication, and the objects that example requests refer to. Its
+/// webhook and its OpenID Connect issuer are its own probe port, which responds with 404.
+final class ExampleMember implements AutoCloseable {
+    static final String ADMIN = "Bearer admin-0123456789";
+    static final String JSON = "application/json";
+    static final String FORM = "application/x-www-form-urlencoded";
+    static final String SILENCE =
+            """
+            {"matchers": [{"name": "a", "value": "b", "isRegex": false}], "comment": "c",
+             "startsAt": "2030-01-01T00:00:00Z", "endsAt": "2100-01-01T00:00:00Z", "createdBy": "other"}
+            """;
+
+    private static final String API = "/api/tocsin/v1";
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    private final Lifecycle lifecycle = new Lifecycle();
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final String address = "127.0.0.1:" + FreePort.find();
+    private final String probes = "127.0.0.1:" + FreePort.find();
+
+    void start(Path folder) throws Exception {
+        Files.writeString(
+                folder.resolve("alertmanager.yml"),
+                """
+                route: {receiver: team, group_by: [alertname], group_wait: 0s}
+                receivers: [{name: team, webhook_configs: [{url: 'http://%s'}]}]
+                """
+                        .formatted(probes));
+        Files.writeString(
+                folder.resolve("rules.yml"),
+                """
+                groups:
+                - name: example
+                  interval: 1s
+                  rules: [{alert: DiskFull, expr: vector(1)}, {record: empty, expr: missing}]
+                """);
+        Files.writeString(
+                folder.resolve("tocsin.yml"),
+                "rule_files: [rules.yml]\nevaluation: {late_data_tolerance: 0s}");
+        Files.writeString(
+                folder.resolve("web.yml"),
+                """
+                basic_auth_users: {shared: '%s'}
+                bearer_tokens:
+                  admin: {token: admin-0123456789, role: admin}
+                  editor: {token: editor-0123456789, role: editor}
+                  viewer: {token: viewer-0123456789}
+                oidc:
+                  issuer: http://%s
+                  client_id: tocsin
+                  session_secret: session-0123456789
+                  default_role: viewer
+                """
+                        .formatted(
+                                BCrypt.withDefaults().hashToString(4, "password".toCharArray()),
+                                probes));
+        var request =
+                (CommandLineReader.Request.Serve)
+                        CommandLineReader.read(
+                                "--config.file=" + folder.resolve("alertmanager.yml"),
+                                "--tocsin.config=" + folder.resolve("tocsin.yml"),
+                                "--web.config.file=" + folder.resolve("web.yml"),
+                                "--storage.path=" + folder.resolve("data"),
+                                "--web.listen-address=" + address,
+                                "--web.probe-listen-address=" + probes,
+                                "--web.external-url=http://" + address,
+                                "--web.enable-admin-api",
+                                "--web.enable-otlp-receiver",
+                                "--cluster.listen-address=");
+        Assembly.open(request.options(), lifecycle);
+        await(API + "/outbox", "/0/id");
+        post("/api/v2/silences", SILENCE);
+    }
+
+    /// Creates or finds the object that a parameter names. Add a case for a new kind of object.
+    String valueOf(String path, String parameter) throws Exception {
+        if (parameter.equals("fingerprint")) {
+            return post(API + "/acks", "{\"matchers\": [\"alertname=DiskFull\"]}")
+                    .at("/0/fingerprint")
+                    .asText();
+        }
+        return switch (path.replaceFirst(".*/([^/]+)/\\{" + parameter + "}.*", "$1")) {
+            case "silence", "silences" ->
+                    post("/api/v2/silences", SILENCE).path("silenceID").asText();
+            case "outbox" -> outboxEntry();
+            case "replay" -> finishedReplay();
+            case "notebooks" -> notebook();
+            case "receivers" -> "team";
+            case "label" -> "__name__";
+            case "assets" -> "tocsin.css";
+            default ->
+                    throw new AssertionError(
+                            "Give `%s` of %s an example, or a case in ExampleMember.valueOf"
+                                    .formatted(parameter, path));
+        };
+    }
+
+    private String outboxEntry() throws Exception {
+        post(
+                "/api/v2/alerts",
+                "[{\"labels\": {\"alertname\": \"%s\"}}]".formatted(UUID.randomUUID()));
+        return await(API + "/outbox?state=dead", "/0/id").asText();
+    }
+
+    private String finishedReplay() throws Exception {
+        String id =
+                post(
+                                API + "/replay",
+                                "{\"from\": \"%s\", \"compare\": true}"
+                                        .formatted(Instant.now().minusSeconds(10)))
+                        .path("id")
+                        .asText();
+        await(API + "/replay/" + id, "/report");
+        return id;
+    }
+
+    private String notebook() throws Exception {
+        String id = UUID.randomUUID().toString();
+        send(ADMIN, "POST", "/notebooks/" + id, FORM, "title=Example");
+        return id;
+    }
+
+    private JsonNode await(String path, String pointer) throws Exception {
+        Instant deadline = Instant.now().plusSeconds(90);
+        JsonNode found = get(path).at(pointer);
+        while (found.isMissingNode()) {
+            assertThat(Instant.now()).as("waiting for %s of %s", pointer, path).isBefore(deadline);
+            Thread.sleep(20);
+            found = get(path).at(pointer);
+        }
+        return found;
+    }
+
+    JsonNode get(String path) throws Exception {
+        return json(send(ADMIN, "GET", path, "", ""));
+    }
+
+    JsonNode post(String path, String body) throws Exception {
+        return json(send(ADMIN, "POST", path, JSON, body));
+    }
+
+    static JsonNode json(HttpResponse<String> response) throws IOException {
+        return MAPPER.readTree(response.body());
+    }
+
+    HttpResponse<String> probe(String path) throws Exception {
+        return client.send(
+                HttpRequest.newBuilder(URI.create("http://" + probes + path)).build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    HttpResponse<String> send(
+            String authorization, String method, String path, String type, String body)
+            throws Exception {
+        var request =
+                HttpRequest.newBuilder(URI.create("http://" + address + path))
+                        .header("Authorization", authorization)
+                        .header("Sec-Fetch-Site", "same-origin")
+                        .method(method, HttpRequest.BodyPublishers.ofString(body));
+        if (!type.isEmpty()) {
+            request.header("Content-Type", type);
+        }
+        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        lifecycle.close();
+    }
+}
