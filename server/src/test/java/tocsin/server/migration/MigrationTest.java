@@ -31,10 +31,13 @@ class MigrationTest {
             old.silence("Muted");
             old.send("DELETE", "/api/v2/silence/" + old.silence("Ends"), "");
             old.fire("Muted/1", "Steady/1", "Steady/ü", "Ends/1", "Grows/1");
-            eventually(() -> assertThat(site.pages()).hasSize(3));
+            eventually(() ->
+                    assertThat(site.pages())
+                            .containsOnly("Steady firing", "Ends firing", "Grows firing"));
             site.awaitFlushes(old, "Before");
             Set<JsonNode> silences = old.silences();
             site.stop(old);
+            int sentBefore = site.pages().size();
             for (String copy : List.of("b", "c", "original")) {
                 Files.createDirectory(root.resolve(copy));
                 for (String file : List.of("silences", "nflog")) {
@@ -48,13 +51,13 @@ class MigrationTest {
                 member.fire("Muted/1", "Steady/1", "Grows/1");
             }
             site.awaitFlushes(members.getFirst(), "First");
-            assertThat(site.pages()).hasSize(3);
+            assertThat(site.pages()).hasSize(sentBefore);
 
             members.getLast().fire("Steady/ü", "Grows/2");
             members.getLast().resolve("Ends/1");
             site.awaitFlushes(members.getFirst(), "Second");
             eventually(() ->
-                    assertThat(site.pages().stream().skip(3))
+                    assertThat(site.pages().stream().skip(sentBefore))
                             .containsExactlyInAnyOrder("Grows firing", "Ends resolved"));
 
             members.forEach(site::stop);
