@@ -44,18 +44,18 @@ public final class AlertLimits {
     private static final Logger LOG = LoggerFactory.getLogger(AlertLimits.class);
 
     /// The number of names with their own metric series. Further names share one.
-    private static final int NAMES = 1_000;
+    private static final int MAX_NAMES = 1_000;
 
     /// Resolved alerts that may always be kept, about 50 MB. Short alerts would exhaust a smaller
     /// limit within their three hours of retention.
-    private static final int ENDED = 50_000;
+    private static final int MIN_RESOLVED_CAPACITY = 50_000;
 
     /// The maximum age of the count of firing alerts.
-    private static final Duration RECOUNT = Duration.ofSeconds(1);
+    private static final Duration RECOUNT_INTERVAL = Duration.ofSeconds(1);
 
     private static final String OTHER_NAMES = "(others)";
-    private static final String TOO_MANY = "Too many alerts, dropping new ones";
-    private static final String HEAP_IS_FULL = "The heap is full, dropping new alerts";
+    private static final String TOO_MANY = "Alert limit reached; rejecting new alerts";
+    private static final String HEAP_IS_FULL = "The heap is full; rejecting new alerts";
 
     private final Bounds bounds;
     private final Counter limited;
@@ -87,7 +87,7 @@ public final class AlertLimits {
         }
     }
 
-    /// Limits of the alerts of one member.
+    /// Creates the limits and registers their metrics.
     public AlertLimits(Bounds bounds, PrometheusRegistry registry) {
         this.bounds = bounds;
         limited =
@@ -110,7 +110,7 @@ public final class AlertLimits {
                 .set(bounds.perName());
     }
 
-    /// Whether there is room for an alert that is not known yet.
+    /// Whether a new alert is within all limits.
     boolean admit(Alert alert, AlertStore store, Instant now) {
         if (!fits(alert, size(alert), Admission.NEW)) {
             return false;
@@ -130,10 +130,10 @@ public final class AlertLimits {
         full = false;
         if (!hasRoom(alert.name(), store, now)) {
             countByName(alert.name());
-            if (fullNames.size() < NAMES && fullNames.add(alert.name())) {
+            if (fullNames.size() < MAX_NAMES && fullNames.add(alert.name())) {
                 warn(alert)
                         .addKeyValue("limit", bounds.perName())
-                        .log("Too many alerts of one name, dropping new ones");
+                        .log("Limit per alert name reached; rejecting new alerts with this name");
             }
             return false;
         }
@@ -194,7 +194,7 @@ public final class AlertLimits {
         if (store.size() >= maxStored(bounds.total())) {
             return true;
         }
-        if (Duration.between(countedAt, now).abs().compareTo(RECOUNT) >= 0) {
+        if (Duration.between(countedAt, now).abs().compareTo(RECOUNT_INTERVAL) >= 0) {
             firing = store.firing(now);
             countedAt = now;
         }
@@ -203,11 +203,11 @@ public final class AlertLimits {
 
     /// The maximum number of stored alerts, including resolved ones.
     static long maxStored(int total) {
-        return (long) total + Math.max(total, ENDED);
+        return (long) total + Math.max(total, MIN_RESOLVED_CAPACITY);
     }
 
-    private static LoggingEventBuilder warn(Alert refused) {
-        return LOG.atWarn().addKeyValue("alert", refused.labels());
+    private static LoggingEventBuilder warn(Alert rejected) {
+        return LOG.atWarn().addKeyValue("alert", rejected.labels());
     }
 
     private void countByName(String name) {
@@ -215,7 +215,8 @@ public final class AlertLimits {
             nameLimited.inc();
             return;
         }
-        boolean single = counted.contains(name) || (counted.size() < NAMES && counted.add(name));
+        boolean single =
+                counted.contains(name) || (counted.size() < MAX_NAMES && counted.add(name));
         nameLimited.labelValues(single ? name : OTHER_NAMES).inc();
     }
 

@@ -21,7 +21,7 @@ public final class AlertMerge {
 
     private AlertMerge() {}
 
-    /// What is known after `posted` arrives on top of `known`.
+    /// Merges a posted version into the stored one.
     public static Alert onto(Alert known, Alert posted) {
         return overlap(known, posted) ? merge(known, posted) : posted;
     }

@@ -41,9 +41,9 @@ public final class AlertStore {
         /// @param before the previous version, if any
         default void arrived(@Nullable Alert before, Alert posted) {}
 
-        /// An alert is new, or changed.
+        /// An alert was added or changed.
         ///
-        /// @param here whether it came in at this member
+        /// @param here whether it was posted to this member
         void changed(Tracked alert, boolean here);
 
         /// A resolved alert passed its retention.
@@ -110,13 +110,13 @@ public final class AlertStore {
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
         var written = new ArrayList<Tracked>(0);
         List<CompletableFuture<Void>> awaited = new ArrayList<>(0);
-        int leftOut = 0;
+        int rejected = 0;
         Instant now = loop.now();
         for (Alert each : posted) {
             Tracked before = known.get(each.labels().fingerprintBits());
             Alert alert = before == null ? each : AlertMerge.after(before.alert(), each, now);
             if (before == null || !refreshed(before, alert)) {
-                leftOut += write(before, alert, writes, written) ? 0 : 1;
+                rejected += write(before, alert, writes, written) ? 0 : 1;
                 continue;
             }
             CompletableFuture<Void> earlier = before.pendingWrite();
@@ -125,11 +125,11 @@ public final class AlertStore {
             }
         }
         if (!written.isEmpty()) {
-            awaited.add(answered(writes.done().toCompletableFuture(), written));
+            awaited.add(trackWrite(writes.done().toCompletableFuture(), written));
         }
-        int without = leftOut;
+        int rejectedTotal = rejected;
         return CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> without);
+                .thenApply(_ -> rejectedTotal);
     }
 
     /// Returns false if a limit rejected the alert.
@@ -158,14 +158,14 @@ public final class AlertStore {
     }
 
     /// Marks the alerts as having a write in progress until it completes.
-    private static CompletableFuture<Void> answered(
-            CompletableFuture<Void> answer, List<Tracked> written) {
-        if (answer.isDone() && !answer.isCompletedExceptionally()) {
-            return answer;
+    private static CompletableFuture<Void> trackWrite(
+            CompletableFuture<Void> write, List<Tracked> written) {
+        if (write.isDone() && !write.isCompletedExceptionally()) {
+            return write;
         }
-        written.forEach(alert -> alert.written(answer));
-        return answer.whenComplete(
-                (_, failure) -> written.forEach(alert -> alert.answered(answer, failure != null)));
+        written.forEach(alert -> alert.written(write));
+        return write.whenComplete((_, failure) ->
+                written.forEach(alert -> alert.writeCompleted(write, failure != null)));
     }
 
     /// Applies a refresh that needs no write, and returns whether `posted` was one.
@@ -173,7 +173,7 @@ public final class AlertStore {
         Instant now = loop.now();
         Alert old = before.alert();
         Alert merged = AlertMerge.onto(old, posted);
-        if (before.isUnsafe() || !hasSameContent(old, merged)) {
+        if (before.lastWriteFailed() || !hasSameContent(old, merged)) {
             return false;
         }
         if (merged.isResolved(now)) {
@@ -196,7 +196,7 @@ public final class AlertStore {
     private void persist(List<Tracked> alerts) {
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
         alerts.forEach(each -> writes.put(new AlertKey(each.bits(), self), each.alert()));
-        var _ = answered(writes.done().toCompletableFuture(), alerts);
+        var _ = trackWrite(writes.done().toCompletableFuture(), alerts);
     }
 
     private static boolean hasSameContent(Alert old, Alert merged) {
@@ -254,7 +254,7 @@ public final class AlertStore {
         var extended = new ArrayList<Alert>();
         known.forEach(entry -> {
             if (entry.alert().isExpired(now) && selected.test(entry.alert())) {
-                extended.add(prolonged(entry.alert(), now.plus(grace)));
+                extended.add(extendedTo(entry.alert(), now.plus(grace)));
             }
         });
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
@@ -263,7 +263,7 @@ public final class AlertStore {
         var _ = writes.done();
     }
 
-    private static Alert prolonged(Alert alert, Instant end) {
+    private static Alert extendedTo(Alert alert, Instant end) {
         return alert.heardAt(alert.updatedAt().plusMillis(1)).endingAt(end);
     }
 
@@ -287,7 +287,7 @@ public final class AlertStore {
         known.forEach(each);
     }
 
-    /// The number of alerts that fire, within a percent when there are very many.
+    /// The number of firing alerts. For a large store it is an estimate, within about 1%.
     int firing(Instant now) {
         return known.firing(now);
     }

@@ -15,16 +15,16 @@ import java.util.function.Consumer;
 /// holds no references for the garbage collector to scan. Each slot includes half of the
 /// fingerprint, which avoids three cache misses for each collision.
 public final class AlertTable {
-    private static final int SMALLEST = 4;
+    private static final int MIN_CAPACITY = 4;
     private static final int SAMPLE = 10_000;
     private static final long NONE = -1;
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
-    private @Nullable Tracked[] alerts = new Tracked[SMALLEST];
+    private @Nullable Tracked[] alerts = new Tracked[MIN_CAPACITY];
     private int size;
 
     /// The array index in the high 32 bits and half of the fingerprint in the low ones, or [#NONE].
-    private long[] slots = slots(SMALLEST);
+    private long[] slots = slots(MIN_CAPACITY);
 
     private static long[] slots(int count) {
         long[] slots = new long[count];
@@ -32,11 +32,11 @@ public final class AlertTable {
         return slots;
     }
 
-    private static long slot(int place, long bits) {
-        return ((long) place << Integer.SIZE) | (bits & 0xffffffffL);
+    private static long slot(int index, long bits) {
+        return ((long) index << Integer.SIZE) | (bits & 0xffffffffL);
     }
 
-    private static int place(long slot) {
+    private static int index(long slot) {
         return (int) (slot >> Integer.SIZE);
     }
 
@@ -44,19 +44,19 @@ public final class AlertTable {
         return (int) ((bits * SPREAD) >>> 32) & (slots.length - 1);
     }
 
-    private Tracked at(int place) {
-        Tracked there = alerts[place];
-        if (there == null) {
-            throw new IllegalStateException("no alert at " + place + " of " + size);
+    private Tracked at(int index) {
+        Tracked entry = alerts[index];
+        if (entry == null) {
+            throw new IllegalStateException("no alert at " + index + " of " + size);
         }
-        return there;
+        return entry;
     }
 
-    /// The slot of a fingerprint, or the one that it would get.
+    /// The slot that has a fingerprint, or the free slot where it belongs.
     private int find(long bits) {
         int at = home(bits);
         for (long slot = slots[at]; slot != NONE; slot = slots[at]) {
-            if ((int) slot == (int) bits && at(place(slot)).bits() == bits) {
+            if ((int) slot == (int) bits && at(index(slot)).bits() == bits) {
                 return at;
             }
             at = next(at);
@@ -64,28 +64,28 @@ public final class AlertTable {
         return at;
     }
 
-    /// The alert of a fingerprint.
+    /// Looks up an alert.
     public @Nullable Tracked get(Fingerprint id) {
         return get(id.bits());
     }
 
-    /// The alert of a fingerprint's bits.
+    /// Looks up an alert by the bits of its fingerprint.
     public @Nullable Tracked get(long bits) {
         long slot = slots[find(bits)];
-        return slot == NONE ? null : alerts[place(slot)];
+        return slot == NONE ? null : alerts[index(slot)];
     }
 
     /// Adds an alert, and returns the one that it replaced.
     public @Nullable Tracked put(Tracked alert) {
         int at = find(alert.bits());
         if (slots[at] != NONE) {
-            int place = place(slots[at]);
-            Tracked before = alerts[place];
-            alerts[place] = alert;
+            int index = index(slots[at]);
+            Tracked before = alerts[index];
+            alerts[index] = alert;
             return before;
         }
         if (size == alerts.length) {
-            alerts = Arrays.copyOf(alerts, size + Math.max(SMALLEST, size / 2));
+            alerts = Arrays.copyOf(alerts, size + Math.max(MIN_CAPACITY, size / 2));
         }
         alerts[size] = alert;
         slots[at] = slot(size, alert.bits());
@@ -98,9 +98,9 @@ public final class AlertTable {
 
     private void resize(int length) {
         slots = slots(length);
-        for (int place = 0; place < size; place++) {
-            long bits = at(place).bits();
-            slots[find(bits)] = slot(place, bits);
+        for (int index = 0; index < size; index++) {
+            long bits = at(index).bits();
+            slots[find(bits)] = slot(index, bits);
         }
     }
 
@@ -110,16 +110,16 @@ public final class AlertTable {
         if (slots[at] == NONE) {
             return null;
         }
-        int place = place(slots[at]);
-        Tracked removed = alerts[place];
+        int index = index(slots[at]);
+        Tracked removed = alerts[index];
         size--;
         Tracked last = at(size);
-        slots[find(last.bits())] = slot(place, last.bits());
-        alerts[place] = last;
+        slots[find(last.bits())] = slot(index, last.bits());
+        alerts[index] = last;
         alerts[size] = null;
         close(at);
-        if (slots.length > SMALLEST && 8 * size < slots.length) {
-            alerts = Arrays.copyOf(alerts, Math.max(SMALLEST, size + size / 2));
+        if (slots.length > MIN_CAPACITY && 8 * size < slots.length) {
+            alerts = Arrays.copyOf(alerts, Math.max(MIN_CAPACITY, size + size / 2));
             resize(slots.length / 2);
         }
         return removed;
@@ -129,7 +129,7 @@ public final class AlertTable {
     private void close(int empty) {
         int gap = empty;
         for (int at = next(gap); slots[at] != NONE; at = next(at)) {
-            if (!isBetween(gap, home(at(place(slots[at])).bits()), at)) {
+            if (!isBetween(gap, home(at(index(slots[at])).bits()), at)) {
                 slots[gap] = slots[at];
                 gap = at;
             }
@@ -148,8 +148,8 @@ public final class AlertTable {
 
     /// Calls back for each alert; the table must not be changed meanwhile.
     public void forEach(Consumer<Tracked> each) {
-        for (int place = 0; place < size; place++) {
-            each.accept(at(place));
+        for (int index = 0; index < size; index++) {
+            each.accept(at(index));
         }
     }
 
@@ -157,13 +157,13 @@ public final class AlertTable {
     /// blocks the loop for 100 ms.
     int firing(Instant now) {
         int step = 1 + size / SAMPLE;
-        long looked = 0;
+        long sampled = 0;
         long firing = 0;
-        for (int place = 0; place < size; place += step) {
-            looked++;
-            firing += at(place).alert().isResolved(now) ? 0 : 1;
+        for (int index = 0; index < size; index += step) {
+            sampled++;
+            firing += at(index).alert().isResolved(now) ? 0 : 1;
         }
-        return (int) (size * firing / Math.max(1, looked));
+        return (int) (size * firing / Math.max(1, sampled));
     }
 
     /// The number of alerts.
@@ -171,7 +171,7 @@ public final class AlertTable {
         return size;
     }
 
-    /// Whether there are none.
+    /// Whether the table has no alerts.
     public boolean isEmpty() {
         return size == 0;
     }

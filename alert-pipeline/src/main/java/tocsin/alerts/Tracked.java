@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 public final class Tracked extends Registers {
     private Alert alert;
     private @Nullable CompletableFuture<Void> pendingWrite;
-    private boolean unsafe;
+    private boolean lastWriteFailed;
 
     /// The bytes that [AlertLimits] has reserved for it.
     int reservedBytes;
@@ -34,13 +34,13 @@ public final class Tracked extends Registers {
         return alert.labels().fingerprintBits();
     }
 
-    void alert(Alert now) {
-        alert = now;
+    void alert(Alert value) {
+        alert = value;
     }
 
     /// Sets whether the group limit kept the alert out of a group. Each refresh then tries again.
-    public void homeless(boolean now) {
-        homeless = now;
+    public void homeless(boolean value) {
+        homeless = value;
     }
 
     boolean isUngrouped() {
@@ -48,8 +48,8 @@ public final class Tracked extends Registers {
     }
 
     /// Sets whether [DeferredExpiryWriter] has scheduled it.
-    void hasDeferredExpiry(boolean now) {
-        hasDeferredExpiry = now;
+    void hasDeferredExpiry(boolean value) {
+        hasDeferredExpiry = value;
     }
 
     boolean hasDeferredExpiry() {
@@ -57,17 +57,17 @@ public final class Tracked extends Registers {
     }
 
     /// Records that a write of the current version has started.
-    void written(CompletableFuture<Void> answer) {
-        pendingWrite = answer;
-        unsafe = false;
+    void written(CompletableFuture<Void> write) {
+        pendingWrite = write;
+        lastWriteFailed = false;
     }
 
     /// Records the result of a write, unless a later one has started.
     @SuppressWarnings("ReferenceEquality") // futures are compared by identity
-    void answered(CompletableFuture<Void> answer, boolean failed) {
-        if (pendingWrite == answer) {
+    void writeCompleted(CompletableFuture<Void> write, boolean failed) {
+        if (pendingWrite == write) {
             pendingWrite = null;
-            unsafe = failed;
+            lastWriteFailed = failed;
         }
     }
 
@@ -76,8 +76,8 @@ public final class Tracked extends Registers {
         return pendingWrite;
     }
 
-    /// Whether the last write failed, so that it must be made again.
-    boolean isUnsafe() {
-        return unsafe;
+    /// Whether the last write failed and must be repeated.
+    boolean lastWriteFailed() {
+        return lastWriteFailed;
     }
 }

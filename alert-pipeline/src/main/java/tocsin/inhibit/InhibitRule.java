@@ -5,13 +5,13 @@ import tocsin.labels.Matcher;
 
 import java.util.List;
 
-/// While an alert that matches the source side fires, alerts that match the target side and agree
-/// with it on the `equal` labels are muted. A label that both lack is one they agree on.
+/// Mutes target alerts while a source alert fires that has the same values for the `equal` labels.
+/// A label that is missing from both counts as equal.
 ///
-/// An alert that matches both sides can only be muted by one that does not match the target side,
-/// so that nothing mutes itself.
+/// An alert that matches both sides is inhibited only by a source that is not also a target, so it
+/// cannot inhibit itself.
 ///
-/// @param name for people; may be empty, need not be unique
+/// @param name for display; may be empty, and need not be unique
 /// @param source an empty list matches every alert
 /// @param target an empty list matches every alert
 public record InhibitRule(
@@ -23,18 +23,17 @@ public record InhibitRule(
         equal = equal.stream().distinct().toList();
     }
 
-    /// Whether an alert of these labels can mute others.
+    /// Whether the labels satisfy the source matchers.
     public boolean isSource(Labels labels) {
         return Matcher.all(source, labels);
     }
 
-    /// Whether an alert of these labels can be muted.
+    /// Whether the labels satisfy the target matchers.
     public boolean isTarget(Labels labels) {
         return Matcher.all(target, labels);
     }
 
-    /// What source and target must have in common: the values of the labels to be equal, in order
-    /// of the rule.
+    /// The values of the `equal` labels, in the rule's order.
     public List<String> common(Labels labels) {
         return switch (equal.size()) {
             case 0 -> List.of();

@@ -25,7 +25,7 @@ public final class Inhibitor {
     private final FingerprintMap<Roles> roles = new FingerprintMap<>();
     private final Map<Roles, Roles> equalRoles = new HashMap<>();
 
-    /// In which rules an alert is a source, and in which a target, in order of the file.
+    /// The rules for which an alert is a source or a target, in file order.
     private record Roles(List<RuleSources> source, List<RuleSources> target) {}
 
     /// A rule with its sources. Sources that also match the target side are kept separately, so
@@ -39,19 +39,19 @@ public final class Inhibitor {
             this.rule = rule;
         }
 
-        private void observe(Tracked tracked, boolean gone) {
+        private void observe(Tracked tracked, boolean resolved) {
             Alert alert = tracked.alert();
             var sources = rule.isTarget(alert.labels()) ? bothSided : pure;
             List<String> common = rule.common(alert.labels());
-            if (!gone) {
+            if (!resolved) {
                 sources.computeIfAbsent(common, _ -> new LinkedHashMap<>())
                         .put(alert.fingerprint(), tracked);
                 return;
             }
-            Map<Fingerprint, Tracked> there = sources.get(common);
-            if (there != null) {
-                there.remove(alert.fingerprint());
-                if (there.isEmpty()) {
+            Map<Fingerprint, Tracked> bucket = sources.get(common);
+            if (bucket != null) {
+                bucket.remove(alert.fingerprint());
+                if (bucket.isEmpty()) {
                     sources.remove(common);
                 }
             }
@@ -83,16 +83,16 @@ public final class Inhibitor {
 
     /// Creates an inhibitor without alerts. Rules are in file order.
     public Inhibitor(List<InhibitRule> rules) {
-        var ruled = new ArrayList<RuleSources>(rules.size());
-        rules.forEach(rule -> ruled.add(new RuleSources(rule)));
-        this.rules = List.copyOf(ruled);
+        var withSources = new ArrayList<RuleSources>(rules.size());
+        rules.forEach(rule -> withSources.add(new RuleSources(rule)));
+        this.rules = List.copyOf(withSources);
     }
 
     /// Records a new, changed or resolved alert. Refreshes need not be reported.
     public void observe(Tracked alert, Instant now) {
-        boolean gone = alert.alert().isResolved(now);
+        boolean resolved = alert.alert().isResolved(now);
         for (RuleSources rule : roles(alert.alert().labels()).source()) {
-            rule.observe(alert, gone);
+            rule.observe(alert, resolved);
         }
     }
 
@@ -104,7 +104,7 @@ public final class Inhibitor {
         roles.remove(alert.bits());
     }
 
-    /// The alert that mutes alerts of these labels now, by the first rule that has one.
+    /// The alert that inhibits a target, from the first rule that has a firing source.
     public Optional<Fingerprint> muting(Labels target, Instant now) {
         for (RuleSources rule : roles(target).target()) {
             Optional<Fingerprint> source = rule.source(target, now);
@@ -115,8 +115,8 @@ public final class Inhibitor {
         return Optional.empty();
     }
 
-    /// Labels never change, and neither do the rules: an alert is tried against them once. Most
-    /// alerts have the same roles and share them.
+    /// Labels and rules are immutable, so each alert is matched once. Equal results share one
+    /// instance.
     private Roles roles(Labels labels) {
         if (rules.isEmpty()) {
             return NONE;

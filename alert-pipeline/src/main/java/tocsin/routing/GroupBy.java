@@ -4,15 +4,14 @@ import tocsin.labels.Labels;
 
 import java.util.List;
 
-/// By which labels a route groups alerts.
+/// A route's `group_by` setting.
 ///
-/// @param all by all labels, so that each alert is a group of its own; then there are no names
-/// @param names the labels' names
+/// @param all whether to group by all labels; `names` is then empty
 public record GroupBy(boolean all, List<String> names) {
-    /// By all labels: `group_by: ['...']`.
+    /// Puts each alert in its own group: `group_by: ['...']`.
     public static final GroupBy ALL = new GroupBy(true, List.of());
 
-    /// By nothing: all alerts of a route are one group.
+    /// Puts all alerts of a route in one group.
     public static final GroupBy NOTHING = new GroupBy(false, List.of());
 
     /// Copies the names.
@@ -23,12 +22,12 @@ public record GroupBy(boolean all, List<String> names) {
         }
     }
 
-    /// By these labels.
+    /// Groups by the named labels.
     public static GroupBy names(String... names) {
         return new GroupBy(false, List.of(names));
     }
 
-    /// The labels that name an alert's group. A label that the alert lacks is lacking there too.
+    /// An alert's group labels. Labels that it lacks are omitted.
     public Labels of(Labels labels) {
         return all ? labels : labels.retain(names);
     }

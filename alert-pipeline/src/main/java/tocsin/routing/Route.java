@@ -13,11 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A node of the routing tree, with everything that it inherited: immutable and valid.
+/// An immutable, validated node of the routing tree, with inherited settings applied.
 ///
-/// `key` is the path of matchers, part of every group key, and not unique; `id` is. `ordinal`
-/// counts the routes before it, in order of the walk, that share both its key and its receiver, so
-/// that (key, receiver, ordinal) names a route across reloads that only move it.
+/// `id` is unique in the tree. `key` is part of every group key and is not unique. Together, `key`,
+/// `receiver` and `ordinal` identify a route across reloads that only move it.
 public final class Route {
     private static final Duration GROUP_WAIT = Duration.ofSeconds(30);
     private static final Duration GROUP_INTERVAL = Duration.ofMinutes(5);
@@ -38,9 +37,9 @@ public final class Route {
     private final Map<String, String> labels;
     private final List<Route> children;
 
-    /// Makes the tree of a root as written.
+    /// Builds the tree from its configuration.
     ///
-    /// @throws IllegalArgumentException with Alertmanager's message, when it cannot be a tree
+    /// @throws IllegalArgumentException with Alertmanager's message, if it is invalid
     public static Route tree(RouteSpec root) {
         checkRoot(root);
         return new Route(root, Optional.empty(), 0, new HashMap<>());
@@ -97,9 +96,9 @@ public final class Route {
         this.children = List.copyOf(below);
     }
 
-    /// The routes an alert of these labels reaches, in order: depth first, the first matching child
-    /// unless it continues, and this node itself when no child matches. Empty when this node does
-    /// not match; never so at the root.
+    /// The routes that an alert matches, depth first. The search stops at the first matching child
+    /// unless it has `continue`. The result is this node if no child matches, and empty if this
+    /// node does not match.
     public List<Route> match(Labels alert) {
         var reached = new ArrayList<Route>(2);
         match(alert, reached);
@@ -122,14 +121,13 @@ public final class Route {
         return true;
     }
 
-    /// Calls back for this node and everything below it, parents first.
+    /// Visits this node and its descendants, parents first.
     public void walk(Consumer<Route> each) {
         each.accept(this);
         children.forEach(child -> child.walk(each));
     }
 
-    /// The key of the group of these labels, as integrations know it:
-    /// `{}/{team="x"}:{alertname="y"}`.
+    /// The group key in Alertmanager's format: `{}/{team="x"}:{alertname="y"}`.
     public String groupKey(Labels groupLabels) {
         var text = new StringBuilder(key).append(":{");
         for (int i = 0; i < groupLabels.size(); i++) {
@@ -175,7 +173,7 @@ public final class Route {
         return receiver;
     }
 
-    /// What an alert must match, sorted.
+    /// The matchers, sorted.
     public List<Matcher> matchers() {
         return matchers;
     }
@@ -185,7 +183,7 @@ public final class Route {
         return continues;
     }
 
-    /// By which labels alerts are grouped.
+    /// The labels to group by.
     public GroupBy groupBy() {
         return groupBy;
     }
@@ -205,12 +203,12 @@ public final class Route {
         return repeatInterval;
     }
 
-    /// The time intervals in which the route is mute; not inherited.
+    /// The time intervals that mute the route; not inherited.
     public List<String> muteTimeIntervals() {
         return muteTimeIntervals;
     }
 
-    /// The time intervals outside of which the route is mute, if any; not inherited.
+    /// If not empty, the route is muted outside these time intervals; not inherited.
     public List<String> activeTimeIntervals() {
         return activeTimeIntervals;
     }
@@ -220,7 +218,7 @@ public final class Route {
         return labels;
     }
 
-    /// The nodes below, in order of the file.
+    /// The child routes, in file order.
     public List<Route> children() {
         return children;
     }

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A route as written: what is empty is inherited from the parent, or has its default at the root.
-/// [Route#tree] makes the real thing of it.
+/// A route as configured, and the input of [Route#tree]. An empty optional is inherited, or takes
+/// its default at the root.
 ///
-/// @param continues whether later siblings are tried too when this one matches
-/// @param groupBy empty inherits; `GroupBy.NOTHING` is the list that was given empty
-/// @param labels the route's labels; values are templates
+/// @param continues whether later siblings are also tried after a match
+/// @param groupBy `GroupBy.NOTHING` for an explicit empty list
+/// @param labels values are templates
 public record RouteSpec(
         Optional<String> receiver,
         List<Matcher> matchers,
@@ -35,7 +35,7 @@ public record RouteSpec(
         children = List.copyOf(children);
     }
 
-    /// A route to a receiver, everything else inherited.
+    /// A route that inherits everything except its receiver and matchers.
     public static RouteSpec to(String receiver, Matcher... matchers) {
         return new RouteSpec(
                 Optional.of(receiver),

@@ -41,8 +41,8 @@ final class BoundedMatching {
                     .addKeyValue("label", matcher.name())
                     .addKeyValue("alert", alert.fingerprint())
                     .log(
-                            "The expression of a silence is too long for the label of an alert,"
-                                    + " which is therefore not silenced");
+                            "Silence not applied: matching its regular expression against this"
+                                    + " label would take too long");
         }
     }
 

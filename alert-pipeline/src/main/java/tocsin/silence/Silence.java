@@ -29,9 +29,9 @@ public record Silence(
 
     /// The state of a silence.
     public enum State {
-        /// It has not begun.
+        /// Its start time is in the future.
         PENDING,
-        /// It mutes.
+        /// It mutes matching alerts.
         ACTIVE,
         /// It has ended.
         EXPIRED;
@@ -54,14 +54,13 @@ public record Silence(
         return at.isBefore(startsAt) ? State.PENDING : State.ACTIVE;
     }
 
-    /// The same, ended early.
+    /// A copy that was expired early.
     Silence endedAt(Instant end) {
         Instant start = startsAt.isAfter(end) ? end : startsAt;
         return new Silence(
                 id, matchers, start, end, updatedAt, createdBy, comment, annotations, true);
     }
 
-    /// The same, last changed at `at`.
     Silence updated(Instant at) {
         return new Silence(
                 id, matchers, startsAt, endsAt, at, createdBy, comment, annotations, expired);

@@ -12,7 +12,7 @@ import java.util.Optional;
 final class SilenceRules {
     private SilenceRules() {}
 
-    /// What is wrong with a silence, if anything.
+    /// The first validation error, if any.
     static Optional<String> problem(List<Matcher> matchers, Instant startsAt, Instant endsAt) {
         return matcherProblem(matchers)
                 .or(() ->
@@ -47,7 +47,7 @@ final class SilenceRules {
                 && matcher.matches("");
     }
 
-    /// Whether a silence can be changed in place; otherwise it is ended and a new one made.
+    /// Whether a silence can be updated in place. Otherwise it is expired and replaced.
     static boolean canUpdate(Silence known, SilenceRequest wanted, Instant startsAt, Instant now) {
         if (!known.matchers().equals(wanted.matchers())) {
             return false;

@@ -21,8 +21,8 @@ public final class SilenceSchema implements MapSchema<String, Silence> {
 
     private final Duration retention;
 
-    /// A schema that keeps silences for `retention` after their end, and in any case so long that a
-    /// member that was away cannot bring back one that was ended early.
+    /// Keeps silences for `retention` after they end, and at least long enough that a returning
+    /// member cannot revive an expired one.
     public SilenceSchema(Duration retention) {
         this.retention =
                 retention.compareTo(Replication.LONGEST_ABSENCE) > 0
@@ -73,7 +73,7 @@ public final class SilenceSchema implements MapSchema<String, Silence> {
         return b.expired() && b.endsAt().isBefore(a.endsAt()) ? b.endsAt() : a.endsAt();
     }
 
-    /// How many bytes a silence takes.
+    /// The encoded size in bytes.
     static int size(Silence silence) {
         return new Values().encode(silence).length;
     }

@@ -30,7 +30,7 @@ public final class Silences {
     private static final int MAX_BYTES = 4 << 20;
 
     /// A larger backward step between queries means that the clock was corrected.
-    private static final Duration OLDER = Duration.ofMinutes(1);
+    private static final Duration CLOCK_STEP_THRESHOLD = Duration.ofMinutes(1);
 
     private final ReplicatedMap<String, Silence> map;
     private final EventLoop loop;
@@ -44,7 +44,7 @@ public final class Silences {
     /// The versions that [#adopt] wrote, until they are superseded.
     private final Map<String, Silence> adopted = new HashMap<>();
 
-    private long lastPlace;
+    private long lastSequence;
     private Instant latest = Instant.MIN;
 
     private static final class CachedMatches {
@@ -52,9 +52,9 @@ public final class Silences {
         private List<String> matching = List.of();
     }
 
-    /// Silences over the map of this member.
+    /// Creates a store with the silences that the map recovered.
     ///
-    /// @param ids gives new ids, UUIDs
+    /// @param ids generates UUIDs for new silences
     public Silences(
             ReplicatedMap<String, Silence> map,
             EventLoop loop,
@@ -64,14 +64,14 @@ public final class Silences {
         this.loop = loop;
         this.ids = ids;
         this.limits = limits;
-        map.forEach((_, silence) -> index.put(silence, ++lastPlace));
+        map.forEach((_, silence) -> index.put(silence, ++lastSequence));
         map.watch((id, _, after) -> changed(id, after));
     }
 
     private void changed(String id, Optional<Silence> after) {
         index.remove(id);
         matching.changed(id);
-        after.ifPresent(silence -> index.put(silence, ++lastPlace));
+        after.ifPresent(silence -> index.put(silence, ++lastSequence));
         keepNewestAdopted(id, after);
         listeners.forEach(Runnable::run);
     }
@@ -121,51 +121,52 @@ public final class Silences {
             return List.of();
         }
         noteTime(now);
-        CachedMatches memory = cache.get(alert.fingerprintBits());
-        if (memory == null) {
-            memory = new CachedMatches();
-            cache.put(alert.fingerprintBits(), memory);
+        CachedMatches cached = cache.get(alert.fingerprintBits());
+        if (cached == null) {
+            cached = new CachedMatches();
+            cache.put(alert.fingerprintBits(), cached);
         }
-        if (memory.upTo == lastPlace && memory.matching.isEmpty()) {
-            return memory.matching;
+        if (cached.upTo == lastSequence && cached.matching.isEmpty()) {
+            return cached.matching;
         }
-        refresh(memory, alert, now);
-        return memory.matching.isEmpty()
+        refresh(cached, alert, now);
+        return cached.matching.isEmpty()
                 ? List.of()
-                : memory.matching.stream().filter(id -> isActive(id, now)).toList();
+                : cached.matching.stream().filter(id -> isActive(id, now)).toList();
     }
 
     /// Clears the cache when the clock steps back, because expired silences may be active again.
     private void noteTime(Instant now) {
         if (now.isAfter(latest)) {
             latest = now;
-        } else if (now.isBefore(latest.minus(OLDER))) {
+        } else if (now.isBefore(latest.minus(CLOCK_STEP_THRESHOLD))) {
             cache = new FingerprintMap<>();
             latest = now;
         }
     }
 
-    private void refresh(CachedMatches memory, Labels alert, Instant now) {
-        boolean someAreOver =
-                memory.matching.stream()
-                        .anyMatch(id -> map.get(id).filter(each -> !isOver(each, now)).isEmpty());
-        if (memory.upTo == lastPlace && !someAreOver) {
+    private void refresh(CachedMatches cached, Labels alert, Instant now) {
+        boolean anyExpired =
+                cached.matching.stream()
+                        .anyMatch(
+                                id -> map.get(id).filter(each -> !isExpired(each, now)).isEmpty());
+        if (cached.upTo == lastSequence && !anyExpired) {
             return;
         }
-        var matching = new ArrayList<>(memory.matching);
-        matching.removeIf(id -> map.get(id).filter(each -> !isOver(each, now)).isEmpty());
-        for (String id : index.since(memory.upTo, alert)) {
+        var matching = new ArrayList<>(cached.matching);
+        matching.removeIf(id -> map.get(id).filter(each -> !isExpired(each, now)).isEmpty());
+        for (String id : index.since(cached.upTo, alert)) {
             matching.remove(id);
             map.get(id)
                     .filter(silence ->
-                            !isOver(silence, now) && this.matching.matches(silence, alert))
+                            !isExpired(silence, now) && this.matching.matches(silence, alert))
                     .ifPresent(_ -> matching.add(id));
         }
-        memory.matching = List.copyOf(matching);
-        memory.upTo = lastPlace;
+        cached.matching = List.copyOf(matching);
+        cached.upTo = lastSequence;
     }
 
-    private static boolean isOver(Silence silence, Instant now) {
+    private static boolean isExpired(Silence silence, Instant now) {
         return silence.state(now) == Silence.State.EXPIRED;
     }
 
@@ -179,25 +180,26 @@ public final class Silences {
     }
 
     /// Creates or updates a silence by Alertmanager's rules. Completes when the write is durable.
-    public CompletionStage<SilenceAnswer> put(SilenceRequest wanted) {
+    public CompletionStage<SilenceAnswer> put(SilenceRequest request) {
         Instant now = loop.now();
-        Instant start = wanted.startsAt().orElse(now);
-        Optional<String> problem = SilenceRules.problem(wanted.matchers(), start, wanted.endsAt());
+        Instant start = request.startsAt().orElse(now);
+        Optional<String> problem =
+                SilenceRules.problem(request.matchers(), start, request.endsAt());
         if (problem.isPresent()) {
             return CompletableFuture.completedFuture(new Invalid(problem.get()));
         }
-        Optional<Silence> known = wanted.id().flatMap(this::get);
-        if (wanted.id().isPresent() && known.isEmpty()) {
+        Optional<Silence> known = request.id().flatMap(this::get);
+        if (request.id().isPresent() && known.isEmpty()) {
             return CompletableFuture.completedFuture(new Unknown());
         }
-        if (known.isPresent() && SilenceRules.canUpdate(known.get(), wanted, start, now)) {
-            return store(silence(known.get().id(), wanted, start, now));
+        if (known.isPresent() && SilenceRules.canUpdate(known.get(), request, start, now)) {
+            return store(silence(known.get().id(), request, start, now));
         }
-        return replace(known, wanted, start.isBefore(now) ? now : start, now);
+        return replace(known, request, start.isBefore(now) ? now : start, now);
     }
 
     private CompletionStage<SilenceAnswer> replace(
-            Optional<Silence> known, SilenceRequest wanted, Instant start, Instant now) {
+            Optional<Silence> known, SilenceRequest request, Instant start, Instant now) {
         int there = limits.silences() > 0 ? all().size() : 0;
         if (limits.silences() > 0 && there + 1 > limits.silences()) {
             return CompletableFuture.completedFuture(
@@ -205,14 +207,14 @@ public final class Silences {
                             "exceeded maximum number of silences: %d (limit: %d)"
                                     .formatted(there, limits.silences())));
         }
-        Silence made = silence(ids.get(), wanted, start, now);
-        Optional<String> tooLarge = tooLarge(made);
+        Silence created = silence(ids.get(), request, start, now);
+        Optional<String> tooLarge = tooLarge(created);
         if (tooLarge.isPresent()) {
             return CompletableFuture.completedFuture(new Invalid(tooLarge.get()));
         }
         CompletionStage<?> before =
                 known.isPresent() ? expire(known.get().id()) : CompletableFuture.completedFuture(1);
-        return before.thenCombine(store(made), (_, answer) -> answer);
+        return before.thenCombine(store(created), (_, answer) -> answer);
     }
 
     private CompletionStage<SilenceAnswer> store(Silence silence) {
@@ -224,25 +226,25 @@ public final class Silences {
 
     private Optional<String> tooLarge(Silence silence) {
         int size = SilenceSchema.size(silence);
-        int most = limits.bytes() > 0 ? Math.min(limits.bytes(), MAX_BYTES) : MAX_BYTES;
-        return size <= most
+        int limit = limits.bytes() > 0 ? Math.min(limits.bytes(), MAX_BYTES) : MAX_BYTES;
+        return size <= limit
                 ? Optional.empty()
                 : Optional.of(
                         "silence exceeded maximum size: %d bytes (limit: %d bytes)"
-                                .formatted(size, most));
+                                .formatted(size, limit));
     }
 
     private static Silence silence(
-            String id, SilenceRequest wanted, Instant startsAt, Instant now) {
+            String id, SilenceRequest request, Instant startsAt, Instant now) {
         return new Silence(
                 id,
-                wanted.matchers(),
+                request.matchers(),
                 startsAt,
-                wanted.endsAt(),
+                request.endsAt(),
                 now,
-                wanted.createdBy(),
-                wanted.comment(),
-                wanted.annotations(),
+                request.createdBy(),
+                request.comment(),
+                request.annotations(),
                 false);
     }
 
@@ -264,7 +266,7 @@ public final class Silences {
         return silence.endsAt().plus(limits.shownFor()).isAfter(now);
     }
 
-    /// One silence.
+    /// Looks up a silence that is within its retention.
     public Optional<Silence> get(String id) {
         return map.get(id).filter(silence -> isShown(silence, loop.now()));
     }
@@ -282,7 +284,7 @@ public final class Silences {
         return all;
     }
 
-    /// How many are in a state.
+    /// The number of silences in a state.
     public int count(Silence.State state) {
         Instant now = loop.now();
         var count = new int[1];

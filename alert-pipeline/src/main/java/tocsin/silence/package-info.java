@@ -1,4 +1,4 @@
-/// Silences.
+/// Storage, validation and matching of silences.
 @NullMarked
 package tocsin.silence;
 

@@ -1,9 +1,8 @@
 package tocsin.timeinterval;
 
-/// From `begin` to `end`, both included. For times of day it is minutes since midnight, and the end
-/// is not included.
+/// An inclusive range. Times of day are minutes since midnight, and exclude the end.
 public record Range(int begin, int end) {
-    /// One value.
+    /// A range with a single value.
     public static Range of(int value) {
         return new Range(value, value);
     }

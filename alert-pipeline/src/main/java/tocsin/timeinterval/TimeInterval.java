@@ -25,7 +25,7 @@ public record TimeInterval(
         Optional<List<Range>> years,
         ZoneId location) {
 
-    /// Always.
+    /// Contains every instant.
     public static final TimeInterval ALWAYS =
             new TimeInterval(
                     Optional.empty(),

@@ -16,36 +16,36 @@ class AlertMergeTest {
     private static final Instant END = START.plusSeconds(60);
     private static final Instant NOW = START.plusSeconds(90);
 
-    private static Alert fires(Instant since, Instant heard) {
-        return alert(since, heard.plus(Duration.ofMinutes(4)), heard);
+    private static Alert fires(Instant since, Instant received) {
+        return alert(since, received.plus(Duration.ofMinutes(4)), received);
     }
 
-    private static Alert ended(Instant heard) {
-        return alert(START, END, heard);
+    private static Alert ended(Instant received) {
+        return alert(START, END, received);
     }
 
-    private static Alert alert(Instant since, Instant until, Instant heard) {
+    private static Alert alert(Instant since, Instant until, Instant received) {
         return new Alert(
-                Labels.of("alertname", "Down"), Labels.EMPTY, since, until, heard, "", false);
+                Labels.of("alertname", "Down"), Labels.EMPTY, since, until, received, "", false);
     }
 
-    private static boolean isOver(Alert... accounts) {
-        boolean over = AlertMerge.of(List.of(accounts), NOW).isResolved(NOW);
-        assertThat(AlertMerge.of(List.of(accounts).reversed(), NOW).isResolved(NOW))
-                .as("in whatever order they come")
-                .isEqualTo(over);
-        return over;
+    private static boolean mergesToResolved(Alert... versions) {
+        boolean resolved = AlertMerge.of(List.of(versions), NOW).isResolved(NOW);
+        assertThat(AlertMerge.of(List.of(versions).reversed(), NOW).isResolved(NOW))
+                .as("in reverse order")
+                .isEqualTo(resolved);
+        return resolved;
     }
 
     @Test
     void theNewerVersionWins() {
-        assertThat(isOver(fires(START, START), ended(END))).isTrue();
-        assertThat(isOver(ended(END), fires(START, END.plusSeconds(20)))).isFalse();
+        assertThat(mergesToResolved(fires(START, START), ended(END))).isTrue();
+        assertThat(mergesToResolved(ended(END), fires(START, END.plusSeconds(20)))).isFalse();
     }
 
     @Test
     void aResolutionWinsAgainstASlightlyFastClock() {
-        assertThat(isOver(ended(END), fires(START, END.plusSeconds(3)))).isTrue();
+        assertThat(mergesToResolved(ended(END), fires(START, END.plusSeconds(3)))).isTrue();
     }
 
     /// To a slow clock the end time is in the future at first.
@@ -58,12 +58,13 @@ class AlertMergeTest {
 
     @Test
     void aNewOccurrenceWinsAgainstAResolution() {
-        assertThat(isOver(ended(END), fires(END.plusSeconds(1), END.plusSeconds(1)))).isFalse();
+        assertThat(mergesToResolved(ended(END), fires(END.plusSeconds(1), END.plusSeconds(1))))
+                .isFalse();
     }
 
     @Test
     void anAlertPostedAfterItsResolutionFires() {
         Alert again = AlertMerge.after(ended(END), fires(START, END.plusSeconds(3)), NOW);
-        assertThat(isOver(ended(END), again)).isFalse();
+        assertThat(mergesToResolved(ended(END), again)).isFalse();
     }
 }

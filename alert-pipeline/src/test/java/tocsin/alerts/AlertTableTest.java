@@ -28,7 +28,7 @@ final class AlertTableTest {
     }
 
     @Test
-    void holdsWhatAMapWouldHoldWhateverIsAddedAndRemoved() {
+    void behavesLikeAMapUnderRandomOperations() {
         for (int seed = 0; seed < 50; seed++) {
             var random = new Random(seed);
             int distinct = 1 + random.nextInt(300);

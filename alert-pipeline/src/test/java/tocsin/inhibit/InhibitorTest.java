@@ -38,10 +38,11 @@ final class InhibitorTest {
     }
 
     @Test
-    void anyFiringSourceIsEnoughAndTheEndOfOneDoesNotHideAnother() {
+    void aTargetStaysInhibitedUntilAllSourcesResolve() {
         Tracked first = alert("alertname", "A", "severity", "critical", "cluster", "x");
         Tracked second = alert("alertname", "B", "severity", "critical", "cluster", "x");
-        // Both match the target side too, and mute nothing that is a source itself.
+        // Both sources also match the target side, so they inhibit only alerts that are not
+        // sources.
         Tracked target = alert("alertname", "C", "severity", "warning", "cluster", "x");
         inhibitor.observe(first, NOW);
         inhibitor.observe(second, NOW);
@@ -63,7 +64,7 @@ final class InhibitorTest {
     }
 
     @Test
-    void aLabelThatBothLackIsOneTheyAgreeOn() {
+    void aLabelMissingFromBothAlertsCountsAsEqual() {
         inhibitor.observe(alert("alertname", "A", "severity", "critical"), NOW);
         assertThat(isMuted(alert("alertname", "C"))).isTrue();
         assertThat(isMuted(alert("alertname", "C", "cluster", "x"))).isFalse();

@@ -21,7 +21,7 @@ final class SilenceIndexTest {
 
     /// The candidates include every match, in order of change.
     @Test
-    void nothingThatMatchesIsOverlooked() {
+    void findsEveryMatchingSilence() {
         for (int seed = 0; seed < 300; seed++) {
             var random = new Random(seed);
             var index = new SilenceIndex();

@@ -29,7 +29,7 @@ final class SilencesTest {
                     new SilenceLimits(0, 0, Duration.ofDays(5)));
 
     @Test
-    void aClockThatWasAheadEndsNoSilence() {
+    void aSilenceAppliesAgainAfterTheClockStepsBack() {
         Instant now = loop.now();
         silences.put(
                 new SilenceRequest(

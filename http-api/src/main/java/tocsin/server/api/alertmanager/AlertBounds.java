@@ -7,29 +7,27 @@ import tocsin.labels.Labels;
 
 import java.util.Optional;
 
-/// How large one posted alert may be. What is larger is refused and its sender told: an alert cut
-/// to size would be another alert, and annotations without an end would fill every member's memory.
-/// A bound of zero is none; sizes are those of UTF-8.
+/// Size limits for one posted alert, which protect every member's memory. A larger alert is
+/// rejected, because truncation would change its identity. Sizes are in UTF-8 bytes, and zero means
+/// no limit.
 ///
-/// @param maxLabels how many labels, and how many annotations, it may have
-/// @param maxNameBytes how long the name of one of them may be
-/// @param maxValueBytes how long the value of one of them may be
-/// @param maxBytes how long its labels, annotations and URL may be together
+/// @param maxLabels applies separately to labels and annotations
+/// @param maxBytes applies to labels, annotations and the generator URL together
 public record AlertBounds(int maxLabels, int maxNameBytes, int maxValueBytes, int maxBytes) {
-    /// No bounds.
+    /// No limits.
     public static final AlertBounds NONE = new AlertBounds(0, 0, 0, 0);
 
-    /// No char of a string takes more bytes.
+    /// The maximum UTF-8 size of one Java character.
     private static final long BYTES_PER_CHAR = 3;
 
-    /// A bound that an alert can break.
+    /// A kind of limit.
     enum Bound {
         LABELS,
         NAME,
         VALUE,
         SIZE;
 
-        /// As the metric names it.
+        /// The value of the metric's `reason` label.
         String word() {
             return switch (this) {
                 case LABELS -> "labels";
@@ -40,18 +38,18 @@ public record AlertBounds(int maxLabels, int maxNameBytes, int maxValueBytes, in
         }
     }
 
-    /// Why an alert is too large.
-    record Excess(Bound bound, String words) {}
+    /// An exceeded limit and its error message.
+    record Excess(Bound bound, String message) {}
 
-    /// The first bound that an alert breaks. Nearly all break none, and of those no byte is
-    /// counted.
+    /// The first limit that an alert exceeds. Text is encoded only if it is long enough to exceed
+    /// one.
     Optional<Excess> excess(Alert alert) {
-        int most = Math.max(alert.labels().size(), alert.annotations().size());
-        if (maxLabels > 0 && most > maxLabels) {
+        int max = Math.max(alert.labels().size(), alert.annotations().size());
+        if (maxLabels > 0 && max > maxLabels) {
             return Optional.of(
                     new Excess(
                             Bound.LABELS,
-                            "%d labels and %d annotations, of each there may be %d (--alerts.max-labels)"
+                            "%d labels and %d annotations; the limit for each is %d (--alerts.max-labels)"
                                     .formatted(
                                             alert.labels().size(),
                                             alert.annotations().size(),
@@ -65,26 +63,26 @@ public record AlertBounds(int maxLabels, int maxNameBytes, int maxValueBytes, in
     private Optional<Excess> excess(String kind, Labels labels) {
         for (int i = 0; i < labels.size(); i++) {
             String name = labels.name(i);
-            if (isOver(name, maxNameBytes)) {
+            if (exceeds(name, maxNameBytes)) {
                 return Optional.of(
                         new Excess(
                                 Bound.NAME,
-                                "name of %s %s of %d bytes, there may be %d (--alerts.max-name-bytes)"
+                                "name of %s %s has %d bytes; the limit is %d (--alerts.max-name-bytes)"
                                         .formatted(
                                                 kind,
-                                                Shown.quoted(name),
+                                                Excerpts.quoted(name),
                                                 bytes(name),
                                                 maxNameBytes)));
             }
             String value = labels.value(i);
-            if (isOver(value, maxValueBytes)) {
+            if (exceeds(value, maxValueBytes)) {
                 return Optional.of(
                         new Excess(
                                 Bound.VALUE,
-                                "value of %s %s of %d bytes, there may be %d (--alerts.max-value-bytes)"
+                                "value of %s %s has %d bytes; the limit is %d (--alerts.max-value-bytes)"
                                         .formatted(
                                                 kind,
-                                                Shown.quoted(name),
+                                                Excerpts.quoted(name),
                                                 bytes(value),
                                                 maxValueBytes)));
             }
@@ -97,14 +95,14 @@ public record AlertBounds(int maxLabels, int maxNameBytes, int maxValueBytes, in
             return Optional.of(
                     new Excess(
                             Bound.SIZE,
-                            "labels, annotations and generatorURL of %d bytes, there may be %d (--alerts.max-size-bytes)"
+                            "labels, annotations and generatorURL have %d bytes; the limit is %d (--alerts.max-size-bytes)"
                                     .formatted(bytes(alert), maxBytes)));
         }
         return Optional.empty();
     }
 
-    private static boolean isOver(String text, int most) {
-        return most > 0 && text.length() * BYTES_PER_CHAR > most && bytes(text) > most;
+    private static boolean exceeds(String text, int max) {
+        return max > 0 && text.length() * BYTES_PER_CHAR > max && bytes(text) > max;
     }
 
     private static long chars(Alert alert) {

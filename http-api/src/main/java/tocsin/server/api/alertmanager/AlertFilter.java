@@ -5,11 +5,11 @@ import tocsin.server.api.alertmanager.Alerting.ReceiverView;
 
 import java.util.function.Predicate;
 
-/// Which alerts are asked for. One that is muted by several must be asked for in all of them, as
-/// upstream has it.
+/// Selects alerts. As in Alertmanager, an alert that is muted for several reasons is included only
+/// if all of them are selected.
 ///
-/// @param active those that nothing mutes
-/// @param muted those muted by a time interval
+/// @param active includes unmuted alerts
+/// @param muted includes alerts that a time interval mutes
 public record AlertFilter(
         Predicate<Labels> labels,
         Predicate<ReceiverView> receivers,

@@ -73,11 +73,11 @@ public final class AlertPostHandler implements FastPathHandler {
                         body, alerting::now, alerting.resolveTimeout(), names, bounds, pool);
         List<Alert> alerts = posted.alerts();
         metrics.received(alerts, alerting.now());
-        metrics.refused(posted.refusals());
+        metrics.refused(posted.rejections());
         int leftOut = alerts.isEmpty() ? 0 : alerting.put(alerts);
-        List<String> problems = posted.refusals().lines();
+        List<String> problems = posted.rejections().lines();
         if (leftOut > 0) {
-            problems.add(Refusals.noRoom(leftOut, alerts));
+            problems.add(Rejections.overCapacity(leftOut, alerts));
         }
         if (!problems.isEmpty()) {
             throw ApiException.handler(leftOut > 0 ? 503 : 400, String.join("\n", problems));

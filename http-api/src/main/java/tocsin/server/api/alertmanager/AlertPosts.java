@@ -31,7 +31,7 @@ final class AlertPosts {
     private final AlertBounds bounds;
     private final AlertPool pool;
     private final List<Alert> alerts = new ArrayList<>();
-    private final Refusals refusals = new Refusals();
+    private final Rejections rejections = new Rejections();
 
     private AlertPosts(
             Instant now,
@@ -47,7 +47,7 @@ final class AlertPosts {
     }
 
     /// The valid alerts of a body, and the reasons for rejecting the others.
-    record Posted(List<Alert> alerts, Refusals refusals) {}
+    record Posted(List<Alert> alerts, Rejections rejections) {}
 
     /// Reads a body.
     ///
@@ -70,7 +70,7 @@ final class AlertPosts {
         for (int i = 0; i < read.size(); i++) {
             posts.accept(i, read.get(i));
         }
-        return new Posted(posts.alerts, posts.refusals);
+        return new Posted(posts.alerts, posts.rejections);
     }
 
     private void accept(int index, Post post) {
@@ -78,12 +78,12 @@ final class AlertPosts {
         Instant startsAt = start.isPresent() ? start.get().toInstant() : now;
         Instant endsAt = post.endsAt.isPresent() ? post.endsAt.get().toInstant() : defaultEnd;
         if (endsAt.isBefore(startsAt)) {
-            refusals.invalid("start time must be before end time");
+            rejections.invalid("start time must be before end time");
             return;
         }
         Labels labels = labels(post.labels);
         if (labels.isEmpty()) {
-            refusals.invalid("at least one label pair required");
+            rejections.invalid("at least one label pair required");
             return;
         }
         if (!checkNames("label set", labels) || !checkNames("annotations", post.annotations)) {
@@ -96,7 +96,7 @@ final class AlertPosts {
         var alert = new Alert(description, startsAt, endsAt, now, timedOut);
         Optional<AlertBounds.Excess> excess = bounds.excess(alert);
         if (excess.isPresent()) {
-            refusals.oversized(index, alert, excess.get());
+            rejections.oversized(index, alert, excess.get());
             return;
         }
         // Only accepted alerts enter the pool: nothing would remove a rejected one.
@@ -113,7 +113,7 @@ final class AlertPosts {
     private boolean checkNames(String kind, Labels labels) {
         for (int i = 0; i < labels.size(); i++) {
             if (!names.test(labels.name(i))) {
-                refusals.invalid(
+                rejections.invalid(
                         "invalid " + kind + ": invalid name " + Quoting.quote(labels.name(i)));
                 return false;
             }

@@ -34,7 +34,7 @@ final class AlertWriter {
         return answer(groups, AlertWriter::group);
     }
 
-    /// Writes one of a list.
+    /// Writes one element of a list.
     @FunctionalInterface
     private interface Each<T> {
         void write(AlertWriter writer, T item) throws IOException;

@@ -10,55 +10,56 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the API asks of the alert pipeline. Methods block until the pipeline's loop has answered,
-/// but for one; what comes back is immutable.
+/// The pipeline operations that the API needs. Methods that throw InterruptedException wait for the
+/// pipeline's loop. Results are immutable.
 public interface Alerting {
     /// Wall time.
     Instant now();
 
-    /// How long an alert is believed in when nobody says when it ends.
+    /// The lifetime of an alert that is posted without an end time.
     Duration resolveTimeout();
 
-    /// Takes alerts. Done when this returns: on disk, and at one more member when there is one.
+    /// Stores alerts. Returns once they are on disk, and a peer has confirmed them or none did in
+    /// time.
     ///
-    /// @return how many were left out because there are too many
+    /// @return the number that a limit rejected
     int put(List<Alert> alerts) throws InterruptedException;
 
-    /// The alerts that have not ended, with what mutes them and who receives them, in order of
-    /// their fingerprints. An alert passes if one of its receivers does.
+    /// The unresolved alerts, sorted by fingerprint. The receiver filter needs to match only one of
+    /// an alert's receivers.
     Parts<AlertView> alerts(AlertFilter filter) throws InterruptedException;
 
-    /// The aggregation groups of the receivers that pass, those with at least one alert left, in
-    /// upstream's order: with their alerts that have not ended and pass, in upstream's order too.
+    /// The groups that have matching unresolved alerts. Groups and alerts are in Alertmanager's
+    /// order.
     Parts<GroupView> groups(AlertFilter filter) throws InterruptedException;
 
     /// All silences, expired ones included.
     List<SilenceView> silences() throws InterruptedException;
 
-    /// One silence.
+    /// Looks up a silence.
     Optional<SilenceView> silence(String id) throws InterruptedException;
 
-    /// Makes or changes a silence.
+    /// Creates or updates a silence.
     SilenceAnswer putSilence(PostedSilence silence) throws InterruptedException;
 
-    /// Ends a silence now. Whether it was known; one that has ended already stays as it is.
+    /// Expires a silence unless it has ended, and returns whether it exists.
     boolean expireSilence(String id) throws InterruptedException;
 
-    /// The receivers in order of the configuration.
+    /// The receivers, in file order.
     List<ReceiverView> receivers();
 
-    /// The configuration as upstream would print it, secrets hidden.
+    /// The configuration as Alertmanager prints it, with secrets redacted.
     String configuration();
 
-    /// Where an alert or a group stands.
+    /// The status of an alert.
     ///
     /// @param state `active`, `suppressed` or `unprocessed`
-    /// @param inhibitedBy fingerprints of alerts
-    /// @param mutedBy names of time intervals
-    /// @param silencedBy ids of silences
+    /// @param inhibitedBy alert fingerprints
+    /// @param mutedBy time interval names
+    /// @param silencedBy silence IDs
     record Status(
             String state, List<String> inhibitedBy, List<String> mutedBy, List<String> silencedBy) {
-        /// Nothing mutes it.
+        /// The status of an unmuted alert.
         public static final Status ACTIVE = new Status("active", List.of(), List.of(), List.of());
 
         /// Copies the lists.
@@ -112,7 +113,7 @@ public interface Alerting {
         }
     }
 
-    /// A silence as it was posted; an empty id, or an empty start, was not there.
+    /// A posted silence, whose ID and start time are optional.
     record PostedSilence(
             Optional<String> id,
             List<Matcher> matchers,
@@ -128,15 +129,15 @@ public interface Alerting {
         }
     }
 
-    /// What became of a posted silence.
+    /// The result of posting a silence.
     sealed interface SilenceAnswer {
-        /// It is kept under this id.
+        /// The silence was stored under this ID.
         record Stored(String id) implements SilenceAnswer {}
 
-        /// There is none of the id given.
+        /// No silence has the posted ID.
         record Unknown() implements SilenceAnswer {}
 
-        /// It cannot be; the text says why, in upstream's words.
+        /// Validation failed, with Alertmanager's message.
         record Invalid(String reason) implements SilenceAnswer {}
     }
 }

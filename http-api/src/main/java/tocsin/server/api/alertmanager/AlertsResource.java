@@ -16,15 +16,15 @@ public final class AlertsResource {
     private final Alerting alerting;
     private final Function<String, Matcher> matchers;
 
-    /// Alerts of this pipeline.
+    /// Creates the resource.
     ///
-    /// @param matchers reads one matcher, and throws IllegalArgumentException
+    /// @param matchers parses one matcher, or throws IllegalArgumentException
     public AlertsResource(Alerting alerting, Function<String, Matcher> matchers) {
         this.alerting = alerting;
         this.matchers = matchers;
     }
 
-    /// The alerts that have not ended, sorted by fingerprint.
+    /// Lists unresolved alerts, sorted by fingerprint.
     @GET
     public Response list(@Context UriInfo uri) throws InterruptedException {
         var filters = new Filters(uri.getQueryParameters(), matchers);

@@ -6,8 +6,8 @@ import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
-/// An answer other than success, in one of the API's two shapes: what its framework refuses is an
-/// object with code and message, what its handlers refuse is a bare string.
+/// An error response in one of Alertmanager's two formats. Its API framework returns an object with
+/// a code and a message, and its handlers return a string.
 final class ApiException extends WebApplicationException {
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,7 @@ final class ApiException extends WebApplicationException {
         super(response);
     }
 
-    /// The framework's: `{"code":602,"message":"labels in body is required"}`.
+    /// For example `{"code":602,"message":"labels in body is required"}`.
     static ApiException framework(int status, int code, String message) {
         return new ApiException(frameworkResponse(status, code, message));
     }
@@ -24,7 +24,7 @@ final class ApiException extends WebApplicationException {
         return json(status, "{\"code\":" + code + ",\"message\":" + quoted(message) + "}");
     }
 
-    /// A handler's: `"bad matcher format: foo"`.
+    /// For example `"bad matcher format: foo"`.
     static ApiException handler(int status, String message) {
         return new ApiException(json(status, quoted(message) + "\n"));
     }

@@ -9,7 +9,7 @@ import tocsin.server.api.alertmanager.AlertBounds.Bound;
 import java.time.Instant;
 import java.util.List;
 
-/// What came in through the API.
+/// Counts the alerts that are posted to the API.
 public final class ApiMetrics {
     private final Counter received;
     private final Counter invalid;
@@ -35,7 +35,7 @@ public final class ApiMetrics {
         oversized =
                 Counter.builder()
                         .name("tocsin_alerts_oversized_total")
-                        .help("Alerts refused because one of the bounds of an alert was broken.")
+                        .help("Alerts rejected for exceeding a size limit.")
                         .labelNames("reason")
                         .register(registry);
         for (Bound bound : Bound.values()) {
@@ -52,10 +52,11 @@ public final class ApiMetrics {
         received.labelValues("firing", "v2").inc(alerts.size() - resolved);
     }
 
-    /// Those too large are invalid ones as well.
-    void refused(Refusals refusals) {
-        invalid.labelValues("v2").inc(refusals.count());
-        refusals.oversized()
+    /// Oversized alerts also count as invalid.
+    void refused(Rejections rejections) {
+        invalid.labelValues("v2").inc(rejections.count());
+        rejections
+                .oversized()
                 .forEach((bound, count) -> oversized.labelValues(bound.word()).inc(count));
     }
 }

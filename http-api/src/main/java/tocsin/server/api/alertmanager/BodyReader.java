@@ -21,9 +21,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reads a JSON body token by token: nothing is kept but what the API knows. Keys match in any
-/// case, unknown ones are skipped, `null` is the same as absent; a value of the wrong kind is
-/// refused.
+/// A streaming reader for JSON request bodies. Keys are case-insensitive, unknown keys are skipped,
+/// and `null` counts as absent. A value of the wrong type is an error.
 final class BodyReader implements AutoCloseable {
     private static final JsonFactory JSON =
             JsonFactory.builder()
@@ -43,13 +42,13 @@ final class BodyReader implements AutoCloseable {
     private final JsonParser parser;
     private String[] pairs = new String[32];
 
-    /// Reads `body`; `name` is what messages call it.
+    /// Creates a reader. Error messages refer to the body as `name`.
     BodyReader(String name, InputStream body) throws IOException {
         this.name = name;
         this.parser = JSON.createParser(new LenientUtf8(new BoundedInput(body, MAX_BYTES)));
     }
 
-    /// A part of the body that may fail to be JSON.
+    /// Reads part of the body.
     @FunctionalInterface
     interface Part<T> {
         T read() throws IOException;
@@ -67,7 +66,7 @@ final class BodyReader implements AutoCloseable {
             }
             return value;
         } catch (JsonProcessingException e) {
-            throw malformed(JsonErrors.words(e));
+            throw malformed(JsonErrors.message(e));
         } catch (BoundedInput.TooLong e) {
             throw ApiException.framework(413, 413, String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -97,10 +96,10 @@ final class BodyReader implements AutoCloseable {
         }
     }
 
-    /// A field of an object.
+    /// Reads one field of an object.
     @FunctionalInterface
     interface Field {
-        /// Reads the value of `key`, in lower case; false when the key is not known.
+        /// Reads the value of a lower-cased key, or returns false if the key is unknown.
         boolean read(String key) throws IOException;
     }
 
@@ -239,7 +238,7 @@ final class BodyReader implements AutoCloseable {
                 400, 400, "parsing " + name + " body from \"\" failed, because " + reason);
     }
 
-    /// The answer when something must be there and is not; without a field, the body itself.
+    /// The error for a missing field, or for a missing body if `field` is empty.
     ApiException required(String field) {
         return ApiException.framework(
                 422, 602, (field.isEmpty() ? name : field) + " in body is required");

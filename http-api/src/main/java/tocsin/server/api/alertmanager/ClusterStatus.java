@@ -2,11 +2,11 @@ package tocsin.server.api.alertmanager;
 
 import java.util.List;
 
-/// The mesh as the status page shows it.
+/// The cluster's status, for the API and the console.
 ///
-/// @param name this member's; empty when there is no mesh
+/// @param name this member's name; empty if clustering is off
 /// @param status `ready`, `settling` or `disabled`
-/// @param peers by name, this member included
+/// @param peers sorted by name, including this member
 public record ClusterStatus(String name, String status, List<Peer> peers) {
     /// Clustering is off.
     public static final ClusterStatus DISABLED = new ClusterStatus("", "disabled", List.of());

@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/// What holds for every path of the API: origins, caching, media types, and the words of errors.
+/// CORS, caching, content negotiation and error formats for all of `/api/v2`.
 @PreMatching
 public final class Conventions
         implements ContainerRequestFilter, ContainerResponseFilter, ErrorShape {
@@ -72,8 +72,8 @@ public final class Conventions
     }
 
     @Override
-    public Response forbidden(String words) {
-        return ApiException.handler(403, words).getResponse();
+    public Response forbidden(String message) {
+        return ApiException.handler(403, message).getResponse();
     }
 
     static String unsupported(String type) {

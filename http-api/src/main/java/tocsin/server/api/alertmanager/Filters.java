@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// The query parameters that select.
+/// Parses the query parameters that filter a listing.
 final class Filters {
     private static final Set<String> TRUE =
             Set.of("true", "1", "yes", "ok", "y", "on", "selected", "checked", "t", "enabled");
@@ -26,15 +26,15 @@ final class Filters {
     private final MultivaluedMap<String, String> parameters;
     private final Function<String, Matcher> parser;
 
-    /// Filters of a query.
+    /// Wraps the parameters of a request.
     ///
-    /// @param parser reads one matcher, and throws IllegalArgumentException
+    /// @param parser parses one matcher, or throws IllegalArgumentException
     Filters(MultivaluedMap<String, String> parameters, Function<String, Matcher> parser) {
         this.parameters = parameters;
         this.parser = parser;
     }
 
-    /// A switch, on unless it is there and is none of the words for yes.
+    /// A boolean parameter that defaults to true. An unrecognized value is false.
     boolean isOn(String name) {
         String value = parameters.getFirst(name);
         return value == null || value.isEmpty() || TRUE.contains(value.toLowerCase(Locale.ROOT));
@@ -70,8 +70,7 @@ final class Filters {
         };
     }
 
-    /// Upstream lets a present label pass `!=""` and `!~""` whatever its value, which only differs
-    /// from plain matching for `!~""`; both are kept.
+    /// As in Alertmanager, any label that is present passes `!=""` and `!~""`.
     private static boolean passes(Matcher matcher, Labels labels) {
         boolean negative =
                 matcher.type() == MatchType.NOT_EQUAL || matcher.type() == MatchType.NOT_MATCHES;
@@ -81,8 +80,8 @@ final class Filters {
         return matcher.matches(labels);
     }
 
-    /// Which alerts pass, by all of it. What is not known here, such as `muted` for alerts that are
-    /// in no group, is never a reason to leave one out.
+    /// Combines all alert filters. A state that does not apply, such as `muted` outside a group,
+    /// excludes nothing.
     AlertFilter alerts() {
         return new AlertFilter(
                 labels(),

@@ -16,13 +16,13 @@ public final class GroupsResource {
     private final Alerting alerting;
     private final Function<String, Matcher> matchers;
 
-    /// Groups of this pipeline.
+    /// Creates the resource.
     public GroupsResource(Alerting alerting, Function<String, Matcher> matchers) {
         this.alerting = alerting;
         this.matchers = matchers;
     }
 
-    /// The groups with at least one alert left.
+    /// Lists the groups that have a matching alert.
     @GET
     public Response list(@Context UriInfo uri) throws InterruptedException {
         var filters = new Filters(uri.getQueryParameters(), matchers);

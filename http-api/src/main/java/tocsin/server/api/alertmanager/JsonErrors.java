@@ -6,8 +6,8 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What is wrong with a body, in the words of upstream's decoder: people search for them. What it
-/// has no words for is told in ours, without the parser's remarks on its own settings.
+/// Rewrites Jackson's syntax errors to match Go's, which users search for. Other errors only lose
+/// Jackson's description of the source.
 final class JsonErrors {
     private static final Pattern TOKEN = Pattern.compile("Unrecognized token '(.)");
     private static final Pattern CHARACTER = Pattern.compile("Unexpected character \\('(.)' ");
@@ -15,7 +15,7 @@ final class JsonErrors {
 
     private JsonErrors() {}
 
-    static String words(JsonProcessingException e) {
+    static String message(JsonProcessingException e) {
         if (e instanceof JsonEOFException) {
             return "unexpected EOF";
         }

@@ -3,16 +3,16 @@ package tocsin.server.api.alertmanager;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A long list that comes a part at a time, in order, so that its beginning is on its way while its
-/// end is still looked for. To be read once, by one thread.
+/// A long list that is produced in batches, so that a response can start before the list is
+/// complete. One thread may read it, once.
 ///
-/// @param <T> what is listed
+/// @param <T> the element type
 @FunctionalInterface
 public interface Parts<T> {
-    /// The next part; empty when there is none any more.
+    /// The next batch; empty at the end.
     List<T> next() throws InterruptedException;
 
-    /// All that was not read yet.
+    /// All remaining elements.
     default List<T> rest() throws InterruptedException {
         var all = new ArrayList<T>();
         for (List<T> part = next(); !part.isEmpty(); part = next()) {
@@ -21,7 +21,7 @@ public interface Parts<T> {
         return all;
     }
 
-    /// A list in one part.
+    /// Wraps a list as a single batch.
     static <T> Parts<T> of(List<T> all) {
         var left = new ArrayList<>(List.of(all));
         return () -> left.isEmpty() ? List.of() : left.removeFirst();

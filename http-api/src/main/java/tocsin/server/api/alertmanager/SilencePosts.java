@@ -28,9 +28,9 @@ final class SilencePosts {
 
     private SilencePosts() {}
 
-    /// Reads a body and checks what can be checked without the silences there are.
+    /// Reads a body, and makes the checks that do not depend on stored silences.
     ///
-    /// @param names which names labels may have
+    /// @param names accepts valid label names
     static PostedSilence read(InputStream body, Instant now, Predicate<String> names)
             throws IOException {
         var post = new SilencePosts();
@@ -171,7 +171,7 @@ final class SilencePosts {
             }
         }
 
-        /// Upstream tries the expression as it was posted, before it adds anchors.
+        /// Alertmanager's message quotes the expression without anchors.
         private String unanchored(IllegalArgumentException e) {
             String posted = value.orElse("");
             return String.valueOf(e.getMessage())

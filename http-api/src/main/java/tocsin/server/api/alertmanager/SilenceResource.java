@@ -18,12 +18,12 @@ public final class SilenceResource {
 
     private final Alerting alerting;
 
-    /// Silences of this pipeline.
+    /// Creates the resource.
     public SilenceResource(Alerting alerting) {
         this.alerting = alerting;
     }
 
-    /// One silence.
+    /// Returns a silence.
     @GET
     public Response get(@PathParam("id") String id) throws InterruptedException {
         return alerting.silence(checked(id))
@@ -31,13 +31,13 @@ public final class SilenceResource {
                 .orElseGet(SilenceResource::unknown);
     }
 
-    /// Ends a silence.
+    /// Expires a silence.
     @DELETE
     public Response delete(@PathParam("id") String id) throws InterruptedException {
         return alerting.expireSilence(checked(id)) ? Response.ok().build() : unknown();
     }
 
-    /// An empty entity, for an answer without any would be given a body by the error mapper.
+    /// The empty entity keeps the error mapper from adding a body.
     private static Response unknown() {
         return Response.status(404).entity("").build();
     }

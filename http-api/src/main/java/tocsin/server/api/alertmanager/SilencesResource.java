@@ -27,10 +27,10 @@ public final class SilencesResource {
     private final Function<String, Matcher> matchers;
     private final Predicate<String> names;
 
-    /// Silences of this pipeline.
+    /// Creates the resource.
     ///
-    /// @param matchers reads one matcher, and throws IllegalArgumentException
-    /// @param names which names labels in posted matchers may have
+    /// @param matchers parses one matcher, or throws IllegalArgumentException
+    /// @param names accepts valid label names
     public SilencesResource(
             Alerting alerting, Function<String, Matcher> matchers, Predicate<String> names) {
         this.alerting = alerting;
@@ -38,7 +38,8 @@ public final class SilencesResource {
         this.names = names;
     }
 
-    /// The silences, active ones first; a filter must stand in the silence word by word.
+    /// Lists silences, active ones first. A silence must contain each filter as one of its
+    /// matchers.
     @GET
     public Response list(@Context UriInfo uri) throws InterruptedException {
         var filters = new Filters(uri.getQueryParameters(), matchers);
@@ -52,7 +53,7 @@ public final class SilencesResource {
         return ViewWriter.answer(writer -> writer.list(silences, writer::silence));
     }
 
-    /// Active ones by their end, pending ones by their start, expired ones by the latest end.
+    /// Sorts active silences by end, pending ones by start, and expired ones by end, descending.
     private static int compare(SilenceView a, SilenceView b) {
         int order = Integer.compare(rank(a), rank(b));
         if (order != 0) {
@@ -75,7 +76,7 @@ public final class SilencesResource {
         };
     }
 
-    /// Makes or changes a silence.
+    /// Creates or updates a silence.
     @POST
     public Response post(InputStream body, @Context HttpHeaders headers)
             throws IOException, InterruptedException {

@@ -26,9 +26,9 @@ public final class StatusResource {
     private final String version;
     private final Instant started;
 
-    /// The status of this pipeline and this mesh.
+    /// Creates the resource.
     ///
-    /// @param version of the Alertmanager whose API this is; amtool compares it with its own
+    /// @param version the Alertmanager version to report, which amtool compares with its own
     public StatusResource(
             Alerting alerting,
             Supplier<ClusterStatus> cluster,
@@ -41,7 +41,7 @@ public final class StatusResource {
         this.started = alerting.now();
     }
 
-    /// Mesh, configuration, version.
+    /// Returns the cluster status, configuration and version.
     @GET
     @Path("status")
     public Response status() {
@@ -84,7 +84,7 @@ public final class StatusResource {
         json.writeEndObject();
     }
 
-    /// The receivers in order of the configuration.
+    /// Lists the receivers, in file order.
     @GET
     @Path("receivers")
     public Response receivers(@Context UriInfo uri) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Points in time as the API reads and writes them.
+/// Parses and formats the API's timestamps.
 final class Timestamps {
     private static final Pattern TIME =
             Pattern.compile(

@@ -18,8 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Writes views as JSON, straight into the response. Alerts, of which there may be very many, are
-/// written by [AlertWriter].
+/// Streams views as JSON. [AlertWriter] handles alerts and groups.
 final class ViewWriter {
     private static final JsonFactory JSON = new JsonFactory();
 
@@ -29,13 +28,13 @@ final class ViewWriter {
         this.json = json;
     }
 
-    /// Something that writes itself.
+    /// Writes the body of a response.
     @FunctionalInterface
     interface Part {
         void write(ViewWriter writer) throws IOException;
     }
 
-    /// An answer of one line.
+    /// A 200 response with one line of JSON.
     static Response answer(Part part) {
         StreamingOutput stream =
                 out -> {
@@ -48,7 +47,6 @@ final class ViewWriter {
         return Response.ok(stream, MediaType.APPLICATION_JSON_TYPE).build();
     }
 
-    /// A list of things that write themselves.
     <T> void list(List<T> items, Each<T> each) throws IOException {
         json.writeStartArray();
         for (T item : items) {
@@ -57,7 +55,7 @@ final class ViewWriter {
         json.writeEndArray();
     }
 
-    /// Writes one of a list.
+    /// Writes one element of a list.
     @FunctionalInterface
     interface Each<T> {
         void write(T item) throws IOException;
@@ -109,7 +107,7 @@ final class ViewWriter {
         json.writeEndObject();
     }
 
-    /// A field that is an object of strings, sorted by key.
+    /// Writes an object of strings, sorted by key.
     void texts(String field, Map<String, String> texts) throws IOException {
         json.writeObjectFieldStart(field);
         for (var entry : new TreeMap<>(texts).entrySet()) {

@@ -12,7 +12,7 @@ import tocsin.server.api.alertmanager.AlertBounds.Excess;
 import java.time.Instant;
 import java.util.TreeMap;
 
-/// What is said of alerts that are too large, and that it has an end itself.
+/// The error messages for oversized alerts.
 class AlertBoundsTest {
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
@@ -20,64 +20,67 @@ class AlertBoundsTest {
         return new Alert(labels, annotations, NOW, NOW, NOW, "", false);
     }
 
-    private static String told(AlertBounds bounds, Alert alert) {
-        var refusals = new Refusals();
-        bounds.excess(alert).ifPresent(excess -> refusals.oversized(7, alert, excess));
-        return String.join("\n", refusals.lines());
+    private static String errors(AlertBounds bounds, Alert alert) {
+        var rejections = new Rejections();
+        bounds.excess(alert).ifPresent(excess -> rejections.oversized(7, alert, excess));
+        return String.join("\n", rejections.lines());
     }
 
     @Test
-    void aNameAndAValueHaveABoundEach() {
+    void namesAndValuesHaveSeparateLimits() {
         var bounds = new AlertBounds(0, 10, 8, 0);
-        assertThat(told(bounds, alert(Labels.of("a23456789é", "1"), Labels.EMPTY)))
+        assertThat(errors(bounds, alert(Labels.of("a23456789é", "1"), Labels.EMPTY)))
                 .isEqualTo(
-                        "alert 7 {\"a23456789é\"=\"1\"}: name of label \"a23456789é\" of 11 bytes,"
-                                + " there may be 10 (--alerts.max-name-bytes)");
-        assertThat(told(bounds, alert(Labels.of("a", "1"), Labels.of("b", "éééé5"))))
+                        "alert 7 {\"a23456789é\"=\"1\"}: name of label \"a23456789é\" has 11"
+                                + " bytes; the limit is 10 (--alerts.max-name-bytes)");
+        assertThat(errors(bounds, alert(Labels.of("a", "1"), Labels.of("b", "éééé5"))))
                 .isEqualTo(
-                        "alert 7 {a=\"1\"}: value of annotation \"b\" of 9 bytes, there may be 8"
-                                + " (--alerts.max-value-bytes)");
-        assertThat(told(bounds, alert(Labels.of("a234567890", "éééé"), Labels.of("b", "12345678"))))
+                        "alert 7 {a=\"1\"}: value of annotation \"b\" has 9 bytes; the limit is"
+                                + " 8 (--alerts.max-value-bytes)");
+        assertThat(
+                        errors(
+                                bounds,
+                                alert(Labels.of("a234567890", "éééé"), Labels.of("b", "12345678"))))
                 .isEmpty();
     }
 
     @Test
-    void theLabelsShownAreFewAndShortAndOnOneLine() {
+    void labelsInMessagesAreShortenedAndEscaped() {
         var labels = new TreeMap<String, String>();
         labels.put("alertname", "two\nlines");
         labels.put("a", "x".repeat(100));
         for (int i = 0; i < 10; i++) {
             labels.put("l" + i, "1");
         }
-        assertThat(told(new AlertBounds(5, 0, 0, 0), alert(Labels.of(labels), Labels.EMPTY)))
+        assertThat(errors(new AlertBounds(5, 0, 0, 0), alert(Labels.of(labels), Labels.EMPTY)))
                 .isEqualTo(
                         "alert 7 {alertname=\"two\\nlines\", a=\""
                                 + "x".repeat(60)
                                 + "…\", l0=\"1\", l1=\"1\", l2=\"1\", l3=\"1\", … 6 more}: 12"
-                                + " labels and 0 annotations, of each there may be 5"
+                                + " labels and 0 annotations; the limit for each is 5"
                                 + " (--alerts.max-labels)");
     }
 
     @Test
-    void aCharacterIsNotCutInTwo() {
+    void truncationKeepsSurrogatePairsWhole() {
         String bell = "\uD83D\uDD14";
-        assertThat(Shown.quoted("x".repeat(59) + bell + "y"))
+        assertThat(Excerpts.quoted("x".repeat(59) + bell + "y"))
                 .isEqualTo("\"" + "x".repeat(59) + "…\"");
-        assertThat(Shown.quoted("x".repeat(58) + bell + "y"))
+        assertThat(Excerpts.quoted("x".repeat(58) + bell + "y"))
                 .isEqualTo("\"" + "x".repeat(58) + bell + "…\"");
     }
 
     @Test
-    void whatIsToldOfOnePostHasAnEnd() {
-        var refusals = new Refusals();
+    void theErrorsOfOneRequestAreLimited() {
+        var rejections = new Rejections();
         for (int i = 0; i < 50; i++) {
-            refusals.invalid("x".repeat(5_000));
+            rejections.invalid("x".repeat(5_000));
         }
         Alert alert = alert(Labels.of("a", "1"), Labels.EMPTY);
-        refusals.oversized(50, alert, new Excess(Bound.SIZE, "large"));
-        assertThat(refusals.count()).isEqualTo(51);
-        assertThat(refusals.lines()).hasSize(21).last().isEqualTo("31 more alerts refused");
-        assertThat(refusals.lines().getFirst()).hasSize(1_001);
-        assertThat(refusals.oversized()).containsExactly(java.util.Map.entry(Bound.SIZE, 1));
+        rejections.oversized(50, alert, new Excess(Bound.SIZE, "large"));
+        assertThat(rejections.count()).isEqualTo(51);
+        assertThat(rejections.lines()).hasSize(21).last().isEqualTo("31 more alerts rejected");
+        assertThat(rejections.lines().getFirst()).hasSize(1_001);
+        assertThat(rejections.oversized()).containsExactly(java.util.Map.entry(Bound.SIZE, 1));
     }
 }

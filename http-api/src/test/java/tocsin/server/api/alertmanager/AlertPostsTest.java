@@ -208,7 +208,7 @@ final class AlertPostsTest {
     }
 
     private static <T> T pick(Random random, List<T> of) {
-        // The first few are the most frequent, so that alerts come again and in part.
+        // Favours the first elements, so that alerts repeat in whole or in part.
         return of.get(random.nextInt(1 + random.nextInt(of.size())));
     }
 
@@ -249,7 +249,7 @@ final class AlertPostsTest {
     @Test
     void aRejectedAlertIsNotPooled() throws IOException {
         byte[] body = "[{\"labels\":{\"a\":\"long\"}}]".getBytes(StandardCharsets.UTF_8);
-        assertThat(read(body, new AlertBounds(0, 0, 3, 0)).refusals().count()).isOne();
+        assertThat(read(body, new AlertBounds(0, 0, 3, 0)).rejections().count()).isOne();
         assertThat(pool.last(Labels.of("a", "long").fingerprintBits())).isNull();
     }
 }

@@ -116,34 +116,35 @@ class ApiV2Test {
     }
 
     @Test
-    void anAlertThatIsTooLargeIsRefusedByNameAndTheOthersAreTaken() throws Exception {
-        // Just within the bound: 9 + 1 of the label, 1 + 190 of the annotation.
+    void anOversizedAlertIsRejectedAndTheOthersAreAccepted() throws Exception {
+        // Exactly at the limit: 9 + 1 bytes for the label and 1 + 190 for the annotation.
         String largest = alert("B", "é".repeat(95));
         String tooLarge = alert("CC", "é".repeat(95));
         assertThat(post("/alerts", "[" + largest + "]").statusCode()).isEqualTo(200);
 
-        HttpResponse<String> answer = post("/alerts", "[" + alert("A", "") + "," + tooLarge + "]");
+        HttpResponse<String> response =
+                post("/alerts", "[" + alert("A", "") + "," + tooLarge + "]");
 
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body())
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body())
                 .isEqualTo(
-                        "\"alert 1 {alertname=\\\"CC\\\"}: labels, annotations and generatorURL of"
-                                + " 202 bytes, there may be 201 (--alerts.max-size-bytes)\"\n");
+                        "\"alert 1 {alertname=\\\"CC\\\"}: labels, annotations and generatorURL"
+                            + " have 202 bytes; the limit is 201 (--alerts.max-size-bytes)\"\n");
         assertThat(alerting.alerts)
                 .extracting(alert -> alert.labels().get("alertname"))
                 .containsExactly("B", "A");
     }
 
     @Test
-    void anAlertWithTooManyLabelsIsRefused() throws Exception {
-        HttpResponse<String> answer =
+    void anAlertWithTooManyLabelsIsRejected() throws Exception {
+        HttpResponse<String> response =
                 post(
                         "/alerts",
                         """
                         [{"labels":{"alertname":"A","b":"1","c":"2","d":"3"}}]
                         """);
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("4 labels and 0 annotations, of each there may be 3");
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("4 labels and 0 annotations; the limit for each is 3");
         assertThat(alerting.alerts).isEmpty();
         CounterSnapshot refused =
                 (CounterSnapshot) metrics.scrape("tocsin_alerts_oversized"::equals).get(0);
@@ -154,20 +155,20 @@ class ApiV2Test {
 
     @ParameterizedTest
     @ValueSource(strings = {"[%s,%s]", "[%s, %s,{\"labels\":{}}]", "[%s,%s] "})
-    void whatThereIsNoRoomForIsTold(String body) throws Exception {
+    void alertsOverTheLimitGet503(String body) throws Exception {
         alerting.room = 1;
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
                 post("/alerts", body.formatted(alert("A", ""), alert("B", "")));
-        assertThat(answer.statusCode()).isEqualTo(503);
-        assertThat(answer.body()).contains("1 of 2 alerts rejected");
-        assertThat(answer.headers().firstValue("Content-Type").orElseThrow())
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(response.body()).contains("1 of 2 alerts rejected");
+        assertThat(response.headers().firstValue("Content-Type").orElseThrow())
                 .startsWith("application/json");
         assertThat(alerting.alerts).hasSize(1);
     }
 
     @Test
-    void anAlertIsTakenAndShownFieldByField() throws Exception {
-        HttpResponse<String> taken =
+    void aPostedAlertIsListedWithAllFields() throws Exception {
+        HttpResponse<String> accepted =
                 post(
                         "/alerts",
                         """
@@ -177,8 +178,8 @@ class ApiV2Test {
                           "endsAt":"2026-01-02T03:10:00.5Z",
                           "generatorURL":"http://prom/graph?g0={a}","what":[1,{"x":2}]}]
                         """);
-        assertThat(taken.statusCode()).isEqualTo(200);
-        assertThat(taken.body()).isEmpty();
+        assertThat(accepted.statusCode()).isEqualTo(200);
+        assertThat(accepted.body()).isEmpty();
 
         HttpResponse<String> shown = get("/alerts");
 
@@ -200,7 +201,7 @@ class ApiV2Test {
     }
 
     @Test
-    void timesThatNobodyGaveAreFilledIn() throws Exception {
+    void missingTimesGetDefaults() throws Exception {
         post("/alerts", "[{\"labels\":{\"a\":\"b\"},\"startsAt\":\"0001-01-01T00:00:00.000Z\"}]");
         post("/alerts", "[{\"labels\":{\"a\":\"b\"},\"endsAt\":\"2026-01-01T00:00:00Z\"}]");
 
@@ -214,16 +215,16 @@ class ApiV2Test {
     }
 
     @Test
-    void alertsThatCannotBeAreToldOfAndTheOthersTaken() throws Exception {
-        HttpResponse<String> answer =
+    void invalidAlertsAreReportedAndTheOthersAreAccepted() throws Exception {
+        HttpResponse<String> response =
                 post(
                         "/alerts",
                         """
                         [{"labels":{"a":"b"}},{"labels":{}},
                          {"labels":{"a":"c"},"startsAt":"2026-01-02T00:00:00Z","endsAt":"2026-01-01T00:00:00Z"}]
                         """);
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body())
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body())
                 .isEqualTo(
                         "\"at least one label pair required\\nstart time must be before end"
                                 + " time\"\n");
@@ -231,7 +232,7 @@ class ApiV2Test {
     }
 
     @Test
-    void aBodyThatIsNoneOfTheApisIsRefusedInTheFrameworksShape() throws Exception {
+    void aMalformedBodyGetsACodeAndAMessage() throws Exception {
         HttpResponse<String> malformed = post("/alerts", "[{]");
         assertThat(malformed.statusCode()).isEqualTo(400);
         assertThat(malformed.body())
@@ -254,7 +255,7 @@ class ApiV2Test {
     }
 
     @Test
-    void pathsMethodsAndMediaTypesAreRefusedAsUpstreamsFrameworkDoes() throws Exception {
+    void unknownPathsMethodsAndMediaTypesGetAlertmanagersErrors() throws Exception {
         HttpResponse<String> path = get("/nothing");
         assertThat(path.statusCode()).isEqualTo(404);
         assertThat(path.body())
@@ -291,7 +292,7 @@ class ApiV2Test {
     }
 
     @Test
-    void groupsHoldTheirAlerts() throws Exception {
+    void groupsAreListedWithLabelsAndReceiver() throws Exception {
         assertThat(get("/alerts/groups").body()).isEqualTo("[]\n");
         post("/alerts", "[{\"labels\":{\"alertname\":\"A\"}}]");
         assertThat(get("/alerts/groups").body())
@@ -301,8 +302,8 @@ class ApiV2Test {
     }
 
     @Test
-    void aSilenceIsMadeShownAndEnded() throws Exception {
-        HttpResponse<String> made =
+    void aSilenceIsCreatedListedAndExpired() throws Exception {
+        HttpResponse<String> created =
                 post(
                         "/silences",
                         """
@@ -310,7 +311,7 @@ class ApiV2Test {
                          "startsAt":"0001-01-01T00:00:00Z","endsAt":"2026-01-02T04:00:00Z",
                          "createdBy":"me","comment":""}
                         """);
-        assertThat(made.body()).isEqualTo("{\"silenceID\":\"" + FakeAlerting.ID + "\"}\n");
+        assertThat(created.body()).isEqualTo("{\"silenceID\":\"" + FakeAlerting.ID + "\"}\n");
         String shown =
                 """
                 {"id":"%s","status":{"state":"active"},"updatedAt":"2026-01-02T03:04:05.678Z",\
@@ -335,7 +336,7 @@ class ApiV2Test {
     }
 
     @Test
-    void aSilenceThatCannotBeIsRefusedInOrderOfTheChecks() throws Exception {
+    void anInvalidSilenceGetsItsFirstError() throws Exception {
         assertThat(post("/silences", "{}").body()).contains("\"code\":602");
         assertThat(silence("[]", "2026-01-03T00:00:00Z", "").body()).contains("\"code\":612");
         String matchers = "[{\"name\":\"a\",\"value\":\"b\",\"isRegex\":false}]";
@@ -360,7 +361,7 @@ class ApiV2Test {
     }
 
     @Test
-    void statusAndReceiversAreAsAmtoolWantsThem() throws Exception {
+    void statusAndReceiversHaveTheFormatThatAmtoolExpects() throws Exception {
         assertThat(get("/status").body())
                 .startsWith(
                         """

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A pipeline that keeps what it is given, for tests of the API.
+/// An in-memory pipeline for API tests.
 public final class FakeAlerting implements Alerting {
     public static final Instant NOW = Instant.parse("2026-01-02T03:04:05.678Z");
     public static final String ID = "11111111-2222-3333-4444-555555555555";

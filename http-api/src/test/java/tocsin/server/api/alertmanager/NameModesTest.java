@@ -50,35 +50,35 @@ class NameModesTest {
     }
 
     @Test
-    void theClassicModeRefusesOneAlertAndTakesTheOther() throws IOException {
+    void classicModeRejectsOnlyTheAlertWithAUtf8Name() throws IOException {
         var posted = alerts(CLASSIC, "[{\"labels\":{\"Σ\":\"1\"}},{\"labels\":{\"_s1\":\"Σ\"}}]");
 
-        assertThat(posted.refusals().lines())
+        assertThat(posted.rejections().lines())
                 .containsExactly("invalid label set: invalid name \"Σ\"");
         assertThat(posted.alerts()).hasSize(1);
         assertThat(posted.alerts().getFirst().labels().get("_s1")).isEqualTo("Σ");
     }
 
     @Test
-    void theClassicModeRefusesNamesOfAnnotations() throws IOException {
+    void classicModeValidatesAnnotationNames() throws IOException {
         var posted = alerts(CLASSIC, "[{\"labels\":{\"a\":\"1\"},\"annotations\":{\"0\":\"x\"}}]");
 
-        assertThat(posted.refusals().lines())
+        assertThat(posted.rejections().lines())
                 .containsExactly("invalid annotations: invalid name \"0\"");
         assertThat(posted.alerts()).isEmpty();
     }
 
     @Test
-    void otherwiseAnyTextIsAName() throws IOException {
+    void fallbackModeAcceptsUtf8Names() throws IOException {
         var posted = alerts(FALLBACK, "[{\"labels\":{\"Σ\":\"1\"}}]");
 
-        assertThat(posted.refusals().lines()).isEmpty();
+        assertThat(posted.rejections().lines()).isEmpty();
         assertThat(posted.alerts()).hasSize(1);
         assertThat(silence(FALLBACK, "Σ").matchers()).hasSize(2);
     }
 
     @Test
-    void theClassicModeRefusesASilenceByTheNameOfItsMatcher() throws IOException {
+    void classicModeValidatesMatcherNames() throws IOException {
         assertThat(silence(CLASSIC, "b").matchers()).hasSize(2);
         assertThatExceptionOfType(ApiException.class)
                 .isThrownBy(() -> silence(CLASSIC, "Σ"))

@@ -4,15 +4,14 @@ import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
 import tocsin.labels.Quoting;
 
-/// What a sender wrote, as it is told back: never longer than a line of a log should be, and on one
-/// line.
-final class Shown {
+/// Shortens a client's text for error messages.
+final class Excerpts {
     private static final int CHARS = 60;
     private static final int LABELS = 6;
 
-    private Shown() {}
+    private Excerpts() {}
 
-    /// A text that is no longer than this; of a longer one its beginning and an ellipsis.
+    /// Truncates text with an ellipsis, without splitting a surrogate pair.
     static String cut(String text, int chars) {
         if (text.length() <= chars) {
             return text;
@@ -25,7 +24,7 @@ final class Shown {
         return Quoting.quote(cut(text, CHARS));
     }
 
-    /// A label set as PromQL writes it, with the alert's name first and not all of a large one.
+    /// The first few labels in PromQL syntax, starting with the alert name.
     static String labels(Labels labels) {
         var text = new StringBuilder("{");
         int shown = 0;

@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Why alerts of one post were not taken, in order of the post. What is told of them has an end: a
-/// sender that does everything wrong needs the first lines of it.
-final class Refusals {
+/// The reasons for rejecting alerts of one request, in order. Their number and length are limited.
+final class Rejections {
     private static final int LINES = 20;
     private static final int CHARS = 1_000;
 
@@ -21,47 +20,45 @@ final class Refusals {
     private final Map<Bound, Integer> oversized = new EnumMap<>(Bound.class);
     private int count;
 
-    /// One that cannot be an alert.
-    void invalid(String why) {
+    void invalid(String reason) {
         count++;
         if (lines.size() < LINES) {
-            lines.add(Shown.cut(why, CHARS));
+            lines.add(Excerpts.cut(reason, CHARS));
         }
     }
 
-    /// One that is too large.
-    ///
-    /// @param index of the alert in the post
+    /// Records an oversized alert, with its position in the request.
     void oversized(int index, Alert alert, Excess excess) {
         oversized.merge(excess.bound(), 1, Integer::sum);
-        invalid("alert %d %s: %s".formatted(index, Shown.labels(alert.labels()), excess.words()));
+        invalid(
+                "alert %d %s: %s"
+                        .formatted(index, Excerpts.labels(alert.labels()), excess.message()));
     }
 
-    /// How many were refused.
     int count() {
         return count;
     }
 
-    /// How many broke each bound.
+    /// The number of alerts that exceeded each limit.
     Map<Bound, Integer> oversized() {
         return oversized;
     }
 
-    /// The reasons, a line for each, and how many are not told.
+    /// One line for each reason, then the number of omitted reasons.
     List<String> lines() {
-        var told = new ArrayList<>(lines);
+        var all = new ArrayList<>(lines);
         if (count > lines.size()) {
-            told.add("%d more alerts refused".formatted(count - lines.size()));
+            all.add("%d more alerts rejected".formatted(count - lines.size()));
         }
-        return told;
+        return all;
     }
 
-    /// What is said to the sender of alerts for which there was no room.
-    static String noRoom(int rejected, List<Alert> posted) {
+    /// The message for alerts that a capacity limit rejected.
+    static String overCapacity(int rejected, List<Alert> posted) {
         var counts = new TreeMap<String, Integer>();
         posted.forEach(alert -> counts.merge(alert.name(), 1, Integer::sum));
         String name = Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
         return "%d of %d alerts rejected by --alerts.limit, --alerts.per-alertname-limit or the memory budget; try again later. Known alerts were updated. The most frequent name in the request is %s"
-                .formatted(rejected, posted.size(), Shown.cut(name, CHARS));
+                .formatted(rejected, posted.size(), Excerpts.cut(name, CHARS));
     }
 }
