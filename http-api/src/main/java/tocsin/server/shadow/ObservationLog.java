@@ -3,9 +3,7 @@ package tocsin.server.shadow;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
-import tocsin.replica.Replication;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +19,8 @@ final class ObservationLog {
     private final Counter observed;
     private final Counter dropped;
 
-    ObservationLog(Replication replication, EventLoop loop, PrometheusRegistry registry) {
-        map = replication.open(new ObservationSchema(), loop);
+    ObservationLog(ReplicatedMap<String, Observation> map, PrometheusRegistry registry) {
+        this.map = map;
         observed =
                 Counter.builder()
                         .name("tocsin_shadow_notifications_total")

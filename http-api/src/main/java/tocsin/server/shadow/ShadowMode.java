@@ -14,7 +14,7 @@ import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
-import tocsin.replica.Replication;
+import tocsin.replica.ReplicatedMap;
 import tocsin.url.WebUrl;
 
 import java.time.Duration;
@@ -47,13 +47,13 @@ public final class ShadowMode implements AutoCloseable {
             AlertmanagerClient client,
             EventLoop loop,
             AlertPipeline pipeline,
-            Replication replication,
+            ReplicatedMap<String, Observation> observations,
             BiConsumer<LogKey, GroupNotification> sentByAlertmanager,
             PrometheusRegistry registry) {
         this.loop = loop;
         this.pipeline = pipeline;
         this.sentByAlertmanager = sentByAlertmanager;
-        log = loop.ask(() -> new ObservationLog(replication, loop, registry)).join();
+        log = new ObservationLog(observations, registry);
         diagnosis = new RemoteDiagnosis(client);
         follower =
                 new SilenceFollower(

@@ -20,6 +20,7 @@ import tocsin.server.lifecycle.StartException;
 import tocsin.server.migration.AlertmanagerImport;
 import tocsin.server.migration.ImportedLog;
 import tocsin.server.shadow.AlertmanagerClient;
+import tocsin.server.shadow.ObservationSchema;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.version.Version;
 import tocsin.yaml.Fields;
@@ -58,13 +59,16 @@ final class MigrationPart {
         this.pipeline = pipeline;
         pending = files;
         imported = loop.ask(() -> new ImportedLog(mesh.replication(), loop)).join();
+        // Also open outside shadow mode, so that the entries of a past trial expire.
+        var observations =
+                loop.ask(() -> mesh.replication().open(new ObservationSchema(), loop)).join();
         if (options.shadow().enabled()) {
             var mode =
                     new ShadowMode(
                             client(options.shadow(), lifecycle),
                             loop,
                             pipeline,
-                            mesh.replication(),
+                            observations,
                             (key, copy) -> imported.add(key, copy.firing(), copy.resolved()),
                             registry);
             shadow = Optional.of(lifecycle.opened("shadow mode", mode));
