@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /// The changes of a map that one peer has not acknowledged. It queues keys, so a frequently changed
@@ -20,9 +21,13 @@ final class PeerDeltaQueue<K> {
     /// The longest wait for a peer's state.
     static final Duration SYNC_TIMEOUT = ClusterTiming.DEFAULT.syncTimeout();
 
+    /// The pause in repairs after a peer could not store a delta. A peer that is out of memory or
+    /// disk space would otherwise be sent the whole difference over and over.
+    static final Duration REPAIR_PAUSE = Duration.ofSeconds(2);
+
     private static final int LARGEST_DELTA = 512 << 10;
-    private static final int MOST_ENTRIES = 2_000;
-    private static final int LONGEST_PATIENCE = 16;
+    private static final int MAX_ENTRIES = 2_000;
+    private static final int MAX_BACKOFF = 16;
     private static final int STUCK_AT = 4;
     private static final int SLOWEST_COMPARING = 64;
 
@@ -39,6 +44,8 @@ final class PeerDeltaQueue<K> {
     private int comparePause = 1;
     private long metAtNanos;
     private boolean stateReceived;
+    private boolean isRepairing;
+    private OptionalLong rejectedAtNanos = OptionalLong.empty();
 
     /// Numbers deltas from `number` on, which must exceed those of earlier processes.
     PeerDeltaQueue(long number) {
@@ -139,15 +146,14 @@ final class PeerDeltaQueue<K> {
     ///
     /// @param encode encodes a key's entry; empty if it has expired
     List<byte[]> next(long nowNanos, Function<K, byte[]> encode) {
-        if (!inFlight.isEmpty() || isIdle()) {
+        if (!inFlight.isEmpty() || !hasKeyToSend(nowNanos)) {
             return List.of();
         }
         Map<K, List<Confirmation.Asked>> taken = new LinkedHashMap<>();
         var entries = new ArrayList<byte[]>();
         int size = 0;
-        while (size < LARGEST_DELTA
-                && entries.size() < MOST_ENTRIES
-                && !(dirty.isEmpty() && repairs.isEmpty())) {
+        int pendingRepairs = repairs.size();
+        while (size < LARGEST_DELTA && entries.size() < MAX_ENTRIES && hasKeyToSend(nowNanos)) {
             K key = dirty.isEmpty() ? repairs.remove() : dirty.keySet().iterator().next();
             List<Confirmation.Asked> asked = dirty.remove(key);
             if (taken.putIfAbsent(key, asked == null ? List.of() : asked) == null) {
@@ -159,6 +165,7 @@ final class PeerDeltaQueue<K> {
             }
         }
         inFlight = taken;
+        isRepairing = repairs.size() < pendingRepairs;
         delta = entries;
         number++;
         sentAtNanos = nowNanos;
@@ -168,6 +175,13 @@ final class PeerDeltaQueue<K> {
         return entries;
     }
 
+    private boolean hasKeyToSend(long nowNanos) {
+        boolean paused =
+                rejectedAtNanos.isPresent()
+                        && nowNanos - rejectedAtNanos.getAsLong() < REPAIR_PAUSE.toNanos();
+        return !dirty.isEmpty() || (!repairs.isEmpty() && !paused);
+    }
+
     long number() {
         return number;
     }
@@ -175,6 +189,9 @@ final class PeerDeltaQueue<K> {
     /// Handles an acknowledgement. Unless it is `whole`, the writes do not count as replicated.
     void acknowledged(long acknowledged, boolean whole, boolean reportsConflicts, long nowNanos) {
         if (acknowledged == number) {
+            if (!whole && isRepairing) {
+                rejectedAtNanos = OptionalLong.of(nowNanos);
+            }
             inFlight.values()
                     .forEach(all ->
                             all.forEach(asked -> asked.acknowledged(whole, reportsConflicts)));
@@ -190,7 +207,7 @@ final class PeerDeltaQueue<K> {
         if (inFlight.isEmpty() || nowNanos - sentAtNanos < backoff * afterNanos) {
             return List.of();
         }
-        backoff = Math.min(2 * backoff, LONGEST_PATIENCE);
+        backoff = Math.min(2 * backoff, MAX_BACKOFF);
         sentAtNanos = nowNanos;
         return delta;
     }
