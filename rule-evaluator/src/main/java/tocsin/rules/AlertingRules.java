@@ -244,9 +244,7 @@ final class AlertingRules {
                         ? interval
                         : config.settings().resendDelay();
         Instant validUntil = at.plus(longest.multipliedBy(4));
-        String link =
-                config.settings().externalUrl()
-                        + ExpressionLink.path(rule.expression().canonical(), ExpressionLink.TABLE);
+        String link = config.settings().externalUrl() + rule.graphPath();
         return switch (alert.state().orElseThrow()) {
             case AlertState.Pending _ ->
                     throw new IllegalStateException("a pending alert is not sent");

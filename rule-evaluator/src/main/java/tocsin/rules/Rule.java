@@ -1,5 +1,7 @@
 package tocsin.rules;
 
+import org.jspecify.annotations.Nullable;
+
 import tocsin.labels.Labels;
 
 import java.time.Duration;
@@ -24,6 +26,7 @@ final class Rule {
     private final String formerKey;
     private final long id;
     private final Expression expression;
+    private @Nullable String graphPath;
     private final EvaluationHistory history = new EvaluationHistory();
     private Set<Labels> written = new HashSet<>();
     private RuleHealth health = RuleHealth.UNKNOWN;
@@ -342,5 +345,13 @@ final class Rule {
         lastError = error;
         lastEvaluation = Optional.of(at);
         lastDuration = took;
+    }
+
+    /// The path of the rule's query page. It is cached, because every alert links to it.
+    String graphPath() {
+        if (graphPath == null) {
+            graphPath = ExpressionLink.path(expression.canonical(), ExpressionLink.TABLE);
+        }
+        return graphPath;
     }
 }

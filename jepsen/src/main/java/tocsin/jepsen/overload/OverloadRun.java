@@ -68,6 +68,9 @@ record OverloadRun(
     }
 
     private static void flood(Cluster cluster, Floods floods, Canaries canaries) {
+        // The floods hit a cluster that is already paging.
+        cluster.members().forEach(_ -> canaries.post());
+        canaries.awaitWorstDelay(TIMEOUT);
         writeCanarySample(cluster, 0);
         Executor threads = task -> Thread.ofVirtual().start(task);
         var series = CompletableFuture.runAsync(floods::series, threads);

@@ -11,9 +11,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 
 /// Sends the alerts of rules to external Alertmanagers and, unless disabled, to the local pipeline.
-public record AlertsOfRules(PipelinePart pipeline, AlertmanagersPart elsewhere)
-        implements AlertSink {
+public final class AlertsOfRules implements AlertSink {
     private static final Logger LOG = LoggerFactory.getLogger(AlertsOfRules.class);
+
+    private final PipelinePart pipeline;
+    private final AlertmanagersPart elsewhere;
+    private final RuleAlertQueue queue;
+
+    AlertsOfRules(PipelinePart pipeline, AlertmanagersPart elsewhere) {
+        this.pipeline = pipeline;
+        this.elsewhere = elsewhere;
+        this.queue = new RuleAlertQueue(pipeline.loop(), this::put);
+    }
 
     @Override
     public void accept(List<Alert> alerts) {
@@ -26,7 +35,7 @@ public record AlertsOfRules(PipelinePart pipeline, AlertmanagersPart elsewhere)
     /// Alerts that the pipeline rejects are sent again after the resend delay.
     private void hand(List<Alert> alerts) {
         try {
-            pipeline.loop().execute(() -> put(alerts));
+            pipeline.loop().execute(() -> queue.add(alerts));
         } catch (RejectedExecutionException e) {
             LOG.atWarn()
                     .addKeyValue("alerts", alerts.size())
@@ -35,15 +44,12 @@ public record AlertsOfRules(PipelinePart pipeline, AlertmanagersPart elsewhere)
     }
 
     /// Runs on the pipeline's loop, which must not block, so failures are logged asynchronously.
-    private void put(List<Alert> alerts) {
-        CompletableFuture<Integer> _ =
-                pipeline.telemetry()
-                        .ingest(alerts, () -> pipeline.pipeline().put(alerts))
-                        .exceptionally(failure -> {
-                            LOG.atWarn()
-                                    .addKeyValue("err", failure)
-                                    .log("Persisting rule alerts failed");
-                            return 0;
-                        });
+    private CompletableFuture<Integer> put(List<Alert> alerts) {
+        return pipeline.telemetry()
+                .ingest(alerts, () -> pipeline.pipeline().put(alerts))
+                .exceptionally(failure -> {
+                    LOG.atWarn().addKeyValue("err", failure).log("Persisting rule alerts failed");
+                    return 0;
+                });
     }
 }

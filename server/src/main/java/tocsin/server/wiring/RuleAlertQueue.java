@@ -1,0 +1,75 @@
+package tocsin.server.wiring;
+
+import tocsin.alert.Alert;
+import tocsin.cluster.ClusterTiming;
+import tocsin.labels.Labels;
+import tocsin.loop.EventLoop;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/// Passes the alerts of rules to the pipeline one batch at a time, as a client of the API would.
+/// Without this backpressure, a rule with a huge result fills the queues to the disk and the peers,
+/// and every other alert waits behind it.
+///
+/// A batch is shared among the waiting alert names. Only the newest version of an alert is kept, so
+/// the rules' memory limit bounds the queue. Confined to the pipeline's loop.
+final class RuleAlertQueue {
+    static final int BATCH = 256;
+
+    /// A stuck disk must not stop alerts, which are sent from memory meanwhile.
+    static final Duration BATCH_TIMEOUT = ClusterTiming.DEFAULT.ackTimeout();
+
+    private final EventLoop loop;
+    private final Function<List<Alert>, CompletableFuture<?>> store;
+    private final SequencedMap<String, SequencedMap<Labels, Alert>> byName = new LinkedHashMap<>();
+    private int inFlight;
+
+    RuleAlertQueue(EventLoop loop, Function<List<Alert>, CompletableFuture<?>> store) {
+        this.loop = loop;
+        this.store = store;
+    }
+
+    void add(List<Alert> alerts) {
+        for (Alert alert : alerts) {
+            byName.computeIfAbsent(alert.name(), _ -> new LinkedHashMap<>())
+                    .put(alert.labels(), alert);
+        }
+        send();
+    }
+
+    private void send() {
+        List<Alert> batch = take(BATCH - inFlight);
+        if (batch.isEmpty()) {
+            return;
+        }
+        inFlight += batch.size();
+        var finished = new CompletableFuture<Boolean>();
+        EventLoop.Timer timeout = loop.after(BATCH_TIMEOUT, () -> finished.complete(false));
+        var _ =
+                finished.thenRun(() ->
+                        loop.surely(() -> {
+                            timeout.cancel();
+                            inFlight -= batch.size();
+                            send();
+                        }));
+        var _ = store.apply(batch).whenComplete((_, _) -> finished.complete(true));
+    }
+
+    private List<Alert> take(int limit) {
+        var batch = new ArrayList<Alert>();
+        while (batch.size() < limit && !byName.isEmpty()) {
+            var name = byName.pollFirstEntry();
+            batch.add(name.getValue().pollFirstEntry().getValue());
+            if (!name.getValue().isEmpty()) {
+                byName.put(name.getKey(), name.getValue());
+            }
+        }
+        return batch;
+    }
+}
