@@ -38,6 +38,11 @@ public final class Main {
 
     private static int run(String... arguments) {
         var out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+        Optional<String> help = ProgramHelp.output(arguments);
+        if (help.isPresent()) {
+            out.print(help.get());
+            return 0;
+        }
         String command = arguments.length == 0 ? "" : arguments[0];
         String[] rest =
                 arguments.length == 0
@@ -83,7 +88,7 @@ public final class Main {
 
     private static int serve(Options options) {
         Logging.configure(options.log().level(), options.log().format());
-        LOG.atInfo().addKeyValue("version", Version.TOCSIN).log("Starting Tocsin");
+        LOG.atInfo().addKeyValue("version", Version.TOCSIN).addKeyValue("revision", Version.revision()).log("Starting Tocsin");
         Signals signals = Signals.listen();
         try (var lifecycle = new Lifecycle()) {
             Assembly assembly = Assembly.open(options, lifecycle);

@@ -25,6 +25,7 @@ import tocsin.server.cli.config.ConfigShow;
 import tocsin.server.cli.config.RoutesShow;
 import tocsin.server.cli.config.RoutesTest;
 import tocsin.server.cli.config.TemplateRenderCommand;
+import tocsin.server.cli.kubernetes.SyncRules;
 import tocsin.server.cli.outbox.OutboxCommands;
 import tocsin.server.cli.outbox.ReceiverCommands;
 import tocsin.server.cli.query.InstantQuery;
@@ -76,7 +77,8 @@ public final class Cli {
                     entry("cluster", g -> group(new ClusterShow(g), new ClusterMembers(g))),
                     entry("config", Cli::config),
                     entry("explain", Explain::new),
-                    entry("outbox", OutboxCommands::all),
+                    entry("kubernetes", g -> group(new SyncRules(g))),
+entry("outbox", OutboxCommands::all),
                     entry("promql", g -> group(new PromqlFormat(g))),
                     entry("query", Cli::query),
                     entry("receiver", ReceiverCommands::all),
@@ -202,9 +204,13 @@ public final class Cli {
 
     /// A line for each subcommand, with its description.
     public static String list() {
+        return CommandList.of(definition("tocsin"));
+    }
+
+    /// All subcommands with their flags, for help and completion.
+    public static CommandLine definition(String program) {
         var none = new Streams(InputStream.nullInputStream(), System.out, System.err);
-        return CommandList.of(
-                commandLine("tocsin", new Globals(none), ConfigDefaults.of(List.of()), ""));
+        return commandLine(program, new Globals(none), ConfigDefaults.of(List.of()), "");
     }
 
     /// Adds `--help` and `--version` to every subcommand, as amtool and promtool do.

@@ -38,6 +38,11 @@ public final class CommandLineReader {
         record Refuse(String text) implements Request {}
     }
 
+    /// The server's flags with their defaults, for help and completion.
+    public static CommandLine definition() {
+        return commandLine(new ServerFlags()).setHelpFactory(Usage::new);
+    }
+
     /// Reads flags.
     public static Request read(String... arguments) {
         var flags = new ServerFlags();
@@ -48,7 +53,7 @@ public final class CommandLineReader {
                 return new Request.Refuse(error(unknown(parsed.unmatched().getFirst())));
             }
             if (parsed.isUsageHelpRequested()) {
-                return new Request.Help(Usage.of(commandLine(new ServerFlags())));
+                return new Request.Help(definition().getUsageMessage(CommandLine.Help.Ansi.OFF));
             }
             if (flags.version) {
                 return new Request.Print(Version.text("tocsin"));

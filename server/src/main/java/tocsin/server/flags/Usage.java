@@ -1,6 +1,5 @@
 package tocsin.server.flags;
 
-import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.ColorScheme;
@@ -34,20 +33,13 @@ final class Usage extends Help {
                 }
             };
 
-    private Usage(CommandSpec spec, ColorScheme colors) {
+    Usage(CommandSpec spec, ColorScheme colors) {
         super(spec, colors);
     }
 
     @Override
     public IParamLabelRenderer parameterLabelRenderer() {
         return DEFAULTS;
-    }
-
-    /// Returns the help text.
-    ///
-    /// @param line a command line that has not parsed arguments yet
-    static String of(CommandLine line) {
-        return line.setHelpFactory(Usage::new).getUsageMessage(Ansi.OFF);
     }
 
     private static boolean takesValue(OptionSpec flag) {
