@@ -10,6 +10,9 @@
   <packaging>pom</packaging>
   <name>Tocsin</name>
   <description>A gossip-clustered, highly available alert manager and PromQL rule engine.</description>
+  <licenses>
+    <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0</url></license>
+  </licenses>
 
   <modules>
     <module>gates</module>
@@ -302,6 +305,23 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Prints the command that installs a JDK 25 if there is none. The toolchains plugin decides whether the build fails. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>find-jdk</id>
+            <inherited>false</inherited>
+            <phase>validate</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${project.basedir}/tools/java25</executable>
+              <successCodes><successCode>0</successCode><successCode>1</successCode></successCodes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Not marked thread-safe, but it discovers JDKs in this project, which is built first and alone.
            .mvn/jvm.config turns off the warning that Maven would print for every module. -->
       <plugin>

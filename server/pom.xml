@@ -43,6 +43,18 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>revision</id>
+            <phase>process-classes</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration><executable>${project.basedir}/../tools/record-revision</executable></configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Every jar in lib/ is on the class path, so jars of an earlier build must go, with the AOT cache made from them. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>

@@ -18,45 +18,45 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
-/// A client and a receiver that count: each alert is posted once, as is its end, until somebody takes
-/// it, and is to be told once, as is its end. Run by `deploy/trial/run`.
+/// Posts alerts and their resolutions, retrying until each is accepted, and checks that each causes
+/// exactly one notification. Run by `deploy/trial/run`.
 ///
-/// Arguments: the address of the Service, where to listen for webhooks (`host:port`), for how many
-/// seconds new alerts begin, and a word that no other run has for its alerts.
+/// Arguments: the Service's URL, the webhook's listen address (`host:port`), the number of seconds
+/// for which to start alerts, and a unique prefix for their names.
 final class Alerts {
-    private static final Duration BETWEEN = Duration.ofMillis(400);
-    private static final Duration LIFE = Duration.ofSeconds(12);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration INTERVAL = Duration.ofMillis(400);
+    private static final Duration FIRING_TIME = Duration.ofSeconds(12);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern ALERT =
             Pattern.compile("\"status\":\"(firing|resolved)\",\"labels\":\\{[^}]*\"instance\":\"([^\"]+)\"");
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final URI service;
-    private final String word;
-    private final Map<String, Queue<Instant>> told = new ConcurrentHashMap<>();
-    private final Map<String, Instant> taken = new ConcurrentHashMap<>();
-    private final AtomicInteger refused = new AtomicInteger();
+    private final String prefix;
+    private final Map<String, Queue<Instant>> notified = new ConcurrentHashMap<>();
+    private final Map<String, Instant> accepted = new ConcurrentHashMap<>();
+    private final AtomicInteger failed = new AtomicInteger();
 
-    private Alerts(String address, String word) {
+    private Alerts(String address, String prefix) {
         this.service = URI.create(address + "/api/v2/alerts");
-        this.word = word;
+        this.prefix = prefix;
     }
 
     public static void main(String[] arguments) throws Exception {
         var alerts = new Alerts(arguments[0], arguments[3]);
         String[] own = arguments[1].split(":");
         HttpServer receiver = alerts.receive(own[0], Integer.parseInt(own[1]));
-        int count = (int) (Integer.parseInt(arguments[2]) * 1000L / BETWEEN.toMillis());
+        int count = (int) (Integer.parseInt(arguments[2]) * 1000L / INTERVAL.toMillis());
         try (var posts = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int n = 0; n < count; n++) {
-                String name = alerts.word + "-" + n;
-                posts.submit(() -> alerts.live(name));
-                Thread.sleep(BETWEEN);
+                String name = alerts.prefix + "-" + n;
+                posts.submit(() -> alerts.fireAndResolve(name));
+                Thread.sleep(INTERVAL);
             }
         }
-        boolean right = alerts.isRight(count);
+        boolean passed = alerts.verify(count);
         receiver.stop(0);
-        System.exit(right ? 0 : 1);
+        System.exit(passed ? 0 : 1);
     }
 
     private HttpServer receive(String host, int port) throws IOException {
@@ -67,7 +67,7 @@ final class Alerts {
                     String body = new String(exchange.getRequestBody().readAllBytes());
                     ALERT.matcher(body)
                             .results()
-                            .forEach(alert -> note(alert.group(1) + " " + alert.group(2)));
+                            .forEach(alert -> record(alert.group(1) + " " + alert.group(2)));
                     exchange.sendResponseHeaders(200, -1);
                     exchange.close();
                 });
@@ -76,19 +76,19 @@ final class Alerts {
         return server;
     }
 
-    private void note(String what) {
-        told.computeIfAbsent(what, _ -> new ConcurrentLinkedQueue<>()).add(Instant.now());
+    private void record(String event) {
+        notified.computeIfAbsent(event, _ -> new ConcurrentLinkedQueue<>()).add(Instant.now());
     }
 
-    private Void live(String n) throws InterruptedException {
+    private Void fireAndResolve(String n) throws InterruptedException {
         Instant start = Instant.now();
         post("firing " + n, n, start, start.plusSeconds(3_600));
-        Thread.sleep(LIFE);
+        Thread.sleep(FIRING_TIME);
         post("resolved " + n, n, start, Instant.now());
         return null;
     }
 
-    private void post(String what, String n, Instant start, Instant end) throws InterruptedException {
+    private void post(String event, String n, Instant start, Instant end) throws InterruptedException {
         String alert =
                 "[{\"labels\":{\"alertname\":\"Trial\",\"instance\":\"%s\"},\"startsAt\":\"%s\",\"endsAt\":\"%s\"}]"
                         .formatted(n, start, end);
@@ -101,38 +101,38 @@ final class Alerts {
         while (true) {
             try {
                 if (client.send(request, BodyHandlers.ofString()).statusCode() == 200) {
-                    taken.put(what, Instant.now());
+                    accepted.put(event, Instant.now());
                     return;
                 }
             } catch (IOException e) {
-                // Nobody was there.
+                // Counted and retried below.
             }
-            refused.incrementAndGet();
+            failed.incrementAndGet();
             Thread.sleep(500);
         }
     }
 
-    /// Waits until all is told, then says what was told never or more than once, and how late the rest.
-    private boolean isRight(int count) throws InterruptedException {
-        Instant latest = Instant.now().plus(PATIENCE);
-        while (told.size() < 2 * count && Instant.now().isBefore(latest)) {
+    /// Waits for the notifications, then reports missing and duplicate ones and the longest delay.
+    private boolean verify(int count) throws InterruptedException {
+        Instant latest = Instant.now().plus(TIMEOUT);
+        while (notified.size() < 2 * count && Instant.now().isBefore(latest)) {
             Thread.sleep(200);
         }
         Thread.sleep(5_000);
         var wrong = new TreeMap<String, Integer>();
         Duration longest = Duration.ZERO;
-        for (String what : taken.keySet()) {
-            Queue<Instant> times = told.getOrDefault(what, new ConcurrentLinkedQueue<>());
+        for (String event : accepted.keySet()) {
+            Queue<Instant> times = notified.getOrDefault(event, new ConcurrentLinkedQueue<>());
             if (times.size() != 1) {
-                wrong.put(what, times.size());
-            } else if (what.startsWith("firing")) {
-                Duration late = Duration.between(taken.get(what), times.peek());
+                wrong.put(event, times.size());
+            } else if (event.startsWith("firing")) {
+                Duration late = Duration.between(accepted.get(event), times.peek());
                 longest = late.compareTo(longest) > 0 ? late : longest;
             }
         }
         System.out.printf(
-                "%d alerts; requests refused: %d; the latest page after %.1f s; not told once: %s%n",
-                count, refused.get(), longest.toMillis() / 1e3, wrong.isEmpty() ? "none" : wrong);
+                "%d alerts; failed requests: %d; longest delay: %.1f s; missing or duplicate: %s%n",
+                count, failed.get(), longest.toMillis() / 1e3, wrong.isEmpty() ? "none" : wrong);
         return wrong.isEmpty();
     }
 }

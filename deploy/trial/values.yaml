@@ -1,4 +1,4 @@
-# What the trial installs: quick groups, one for each alert, told to the receiver beside the cluster.
+# One group for each alert, with short timers, sent to the receiver in Alerts.java.
 alertmanager:
   route: {receiver: trial, group_by: [alertname, instance], group_wait: 1s, group_interval: 5s, repeat_interval: 4h}
   receivers:

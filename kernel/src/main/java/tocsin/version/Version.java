@@ -18,10 +18,13 @@ public final class Version {
 
     private Version() {}
 
-    /// The commit that this build was made from, with `-dirty` if files were modified, or `unknown`.
+    /// The commit that this build was made from, with `-dirty` if files were modified, or
+    /// `unknown`.
     public static String revision() {
         try (InputStream in = Version.class.getResourceAsStream("/META-INF/tocsin-revision")) {
-            return in == null ? "unknown" : new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
+            return in == null
+                    ? "unknown"
+                    : new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -37,7 +40,8 @@ public final class Version {
         """
                 .formatted(
                         program,
-                        TOCSIN, revision(),
+                        TOCSIN,
+                        revision(),
                         ALERTMANAGER,
                         PROMETHEUS,
                         System.getProperty("java.version"),

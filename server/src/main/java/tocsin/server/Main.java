@@ -88,7 +88,10 @@ public final class Main {
 
     private static int serve(Options options) {
         Logging.configure(options.log().level(), options.log().format());
-        LOG.atInfo().addKeyValue("version", Version.TOCSIN).addKeyValue("revision", Version.revision()).log("Starting Tocsin");
+        LOG.atInfo()
+                .addKeyValue("version", Version.TOCSIN)
+                .addKeyValue("revision", Version.revision())
+                .log("Starting Tocsin");
         Signals signals = Signals.listen();
         try (var lifecycle = new Lifecycle()) {
             Assembly assembly = Assembly.open(options, lifecycle);

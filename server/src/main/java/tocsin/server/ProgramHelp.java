@@ -27,8 +27,12 @@ final class ProgramHelp {
         }
         CommandLine program = CommandLineReader.definition();
         Cli.definition("tocsin").getSubcommands().forEach(program::addSubcommand);
-        CommandSpec demo = CommandSpec.create()
-                .addOption(OptionSpec.builder("--cluster").description("Start three members.").build());
+        CommandSpec demo =
+                CommandSpec.create()
+                        .addOption(
+                                OptionSpec.builder("--cluster")
+                                        .description("Start three members.")
+                                        .build());
         demo.usageMessage().description("Start a temporary member with example alerts.");
         return program.addSubcommand("demo", demo);
     }

@@ -13,9 +13,16 @@ class ProgramHelpTest {
 
     @ParameterizedTest
     @CsvSource({
-        "de, demo", "--cl, --cluster.peer", "silence, expire", "silence add --, --comment",
-        "silence add --, --alertmanager.url", "config routes t, test", "--log.level, warn",
-        "--log.level = w, warn", "--log.level=w, --log.level=warn", "--storage.path silence --, --rules"
+        "de, demo",
+        "--cl, --cluster.peer",
+        "silence, expire",
+        "silence add --, --comment",
+        "silence add --, --alertmanager.url",
+        "config routes t, test",
+        "--log.level, warn",
+        "--log.level = w, warn",
+        "--log.level=w, --log.level=warn",
+        "--storage.path silence --, --rules"
     })
     void completesCommandsFlagsAndValues(String typed, String candidate) {
         assertThat(output("--completion-bash " + typed).lines()).contains(candidate);
@@ -35,10 +42,13 @@ class ProgramHelpTest {
 
     @Test
     void theManualAndTheLongHelpCoverServerAndSubcommands() {
-        assertThat(output("--help-man")).startsWith(".TH tocsin 1")
+        assertThat(output("--help-man"))
+                .startsWith(".TH tocsin 1")
                 .contains("\\-\\-cluster.peer=", ".SS tocsin silence add", "\\-\\-date.format=");
         assertThat(output("--help-long")).contains("--log.level=info", "--comment");
-        assertThat(output("silence --help-long")).contains("--comment").doesNotContain("--log.level");
+        assertThat(output("silence --help-long"))
+                .contains("--comment")
+                .doesNotContain("--log.level");
     }
 
     @Test

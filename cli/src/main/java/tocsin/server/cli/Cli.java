@@ -78,7 +78,7 @@ public final class Cli {
                     entry("config", Cli::config),
                     entry("explain", Explain::new),
                     entry("kubernetes", g -> group(new SyncRules(g))),
-entry("outbox", OutboxCommands::all),
+                    entry("outbox", OutboxCommands::all),
                     entry("promql", g -> group(new PromqlFormat(g))),
                     entry("query", Cli::query),
                     entry("receiver", ReceiverCommands::all),

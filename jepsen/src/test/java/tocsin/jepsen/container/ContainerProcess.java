@@ -11,15 +11,15 @@ import tocsin.jepsen.process.Waiting;
 
 import java.time.Duration;
 
-/// A member in a container of its own. Signals go to its process from outside, for the engine would
-/// be one thing more that can fail.
+/// A member in its own container. Signals are sent directly to its process, so that fault injection
+/// does not depend on the engine.
 final class ContainerProcess implements Running {
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(15);
 
     private final String name;
     private final GenericContainer<?> container;
     private final DockerClient docker = DockerClientFactory.instance().client();
-    private boolean made;
+    private boolean created;
 
     ContainerProcess(String name, GenericContainer<?> container) {
         this.name = name;
@@ -33,11 +33,11 @@ final class ContainerProcess implements Running {
 
     @Override
     public void start() {
-        if (made) {
+        if (created) {
             docker.startContainerCmd(container.getContainerId()).exec();
         } else {
             container.start();
-            made = true;
+            created = true;
         }
     }
 
@@ -47,14 +47,14 @@ final class ContainerProcess implements Running {
 
     @Override
     public boolean isAlive() {
-        return made && Boolean.TRUE.equals(state().getRunning());
+        return created && Boolean.TRUE.equals(state().getRunning());
     }
 
     @Override
     public long pid() {
         Long pid = state().getPidLong();
         if (pid == null || pid == 0) {
-            throw new IllegalStateException(name + " does not run");
+            throw new IllegalStateException(name + " is not running");
         }
         return pid;
     }
@@ -62,21 +62,21 @@ final class ContainerProcess implements Running {
     @Override
     public void awaitEnd() {
         try {
-            Waiting.until(name + " has ended", PATIENCE, () -> !isAlive());
+            Waiting.until(name + " has exited", EXIT_TIMEOUT, () -> !isAlive());
         } catch (AssertionError e) {
             docker.killContainerCmd(container.getContainerId()).exec();
-            Waiting.until(name + " is killed", PATIENCE, () -> !isAlive());
+            Waiting.until(name + " is killed", EXIT_TIMEOUT, () -> !isAlive());
         }
     }
 
     @Override
     public String output() {
-        return made ? container.getLogs() : "";
+        return created ? container.getLogs() : "";
     }
 
     @Override
     public void close() {
-        if (made) {
+        if (created) {
             Running.super.close();
             container.stop();
         }

@@ -27,16 +27,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Hosts that are containers, as pods are: one keeps the network with its fixed address, and the
-/// member's own container joins it, so that the address outlives the member. The network is broken
-/// from here, by the keeper's id; nothing in the image is needed for it.
+/// Hosts that resemble pods: a sandbox container holds a fixed address, and the member's container
+/// joins its network, so the address survives restarts. Network faults are injected from outside,
+/// so the image needs no tools for them.
 final class Containers implements FaultsContract.Place {
     static final long MEMORY = 640L << 20;
 
     private final String image;
     private final String net;
     private final Network network;
-    private final List<GenericContainer<?>> keepers = new ArrayList<>();
+    private final List<GenericContainer<?>> sandboxes = new ArrayList<>();
 
     Containers(String image, int count) {
         this.image = image;
@@ -48,12 +48,12 @@ final class Containers implements FaultsContract.Place {
                                 command -> command.withIpam(new Ipam().withConfig(addresses)))
                         .build();
         for (int i = 0; i < count; i++) {
-            keepers.add(keeper(net + (11 + i)));
+            sandboxes.add(sandbox(net + (11 + i)));
         }
     }
 
-    private GenericContainer<?> keeper(String address) {
-        var keeper =
+    private GenericContainer<?> sandbox(String address) {
+        var sandbox =
                 container()
                         .withNetwork(network)
                         .withCommand("-c", "read forever")
@@ -61,8 +61,8 @@ final class Containers implements FaultsContract.Place {
                                 command.withEntrypoint("/bin/sh")
                                         .withStdinOpen(true)
                                         .withIpv4Address(address));
-        keeper.start();
-        return keeper;
+        sandbox.start();
+        return sandbox;
     }
 
     private GenericContainer<?> container() {
@@ -73,7 +73,7 @@ final class Containers implements FaultsContract.Place {
                         new AbstractWaitStrategy() {
                             @Override
                             protected void waitUntilReady() {
-                                // The harness asks the members themselves.
+                                // The harness polls for readiness itself.
                             }
                         });
     }
@@ -81,12 +81,12 @@ final class Containers implements FaultsContract.Place {
     @Override
     public Site site() {
         List<Host> hosts =
-                keepers.stream()
-                        .map(keeper -> {
-                            InspectContainerResponse info = keeper.getCurrentContainerInfo();
+                sandboxes.stream()
+                        .map(sandbox -> {
+                            InspectContainerResponse info = sandbox.getCurrentContainerInfo();
                             String pid = String.valueOf(info.getState().getPidLong());
                             return new Host(
-                                    net + (11 + keepers.indexOf(keeper)),
+                                    net + (11 + sandboxes.indexOf(sandbox)),
                                     List.of("nsenter", "-t", pid, "-n"),
                                     Optional.of(Path.of(info.getHostsPath())));
                         })
@@ -96,16 +96,16 @@ final class Containers implements FaultsContract.Place {
 
     /// A container, not yet started, in the network of a host.
     GenericContainer<?> join(int host) {
-        return container().withNetworkMode("container:" + keepers.get(host).getContainerId());
+        return container().withNetworkMode("container:" + sandboxes.get(host).getContainerId());
     }
 
     private Running member(
             Product.Place place, Path log, List<String> line, Map<String, String> environment) {
         Path folder = log.getParent();
         Path cache = folder.resolve(place.name() + "-cache");
-        open(folder);
-        open(folder.resolve(place.name()));
-        open(cache);
+        createWritable(folder);
+        createWritable(folder.resolve(place.name()));
+        createWritable(cache);
         int index = Integer.parseInt(place.host().address().substring(net.length())) - 11;
         var container =
                 join(index)
@@ -119,7 +119,7 @@ final class Containers implements FaultsContract.Place {
         return new ContainerProcess(place.name(), container);
     }
 
-    /// As the manifests do: no root file system to write to, no capabilities, a limit of memory.
+    /// Applies the chart's restrictions: a read-only root, no capabilities and a memory limit.
     static void confine(HostConfig config, Bind... binds) {
         config.withBinds(binds)
                 .withReadonlyRootfs(true)
@@ -128,8 +128,8 @@ final class Containers implements FaultsContract.Place {
                 .withMemory(MEMORY);
     }
 
-    /// A folder that whoever the member runs as can write to.
-    static void open(Path folder) {
+    /// Creates a directory that any user can write to.
+    static void createWritable(Path folder) {
         try {
             Files.createDirectories(folder);
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -140,7 +140,7 @@ final class Containers implements FaultsContract.Place {
 
     @Override
     public void close() {
-        keepers.forEach(GenericContainer::stop);
+        sandboxes.forEach(GenericContainer::stop);
         network.close();
     }
 }

@@ -8,7 +8,7 @@ import tocsin.jepsen.process.Product;
 
 import java.util.List;
 
-/// The image, in containers.
+/// Runs the fault tests against the container image.
 @Tag("containers")
 @Order(Integer.MAX_VALUE)
 final class ContainersIT extends FaultsContract {

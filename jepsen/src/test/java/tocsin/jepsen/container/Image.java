@@ -15,8 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Tocsin's image, made from the modules as they were just built. Once for all tests of this
-/// process.
+/// Builds the image from the current jars, once for each test JVM.
 final class Image {
     private static final String GIVEN = System.getProperty("tocsin.image", "");
     private static final String NAME =
@@ -25,9 +24,9 @@ final class Image {
     private static final Supplier<String> PREPARED = Suppliers.memoize(Image::prepare);
 
     static {
-        // Whole conversations with the engine, byte by byte, where nobody says otherwise.
-        for (String talkative : List.of("com.github.dockerjava", "org.testcontainers")) {
-            ((Logger) LoggerFactory.getLogger(talkative)).setLevel(Level.WARN);
+        // By default, these log all traffic with the engine.
+        for (String logger : List.of("com.github.dockerjava", "org.testcontainers")) {
+            ((Logger) LoggerFactory.getLogger(logger)).setLevel(Level.WARN);
         }
     }
 
@@ -44,12 +43,12 @@ final class Image {
                 .as("user id: partitioning containers needs root")
                 .isEqualTo("0");
         if (GIVEN.isEmpty()) {
-            make();
+            build();
         }
         return NAME;
     }
 
-    private static void make() {
+    private static void build() {
         String tool = Path.of(System.getProperty("tocsin.root"), "tools", "image").toString();
         Commands.run(List.of("env", "TOCSIN_NO_BUILD=1", tool, NAME)).required();
         Runtime.getRuntime()

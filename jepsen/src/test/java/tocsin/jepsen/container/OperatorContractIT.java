@@ -21,12 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// What the Prometheus Operator does to the image of an `Alertmanager` resource: its arguments, its
-/// paths, its user, and no root file system to write to. See `deploy/README.md`.
+/// Runs the image as the Prometheus Operator runs an `Alertmanager` resource: with its arguments,
+/// paths and user, and a read-only root. See `deploy/README.md`.
 @Tag("containers")
 @Order(2)
 class OperatorContractIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final String CONFIG = "/etc/alertmanager/config_out/alertmanager.env.yaml";
     private static final String WEB = "/etc/alertmanager/web_config/web-config.yaml";
 
@@ -40,14 +40,14 @@ class OperatorContractIT {
     }
 
     @Test
-    void theImageStartsByTheOperatorsCommandLine(@TempDir Path folder) throws Exception {
-        Containers.open(folder);
+    void theImageStartsWithTheOperatorsCommandLine(@TempDir Path folder) throws Exception {
+        Containers.createWritable(folder);
         Path config = folder.resolve("out");
         Path web = folder.resolve("web");
         Path state = folder.resolve("state");
         file(config, "alertmanager.env.yaml", routing("first"));
         file(web, "web-config.yaml", "{}\n");
-        Containers.open(state);
+        Containers.createWritable(state);
         try (var pods = new Containers(Image.name(), 1)) {
             String address = pods.site().hosts().getFirst().address();
             GenericContainer<?> member = pods.join(0);
@@ -63,12 +63,12 @@ class OperatorContractIT {
                     });
             try (member) {
                 member.start();
-                works(member, "http://" + address + ":9093", config);
+                assertServes(member, "http://" + address + ":9093", config);
             }
         }
     }
 
-    /// As `makeStatefulSetSpec` of the operator puts them together for two replicas.
+    /// The arguments that the operator passes for two replicas.
     private static String[] arguments(String address) {
         return new String[] {
             "--config.file=" + CONFIG,
@@ -85,15 +85,15 @@ class OperatorContractIT {
         };
     }
 
-    private static void works(GenericContainer<?> member, String url, Path config)
+    private static void assertServes(GenericContainer<?> member, String url, Path config)
             throws Exception {
         Waiting.until(
                 "the readiness probe succeeds",
-                PATIENCE,
+                START_TIMEOUT,
                 () -> Http.get(URI.create(url + "/-/ready")).status() == 200);
         assertThat(Http.get(URI.create(url + "/-/healthy")).status()).isEqualTo(200);
 
-        // The operator's reloader writes the file anew and posts.
+        // The operator's reloader rewrites the file and requests a reload.
         file(config, "alertmanager.env.yaml", routing("second"));
         Http.post(URI.create(url + "/-/reload"), "").required();
         assertThat(Http.get(URI.create(url + "/api/v2/receivers")).body()).contains("second");
@@ -118,10 +118,10 @@ class OperatorContractIT {
                                 Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                         .sum();
         assertThat(heap).isBetween(Containers.MEMORY * 0.4, Containers.MEMORY * 0.5);
-        endsWell(member);
+        assertStopsCleanly(member);
     }
 
-    private static void endsWell(GenericContainer<?> member) {
+    private static void assertStopsCleanly(GenericContainer<?> member) {
         var docker = DockerClientFactory.instance().client();
         docker.stopContainerCmd(member.getContainerId()).withTimeout(60).exec();
         var state = docker.inspectContainerCmd(member.getContainerId()).exec().getState();

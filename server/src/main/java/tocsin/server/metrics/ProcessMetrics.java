@@ -76,7 +76,8 @@ public final class ProcessMetrics {
                 .help("Always 1, with the version as labels.")
                 .labelNames("version", "revision", "branch", "goversion")
                 .register(registry)
-                .setLabelValues(version, Version.revision(), "main", System.getProperty("java.version"));
+                .setLabelValues(
+                        version, Version.revision(), "main", System.getProperty("java.version"));
     }
 
     /// A configuration was loaded.

@@ -46,7 +46,9 @@ record RuleDirectory(Path directory, ExpressionSyntax syntax, PrintStream log) {
     private Path fileOf(String object) {
         String name = object.replace('/', '_');
         if (name.length() > MAX_NAME_LENGTH) {
-            name = name.substring(0, MAX_NAME_LENGTH) + UUID.nameUUIDFromBytes(object.getBytes(StandardCharsets.UTF_8));
+            name =
+                    name.substring(0, MAX_NAME_LENGTH)
+                            + UUID.nameUUIDFromBytes(object.getBytes(StandardCharsets.UTF_8));
         }
         return directory.resolve(name + SUFFIX);
     }
@@ -59,7 +61,12 @@ record RuleDirectory(Path directory, ExpressionSyntax syntax, PrintStream log) {
             return false;
         }
         Path temporary = directory.resolve(".sync-rules.tmp");
-        Files.writeString(temporary, spec, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+        Files.writeString(
+                temporary,
+                spec,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         log.println("Wrote " + file);
         return true;

@@ -32,12 +32,20 @@ record RuleObjects(ApiServer api, List<String> namespaces, String selector) {
     }
 
     private void addPages(String scope, Map<String, String> specs) throws IOException {
-        String path = scope + "/prometheusrules?limit=" + PAGE_SIZE + "&labelSelector=" + encode(selector);
+        String path =
+                scope
+                        + "/prometheusrules?limit="
+                        + PAGE_SIZE
+                        + "&labelSelector="
+                        + encode(selector);
         String next = "";
         do {
             JsonNode page = get(path + "&continue=" + encode(next));
             for (JsonNode item : page.path("items")) {
-                String name = item.at("/metadata/namespace").asText() + "/" + item.at("/metadata/name").asText();
+                String name =
+                        item.at("/metadata/namespace").asText()
+                                + "/"
+                                + item.at("/metadata/name").asText();
                 specs.put(name, item.path("spec").toPrettyString());
             }
             next = page.at("/metadata/continue").asText("");

@@ -27,13 +27,19 @@ public final class SyncRules implements Callable<Integer> {
     @Parameters(paramLabel = "DIRECTORY", description = "Where to keep the *.k8s.yml files.")
     Path directory = Path.of("");
 
-    @Option(names = "--kubernetes.url", required = true, paramLabel = "URL", description = "The API server. Credentials come from --http.config.file.")
+    @Option(
+            names = "--kubernetes.url",
+            required = true,
+            paramLabel = "URL",
+            description = "The API server. Credentials come from --http.config.file.")
     String url = "";
 
     @Option(names = "--selector", description = "A label selector, as in kubectl (default: all).")
     String selector = "";
 
-    @Option(names = "--namespace", description = "A namespace to read. May be repeated (default: all).")
+    @Option(
+            names = "--namespace",
+            description = "A namespace to read. May be repeated (default: all).")
     List<String> namespaces = new ArrayList<>();
 
     @Option(names = "--interval", description = "Repeat at this interval (default: run once).")
@@ -47,7 +53,11 @@ public final class SyncRules implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Duration pause = parseInterval();
         var objects = new RuleObjects(globals.server(url), namespaces, selector);
-        var files = new RuleDirectory(directory, RuleSyntax.of(Features.parser(globals.features)), globals.streams().err());
+        var files =
+                new RuleDirectory(
+                        directory,
+                        RuleSyntax.of(Features.parser(globals.features)),
+                        globals.streams().err());
         while (true) {
             boolean succeeded = sync(objects, files);
             if (!pause.isPositive()) {

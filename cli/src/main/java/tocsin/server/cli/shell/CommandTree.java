@@ -31,8 +31,12 @@ final class CommandTree {
 
     /// The runnable commands below this one, sorted by name.
     static Stream<CommandLine> leaves(CommandLine command) {
-        return new TreeMap<>(command.getSubcommands()).values().stream()
-                .flatMap(child -> child.getSubcommands().isEmpty() ? Stream.of(child) : leaves(child));
+        return new TreeMap<>(command.getSubcommands())
+                .values().stream()
+                        .flatMap(child ->
+                                child.getSubcommands().isEmpty()
+                                        ? Stream.of(child)
+                                        : leaves(child));
     }
 
     static Stream<OptionSpec> visibleOptions(CommandLine command) {

@@ -11,11 +11,16 @@ import java.util.stream.Stream;
 /// `--completion-bash`, and filters the candidates itself.
 final class Completion {
     private static final List<String> OUTPUT_FORMATS = List.of("simple", "extended", "json");
-    private static final Map<String, List<String>> VALUES = Map.of(
-            "--log.level", List.of("debug", "info", "warn", "error"),
-            "--log.format", List.of("logfmt", "json"),
-            "--output", OUTPUT_FORMATS,
-            "-o", OUTPUT_FORMATS);
+    private static final Map<String, List<String>> VALUES =
+            Map.of(
+                    "--log.level",
+                    List.of("debug", "info", "warn", "error"),
+                    "--log.format",
+                    List.of("logfmt", "json"),
+                    "--output",
+                    OUTPUT_FORMATS,
+                    "-o",
+                    OUTPUT_FORMATS);
 
     private Completion() {}
 
@@ -26,7 +31,8 @@ final class Completion {
         String current = words.isEmpty() ? "" : words.getLast();
         String previous = words.size() < 2 ? "" : words.get(words.size() - 2);
         return candidates(CommandTree.find(root, words), previous, current)
-                .map(candidate -> candidate + "\n").collect(Collectors.joining());
+                .map(candidate -> candidate + "\n")
+                .collect(Collectors.joining());
     }
 
     private static Stream<String> candidates(CommandLine command, String previous, String current) {
@@ -59,7 +65,8 @@ final class Completion {
           done < <("${1/#\\~/$HOME}" --completion-bash "${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null)
         }
         complete -o default -F _PROGRAM PROGRAM
-        """.replace("PROGRAM", program);
+        """
+                .replace("PROGRAM", program);
     }
 
     static String zshScript(String program) {
@@ -72,6 +79,7 @@ final class Completion {
         }
         # The file is either autoloaded from fpath or sourced.
         if [[ $funcstack[1] == _PROGRAM ]]; then _PROGRAM "$@"; else compdef _PROGRAM PROGRAM; fi
-        """.replace("PROGRAM", program);
+        """
+                .replace("PROGRAM", program);
     }
 }

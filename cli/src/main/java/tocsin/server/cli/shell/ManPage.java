@@ -23,23 +23,33 @@ final class ManPage {
     private void program(CommandLine program) {
         String name = program.getCommandName();
         page.append(".TH %s 1 \"\" \"Tocsin %s\"\n.ad l\n".formatted(name, Version.TOCSIN));
-        add(".SH NAME", name, "-", String.join(" ", program.getCommandSpec().usageMessage().description()));
+        add(
+                ".SH NAME",
+                name,
+                "-",
+                String.join(" ", program.getCommandSpec().usageMessage().description()));
         add(".SH SYNOPSIS", name, "[COMMAND] [FLAGS] [ARGUMENTS]");
         page.append(".SH OPTIONS\n");
         options(CommandTree.visibleOptions(program));
         page.append(".SH COMMANDS\n");
         CommandTree.leaves(program).forEach(this::command);
         page.append(".SH \"OPTIONS COMMON TO COMMANDS\"\n");
-        CommandTree.leaves(program).findFirst().ifPresent(command ->
-                options(CommandTree.visibleOptions(command).filter(OptionSpec::inherited)));
+        CommandTree.leaves(program)
+                .findFirst()
+                .ifPresent(command ->
+                        options(CommandTree.visibleOptions(command).filter(OptionSpec::inherited)));
     }
 
     private void command(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         add(".SS " + spec.qualifiedName(), spec.usageMessage().description());
         spec.positionalParameters().forEach(each -> item(each.paramLabel(), each.description()));
-        options(CommandTree.visibleOptions(command)
-                .filter(option -> !option.inherited() && !option.usageHelp() && !option.versionHelp()));
+        options(
+                CommandTree.visibleOptions(command)
+                        .filter(option ->
+                                !option.inherited()
+                                        && !option.usageHelp()
+                                        && !option.versionHelp()));
     }
 
     private void options(Stream<OptionSpec> options) {

@@ -28,8 +28,13 @@ class SyncRulesTest {
     void followsPagesAndDeletesOnlyItsOwnFiles() throws IOException {
         Files.writeString(directory.resolve("own.yml"), "");
         assertThat(sync(page("a", "up", "next"), page("b", "up", "")).status()).isZero();
-        assertThat(requests.getLast()).contains("/namespaces/ops/prometheusrules?", "labelSelector=team%3Da", "continue=next");
-        assertThat(CliRun.of("check", "rules", file("a").toString()).out()).contains("1 rules found");
+        assertThat(requests.getLast())
+                .contains(
+                        "/namespaces/ops/prometheusrules?",
+                        "labelSelector=team%3Da",
+                        "continue=next");
+        assertThat(CliRun.of("check", "rules", file("a").toString()).out())
+                .contains("1 rules found");
 
         sync(page("b", "up", ""));
         assertThat(directory.toFile().list()).containsOnly("own.yml", "ops_b.k8s.yml");
@@ -64,7 +69,8 @@ class SyncRulesTest {
     @Test
     void theLongestNamesGetDistinctFiles() throws IOException {
         String prefix = "x".repeat(252);
-        assertThat(sync(page(prefix + "a", "up", "next"), page(prefix + "b", "up", "")).status()).isZero();
+        assertThat(sync(page(prefix + "a", "up", "next"), page(prefix + "b", "up", "")).status())
+                .isZero();
         assertThat(directory.toFile().list()).hasSize(2);
     }
 
@@ -76,24 +82,33 @@ class SyncRulesTest {
         return """
         {"metadata": {"continue": "%s"}, "items": [{"metadata": {"namespace": "ops", "name": "%s"},
          "spec": {"groups": [{"name": "g", "rules": [{"alert": "A", "expr": "%s"}]}]}}]}
-        """.formatted(next, name, expression);
+        """
+                .formatted(next, name, expression);
     }
 
     /// Runs the command against a server that returns these pages, and then 403.
     private CliRun sync(String... pages) throws IOException {
         var remaining = new ConcurrentLinkedQueue<>(List.of(pages));
         HttpServer api = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        api.createContext("/", exchange -> {
-            requests.add(exchange.getRequestURI().toString());
-            String page = remaining.poll();
-            exchange.sendResponseHeaders(page == null ? 403 : 200, 0);
-            exchange.getResponseBody().write(String.valueOf(page).getBytes(StandardCharsets.UTF_8));
-            exchange.close();
-        });
+        api.createContext(
+                "/",
+                exchange -> {
+                    requests.add(exchange.getRequestURI().toString());
+                    String page = remaining.poll();
+                    exchange.sendResponseHeaders(page == null ? 403 : 200, 0);
+                    exchange.getResponseBody()
+                            .write(String.valueOf(page).getBytes(StandardCharsets.UTF_8));
+                    exchange.close();
+                });
         api.start();
         try {
-            return CliRun.of("kubernetes", "sync-rules", "--kubernetes.url=http://127.0.0.1:" + api.getAddress().getPort(),
-                    "--namespace=ops", "--selector=team=a", directory.toString());
+            return CliRun.of(
+                    "kubernetes",
+                    "sync-rules",
+                    "--kubernetes.url=http://127.0.0.1:" + api.getAddress().getPort(),
+                    "--namespace=ops",
+                    "--selector=team=a",
+                    directory.toString());
         } finally {
             api.stop(0);
         }
