@@ -13,6 +13,7 @@
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>jepsen</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>alert-pipeline</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>templates</artifactId></dependency>

@@ -7,6 +7,7 @@ import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
 import tocsin.cluster.RendezvousHash;
 import tocsin.history.Event;
+import tocsin.history.EventData;
 import tocsin.history.Recorder;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -201,17 +202,19 @@ public final class Dispatcher implements AlertStore.Listener {
                         .isOwed(route.groupKey(labels), route.receiver(), alert.fingerprint());
     }
 
-    private void note(Event.Kind kind, Group group, Alert alert, String detail) {
+    private void recordExpiry(Group group, Alert alert) {
         parts.recorder()
                 .add(
                         new Event(
                                 parts.loop().now(),
-                                kind,
+                                Event.Kind.EXPIRED,
                                 List.of(alert.fingerprint()),
                                 alert.labels(),
                                 group.key(),
                                 group.route().receiver(),
-                                detail));
+                                "not refreshed since " + alert.updatedAt(),
+                                new EventData.Lifetime(
+                                        alert.startsAt(), Optional.of(alert.endsAt()), false)));
     }
 
     private Group begin(Route route, Labels labels, Alert alert, boolean here) {
@@ -331,7 +334,7 @@ public final class Dispatcher implements AlertStore.Listener {
         List<Alert> alerts = group.snapshot(now);
         for (Alert alert : group.expired(now)) {
             metrics.expired();
-            note(Event.Kind.EXPIRED, group, alert, "not refreshed since " + alert.updatedAt());
+            recordExpiry(group, alert);
         }
         var flush =
                 new Flush(

@@ -5,14 +5,16 @@ import tocsin.labels.Labels;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/// One step in the life of alerts.
+/// One step in the life of one or more alerts.
 ///
-/// @param alerts those it is about
-/// @param labels of the alert, where it is about one and tells of it for the first time; else empty
-/// @param group the group's key; empty before there is one
-/// @param receiver the receiver, with the integration where it matters: `pager/webhook[0]`
-/// @param detail what a person needs to know, without secrets
+/// @param labels the alert's labels if it was received, updated, resolved or expired; otherwise
+///   empty
+/// @param group the group key, or empty
+/// @param receiver the receiver, or for a delivery its integration: `pager/webhook[0]`
+/// @param detail a description without secrets
 public record Event(
         Instant at,
         Kind kind,
@@ -20,25 +22,38 @@ public record Event(
         Labels labels,
         String group,
         String receiver,
-        String detail) {
-    /// Of how many alerts an event speaks by name: in a storm, one group may hold them all.
-    static final int MOST_ALERTS = 10_000;
+        String detail,
+        EventData data) {
+    /// In a storm, one group can hold every alert.
+    static final int MAX_ALERTS = 10_000;
 
-    /// Copies the list, and cuts it where it is too long.
+    /// Copies the list, and truncates it if it is too long.
     public Event {
-        if (alerts.size() > MOST_ALERTS) {
-            detail = detail + " (and " + (alerts.size() - MOST_ALERTS) + " more alerts)";
-            alerts = alerts.subList(0, MOST_ALERTS);
+        if (alerts.size() > MAX_ALERTS) {
+            detail = detail + " (and " + (alerts.size() - MAX_ALERTS) + " more alerts)";
+            alerts = alerts.subList(0, MAX_ALERTS);
         }
         alerts = List.copyOf(alerts);
     }
 
-    /// About one alert, before it has a group.
+    /// An event without structured data.
+    public Event(
+            Instant at,
+            Kind kind,
+            List<Fingerprint> alerts,
+            Labels labels,
+            String group,
+            String receiver,
+            String detail) {
+        this(at, kind, alerts, labels, group, receiver, detail, EventData.Marker.NONE);
+    }
+
+    /// An event of one alert, outside any group.
     public static Event of(Instant at, Kind kind, Labels alert, String detail) {
         return new Event(at, kind, List.of(alert.fingerprint()), alert, "", "", detail);
     }
 
-    /// About a group.
+    /// An event of a group.
     public static Event of(
             Instant at,
             Kind kind,
@@ -49,17 +64,44 @@ public record Event(
         return new Event(at, kind, alerts, Labels.EMPTY, group, receiver, detail);
     }
 
+    /// Returns a copy with structured data.
+    public Event with(EventData other) {
+        return new Event(at, kind, alerts, labels, group, receiver, detail, other);
+    }
+
+    /// Returns a copy that lists only one of its alerts.
+    public Event only(Fingerprint alert) {
+        EventData own =
+                data instanceof EventData.Sent
+                        ? new EventData.Sent(firing().contains(alert) ? 1 : 0)
+                        : data;
+        return new Event(at, kind, List.of(alert), labels, group, receiver, detail, own);
+    }
+
+    /// The alerts that a delivery reported as firing. For an event written by 0.1.0, all of them.
+    public List<Fingerprint> firing() {
+        return data instanceof EventData.Sent(int firing)
+                ? alerts.subList(0, Math.clamp(firing, 0, alerts.size()))
+                : alerts;
+    }
+
+    /// The receiver without its integration.
+    public String receiverName() {
+        int slash = receiver.lastIndexOf('/');
+        return slash >= 0 && receiver.endsWith("]") ? receiver.substring(0, slash) : receiver;
+    }
+
     /// What happened.
     public enum Kind {
-        /// An alert came in that was not known as firing.
+        /// An alert started firing.
         RECEIVED("received"),
-        /// What is known of a firing alert changed: its start, its annotations.
+        /// The annotations of a firing alert changed.
         UPDATED("updated"),
-        /// An alert was refused, for there were too many.
+        /// A limit rejected an alert.
         REFUSED("refused"),
-        /// An alert ended because somebody said so.
+        /// An alert's sender resolved it.
         RESOLVED("resolved"),
-        /// An alert ended because nobody spoke of it again in time.
+        /// An alert was not refreshed in time.
         EXPIRED("expired"),
         /// An alert joined a group.
         GROUPED("grouped"),
@@ -69,22 +111,26 @@ public record Event(
         SILENCED("silenced"),
         /// A time interval muted its group at a flush.
         TIME_MUTED("time-muted"),
-        /// Somebody looks after an alert.
+        /// A responder acknowledged an alert.
         ACKNOWLEDGED("acknowledged"),
-        /// Somebody looks after an alert no more.
+        /// An acknowledgement was withdrawn.
         UNACKNOWLEDGED("unacknowledged"),
-        /// There was nothing new to tell, or another member tells it.
+        /// A notification was unnecessary, or was left to a peer.
         HELD("held"),
-        /// This member took the sending upon itself.
+        /// A member started an attempt.
         CLAIMED("claimed"),
-        /// An integration was told.
+        /// An integration accepted a notification.
         DELIVERED("delivered"),
-        /// An integration was told by another member.
+        /// The notification log showed that a peer delivered a notification.
         TOLD_ELSEWHERE("told-elsewhere"),
-        /// An attempt failed and will be made again.
+        /// An attempt failed and will be retried.
         RETRIED("retried"),
-        /// Nothing more is tried until the next flush.
-        FAILED("failed");
+        /// An attempt failed and will not be retried before the next flush.
+        FAILED("failed"),
+        /// A copy of a silence, for replays.
+        SILENCE("silence"),
+        /// A member could not write some events.
+        EVENTS_LOST("events-lost");
 
         private final String word;
 
@@ -92,9 +138,36 @@ public record Event(
             this.word = word;
         }
 
-        /// The word of API and command line.
+        /// The name in files and in the JSON field `event`.
         public String word() {
             return word;
+        }
+
+        /// The name on pages, on the command line and in the JSON field `type`.
+        public String type() {
+            return this == TOLD_ELSEWHERE ? "delivered-by-peer" : word;
+        }
+
+        /// Finds a kind by either name.
+        public static Optional<Kind> named(String name) {
+            return Stream.of(values())
+                    .filter(kind -> kind.word.equals(name) || kind.type().equals(name))
+                    .findFirst();
+        }
+
+        /// Whether it reports a delivered notification.
+        public boolean isDelivery() {
+            return this == DELIVERED || this == TOLD_ELSEWHERE;
+        }
+
+        /// Whether it reports a failed attempt.
+        public boolean isFailure() {
+            return this == RETRIED || this == FAILED;
+        }
+
+        /// Whether it reports that alerts were left out of a notification.
+        public boolean isMuting() {
+            return this == INHIBITED || this == SILENCED || this == TIME_MUTED;
         }
     }
 }

@@ -2,67 +2,118 @@ package tocsin.history;
 
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.labels.MatchType;
+import tocsin.labels.Matcher;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.NewerVersionException;
 
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
-/// Events as bytes. Kinds are written by their word, so that an older file can be read when there
-/// are more of them.
+/// Encodes events. Version 2 appends [EventData] to the fields of version 1.
 final class EventCodec {
-    private static final int VERSION = 1;
+    static final int VERSION = 2;
 
     private EventCodec() {}
 
-    /// Writes an event in place of what was written before.
+    /// Replaces the contents of `into`.
     static void encode(Event event, FieldWriter into) {
         into.restart(VERSION).instant(event.at()).text(event.kind().word());
         into.number(event.alerts().size());
         event.alerts().forEach(alert -> into.fixed(alert.bits()));
         into.labels(event.labels()).text(event.group()).text(event.receiver()).text(event.detail());
+        encode(event.data(), into);
     }
 
-    static Event decode(byte[] bytes) {
-        var fields = new FieldReader(bytes, VERSION);
-        Instant at = fields.instant();
-        Event.Kind kind = kind(fields.text());
-        int count = fields.count(Long.BYTES);
-        List<Fingerprint> alerts = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            alerts.add(new Fingerprint(fields.fixed()));
-        }
-        var event =
-                new Event(
-                        at,
-                        kind,
-                        alerts,
-                        Labels.of(fields.texts()),
-                        fields.text(),
-                        fields.text(),
-                        fields.text());
-        fields.end();
-        return event;
-    }
-
-    /// Decodes only the version and the kind.
-    ///
-    /// @throws NewerVersionException if either is unknown
-    static void checkFormat(byte[] bytes) {
-        var fields = new FieldReader(bytes, VERSION);
-        var _ = fields.instant();
-        var _ = kind(fields.text());
-    }
-
-    private static Event.Kind kind(String word) {
-        for (Event.Kind kind : Event.Kind.values()) {
-            if (kind.word().equals(word)) {
-                return kind;
+    private static void encode(EventData data, FieldWriter into) {
+        switch (data) {
+            case EventData.Marker.NONE -> into.number(0);
+            case EventData.Marker.STANDBY -> into.number(1);
+            case EventData.Lifetime(var startsAt, var expiredAt, var fromRule) -> {
+                into.number(2).instant(startsAt).flag(expiredAt.isPresent());
+                expiredAt.ifPresent(into::instant);
+                into.flag(fromRule);
+            }
+            case EventData.Sent(var firing) -> into.number(3).number(firing);
+            case EventData.Failure(var reason, var cause) ->
+                    into.number(4).text(reason).text(cause);
+            case EventData.Acknowledged(var until) -> into.number(5).instant(until);
+            case EventData.SilenceCopy silence -> {
+                into.number(6).text(silence.id()).number(silence.matchers().size());
+                silence.matchers()
+                        .forEach(each ->
+                                into.text(each.type().operator())
+                                        .text(each.name())
+                                        .text(each.value()));
+                into.instant(silence.startsAt())
+                        .instant(silence.endsAt())
+                        .instant(silence.updatedAt());
             }
         }
-        throw new NewerVersionException(
-                "event kind \"" + word + "\" is unknown in version " + VERSION);
+    }
+
+    static Event decode(byte[] bytes, Event.Kind kind) {
+        var fields = new FieldReader(bytes, VERSION);
+        Instant at = fields.instant();
+        var _ = fields.text();
+        var alerts = new Fingerprint[fields.count(Long.BYTES)];
+        Arrays.setAll(alerts, _ -> new Fingerprint(fields.fixed()));
+        var pairs = new String[2 * fields.count(2)];
+        Arrays.setAll(pairs, _ -> fields.text());
+        return new Event(
+                at,
+                kind,
+                List.of(alerts),
+                Labels.ofSorted(pairs),
+                fields.text(),
+                fields.text(),
+                fields.text(),
+                fields.version() < 2 ? EventData.Marker.NONE : data(fields));
+    }
+
+    /// Ignores unknown data, which a newer peer may have written.
+    private static EventData data(FieldReader fields) {
+        return switch ((int) fields.number()) {
+            case 1 -> EventData.Marker.STANDBY;
+            case 2 ->
+                    new EventData.Lifetime(
+                            fields.instant(),
+                            fields.flag() ? Optional.of(fields.instant()) : Optional.empty(),
+                            fields.flag());
+            case 3 -> new EventData.Sent((int) fields.number());
+            case 4 -> new EventData.Failure(fields.text(), fields.text());
+            case 5 -> new EventData.Acknowledged(fields.instant());
+            case 6 ->
+                    new EventData.SilenceCopy(
+                            fields.text(),
+                            matchers(fields),
+                            fields.instant(),
+                            fields.instant(),
+                            fields.instant());
+            default -> EventData.Marker.NONE;
+        };
+    }
+
+    private static List<Matcher> matchers(FieldReader fields) {
+        var matchers = new Matcher[fields.count(3)];
+        Arrays.setAll(
+                matchers,
+                _ -> Matcher.of(MatchType.of(fields.text()), fields.text(), fields.text()));
+        return List.of(matchers);
+    }
+
+    /// Checks a record in a file of 0.1.0.
+    ///
+    /// @throws NewerVersionException if its version or kind is unknown
+    static void checkVersionOne(byte[] bytes) {
+        var fields = new FieldReader(bytes, 1);
+        var _ = fields.instant();
+        String kind = fields.text();
+        if (Event.Kind.named(kind).isEmpty()) {
+            throw new NewerVersionException("event kind \"" + kind + "\" is unknown in version 1");
+        }
     }
 }

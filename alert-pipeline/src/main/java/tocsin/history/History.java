@@ -5,13 +5,12 @@ import tocsin.labels.Fingerprint;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// What happened, newest kept longest: a bounded memory of events. Adding never blocks; looking
-/// may, and belongs on a thread that may wait.
+/// A bounded log of events. Adding never blocks; searching may.
 public interface History {
     /// Adds an event.
     void add(Event event);
 
-    /// The newest events that pass, oldest first, at most `most`.
+    /// Up to `most` of the newest matching events, oldest first.
     List<Event> find(Predicate<Event> wanted, int most);
 
     /// What happened to an alert, oldest first.

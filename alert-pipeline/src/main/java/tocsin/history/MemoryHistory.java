@@ -6,7 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// A number of the newest events, in memory: for simulations. Confined to one loop.
+/// Keeps the newest events in memory, for simulations. Confined to one loop.
 public final class MemoryHistory implements History {
     private final ArrayDeque<Event> events = new ArrayDeque<>();
     private final int limit;

@@ -7,53 +7,55 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// Writes events down, but not what merely goes on: that a group is still silenced by the same
-/// silence, or still has nothing new to tell, is told once and not at each flush. Confined to one
-/// loop.
+/// Records events. A lasting state, such as a group's silence, is recorded once instead of at each
+/// flush. Confined to one loop.
 public final class Recorder {
-    /// Groups whose standing is remembered; of one forgotten, it is told once more.
-    private static final int REMEMBERED = 50_000;
+    /// The number of groups whose state is kept. An evicted group's state is recorded again.
+    private static final int MAX_GROUPS = 50_000;
 
     private final History history;
-    private final Map<About, Set<Integer>> standing =
+    private final Map<Key, Set<Integer>> lastStates =
             new LinkedHashMap<>() {
                 private static final long serialVersionUID = 1L;
 
                 @Override
-                protected boolean removeEldestEntry(Map.Entry<About, Set<Integer>> eldest) {
-                    return size() > REMEMBERED;
+                protected boolean removeEldestEntry(Map.Entry<Key, Set<Integer>> eldest) {
+                    return size() > MAX_GROUPS;
                 }
             };
 
-    private record About(String group, String receiver) {}
+    private record Key(String group, String receiver) {}
 
     /// A recorder into a history.
     public Recorder(History history) {
         this.history = history;
     }
 
-    /// Writes an event down.
+    /// Records an event.
     public void add(Event event) {
+        if (event.kind() == Event.Kind.GROUPED) {
+            // An alert that fires again under the same silence needs its own muting event.
+            lastStates.remove(new Key(event.group(), event.receiver()));
+        }
         history.add(event);
     }
 
-    /// Writes down how it stands with a group and a receiver: those of the events that did not hold
-    /// the last time.
+    /// Records those events of a group and receiver that the previous call did not have.
     public void stands(String group, String receiver, List<Event> events) {
-        var about = new About(group, receiver);
-        Set<Integer> before = standing.getOrDefault(about, Set.of());
+        var key = new Key(group, receiver);
+        Set<Integer> before = lastStates.getOrDefault(key, Set.of());
         if (events.isEmpty()) {
-            standing.remove(about);
+            lastStates.remove(key);
             return;
         }
         Set<Integer> now = HashSet.newHashSet(events.size());
         for (Event event : events) {
-            int says = Objects.hash(event.kind().word(), event.detail(), event.alerts());
-            now.add(says);
-            if (!before.contains(says)) {
+            int hash = Objects.hash(event.kind().word(), event.detail(), event.alerts());
+            now.add(hash);
+            if (!before.contains(hash)) {
                 history.add(event);
             }
         }
-        standing.put(about, now);
+        lastStates.put(key, now);
     }
 }

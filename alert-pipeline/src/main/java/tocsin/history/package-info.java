@@ -1,4 +1,5 @@
-/// What happened to alerts and groups and why: the memory behind "why was I (not) paged?".
+/// The event log behind explain, replay and the noise report. Each member appends to its own
+/// segment files and copies those of its peers.
 @NullMarked
 package tocsin.history;
 

@@ -2,6 +2,7 @@ package tocsin.incident;
 
 import tocsin.alert.Alert;
 import tocsin.history.Event;
+import tocsin.history.EventData;
 import tocsin.labels.Fingerprint;
 
 import java.time.Instant;
@@ -40,7 +41,8 @@ public record Acknowledgement(
     public Event event(Fingerprint alert, Instant now) {
         return withdrawn
                 ? about(alert, now, Event.Kind.UNACKNOWLEDGED, "by " + by)
-                : about(alert, now, Event.Kind.ACKNOWLEDGED, words());
+                : about(alert, now, Event.Kind.ACKNOWLEDGED, words())
+                        .with(new EventData.Acknowledged(until));
     }
 
     private static Event about(Fingerprint alert, Instant now, Event.Kind kind, String detail) {

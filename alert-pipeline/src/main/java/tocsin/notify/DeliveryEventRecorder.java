@@ -8,6 +8,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 import tocsin.alert.Alert;
 import tocsin.duration.DurationText;
 import tocsin.history.Event;
+import tocsin.history.EventData;
 import tocsin.history.Recorder;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
@@ -26,6 +27,7 @@ import tocsin.notify.plan.SkipReason;
 import tocsin.replica.WriteResult;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +114,13 @@ final class DeliveryEventRecorder {
     }
 
     private void waiting(LogKey key, Selection selection, PeerWait wait) {
-        held(key, selection, wait.text());
+        held(
+                key,
+                selection,
+                wait.text(),
+                wait instanceof PeerWait.MinorityHold
+                        ? EventData.Marker.NONE
+                        : EventData.Marker.STANDBY);
         if (wait instanceof PeerWait.MinorityHold && !state(key).heldInMinority) {
             state(key).heldInMinority = true;
             metrics.heldInMinority(key.integration());
@@ -151,7 +159,17 @@ final class DeliveryEventRecorder {
         if (!sent.late().isEmpty()) {
             detail.append("; alerts that resolved before delivery: ").append(sent.late().size());
         }
-        history.add(event(Event.Kind.DELIVERED, key, sent, detail.toString()));
+        List<Fingerprint> alerts = fingerprints(sent.alerts());
+        alerts.sort(Comparator.comparing(id -> !sent.firing().contains(id)));
+        history.add(
+                Event.of(
+                                loop.now(),
+                                Event.Kind.DELIVERED,
+                                alerts,
+                                key.group(),
+                                key.place(),
+                                detail.toString())
+                        .with(new EventData.Sent(sent.firing().size())));
     }
 
     private void failed(LogKey key, Effect.PersistFailure failed, int attempts) {
@@ -178,10 +196,11 @@ final class DeliveryEventRecorder {
                         : "";
         history.add(
                 event(
-                        failed.dead() ? Event.Kind.FAILED : Event.Kind.RETRIED,
-                        key,
-                        failed.selection(),
-                        cause + doubt));
+                                failed.dead() ? Event.Kind.FAILED : Event.Kind.RETRIED,
+                                key,
+                                failed.selection(),
+                                cause + doubt)
+                        .with(new EventData.Failure(failure.reason(), failure.cause())));
     }
 
     private void skipped(LogKey key, Plan.Skip skip, int attempts) {
@@ -190,13 +209,15 @@ final class DeliveryEventRecorder {
                     .log("Discarded a pending notification: " + skip.reason().text());
         }
         if (!skip.selection().alerts().isEmpty()) {
-            held(key, skip.selection(), skip.reason().text());
+            held(key, skip.selection(), skip.reason().text(), EventData.Marker.NONE);
         }
     }
 
-    private void held(LogKey key, Selection selection, String reason) {
+    private void held(LogKey key, Selection selection, String reason, EventData data) {
         history.stands(
-                key.group(), key.place(), List.of(event(Event.Kind.HELD, key, selection, reason)));
+                key.group(),
+                key.place(),
+                List.of(event(Event.Kind.HELD, key, selection, reason).with(data)));
     }
 
     void deliveredByPeer(LogKey key, LogEntry entry, String peer) {
@@ -215,12 +236,13 @@ final class DeliveryEventRecorder {
                         + " resolved";
         history.add(
                 Event.of(
-                        entry.at(),
-                        Event.Kind.TOLD_ELSEWHERE,
-                        alerts,
-                        key.group(),
-                        key.place(),
-                        detail));
+                                entry.at(),
+                                Event.Kind.TOLD_ELSEWHERE,
+                                alerts,
+                                key.group(),
+                                key.place(),
+                                detail)
+                        .with(new EventData.Sent(entry.firing().size())));
     }
 
     void muted(Flush flush, Muting.Result result) {

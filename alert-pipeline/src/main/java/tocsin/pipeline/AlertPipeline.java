@@ -72,6 +72,7 @@ public final class AlertPipeline {
     private final Dispatcher dispatcher;
     private final History history;
     private final Recorder recorder;
+    private final InputRecorder input;
     private final PipelineMetrics metrics;
     private PipelineConfig config;
     private Inhibitor inhibitor;
@@ -101,6 +102,7 @@ public final class AlertPipeline {
         this.loop = parts.loop();
         this.history = parts.history();
         this.recorder = new Recorder(history);
+        this.input = new InputRecorder(loop, recorder);
         this.silences = openSilences(parts, settings);
         this.log = openLog(parts, settings);
         this.alerts = openAlerts(parts, settings, registry);
@@ -109,7 +111,7 @@ public final class AlertPipeline {
                         parts.replication().open(new AckSchema(settings.retention()), loop),
                         loop,
                         alerts::get);
-        acks.listen((alert, ack) -> recorder.add(ack.event(alert, loop.now())));
+        acks.listen((alert, ack) -> recorder.add(ack.event(alert, ack.at())));
         this.escalations =
                 new Escalations(
                         parts.replication().open(new IncidentSchema(settings.retention()), loop),
@@ -133,8 +135,10 @@ public final class AlertPipeline {
     }
 
     private Silences openSilences(Parts parts, PipelineSettings settings) {
+        var map = parts.replication().open(new SilenceSchema(settings.retention()), loop);
+        map.watch((_, _, after) -> after.ifPresent(input::silence));
         return new Silences(
-                parts.replication().open(new SilenceSchema(settings.retention()), loop),
+                map,
                 loop,
                 parts.ids(),
                 new SilenceLimits(
@@ -295,7 +299,7 @@ public final class AlertPipeline {
         return new AlertStore.Listener() {
             @Override
             public void arrived(@Nullable Alert before, Alert posted) {
-                remember(before, posted);
+                input.arrived(before, posted);
             }
 
             @Override
@@ -329,24 +333,26 @@ public final class AlertPipeline {
         return alerts.put(posted);
     }
 
-    private void remember(@Nullable Alert known, Alert posted) {
-        Instant now = loop.now();
-        boolean wasFiring = known != null && !known.isResolved(now);
-        boolean fires = !posted.isResolved(now);
-        if (fires && !wasFiring) {
-            recorder.add(Event.of(now, Event.Kind.RECEIVED, posted.labels(), ""));
-        } else if (!fires && wasFiring) {
-            recorder.add(Event.of(now, Event.Kind.RESOLVED, posted.labels(), "by its sender"));
-        } else if (fires && known != null && !known.annotations().equals(posted.annotations())) {
-            recorder.add(Event.of(now, Event.Kind.UPDATED, posted.labels(), "annotations changed"));
-        }
+    /// Like [#put], for alerts that Tocsin raised. Replays evaluate their rules instead of
+    /// repeating them.
+    public CompletableFuture<Integer> putFromRules(List<Alert> raised) {
+        return input.fromRules(() -> put(raised));
+    }
+
+    /// Copies the silences to the history. Repeat it so that long silences outlast the history's
+    /// retention.
+    public void recordSilences() {
+        silences.all().forEach(input::silence);
     }
 
     /// Explains why an alert was or was not notified; empty for an unknown alert. The caller passes
     /// its history, oldest first, because reading that can block.
     public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
-        return new Explainer(loop, views, dispatcher, notifications, escalations, this::current)
-                .explain(alert, events);
+        var sources =
+                new Explainer.Sources(
+                        views, dispatcher, notifications, escalations, silences, current());
+        return views.alert(alert)
+                .map(view -> new Explainer(sources, view, events, loop.now()).explain());
     }
 
     /// Read-only views for the API.

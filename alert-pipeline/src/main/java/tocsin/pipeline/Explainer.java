@@ -1,384 +1,403 @@
 package tocsin.pipeline;
 
+import static tocsin.pipeline.DeliveryStatus.time;
+
 import tocsin.alert.Alert;
 import tocsin.dispatch.Dispatcher;
 import tocsin.duration.DurationText;
 import tocsin.history.Event;
+import tocsin.history.EventData;
 import tocsin.incident.Escalations;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.loop.EventLoop;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.NotificationLog;
 import tocsin.notify.Integration;
 import tocsin.notify.Muting.Cause;
 import tocsin.notify.Notifications;
+import tocsin.notify.delivery.DeliveryState;
+import tocsin.notify.lease.PeerWait;
+import tocsin.notify.plan.SkipReason;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Terms.Escalation;
-import tocsin.pipeline.Explanation.Ear;
+import tocsin.pipeline.DeliveryStatus.Rank;
 import tocsin.pipeline.Explanation.LastTold;
-import tocsin.pipeline.Explanation.Way;
 import tocsin.routing.Route;
+import tocsin.silence.Silence;
+import tocsin.silence.Silences;
 
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
-/// Says how it stands with one alert on each of its ways to a receiver, and why. Asks the same
-/// parts that decide, at this moment. Confined to the pipeline's loop.
+/// Explains the current state of one alert. It prefers replicated state, so that members agree. Use
+/// an instance once, on the pipeline's loop.
 final class Explainer {
-    private static final Set<Event.Kind> TOLD =
-            EnumSet.of(Event.Kind.DELIVERED, Event.Kind.TOLD_ELSEWHERE);
-
-    /// What keeps an alert out of what its group says.
-    private static final Set<Event.Kind> MUTED =
-            EnumSet.of(Event.Kind.SILENCED, Event.Kind.INHIBITED, Event.Kind.TIME_MUTED);
-
-    private final EventLoop loop;
-    private final Views views;
-    private final Dispatcher dispatcher;
-    private final NotificationLog log;
-    private final Escalations escalations;
-    private final Notifications notifications;
-    private final Supplier<Views.Current> current;
-
-    Explainer(
-            EventLoop loop,
+    /// The components that decide about notifications.
+    record Sources(
             Views views,
             Dispatcher dispatcher,
             Notifications notifications,
             Escalations escalations,
-            Supplier<Views.Current> current) {
-        this.loop = loop;
-        this.views = views;
-        this.dispatcher = dispatcher;
-        this.log = notifications.log();
-        this.escalations = escalations;
-        this.notifications = notifications;
-        this.current = current;
-    }
+            Silences silences,
+            Views.Current current) {}
 
-    /// The alert that is asked about.
+    /// The alert's group on a route.
     ///
-    /// @param events what the history says of it, oldest first: the notification log keeps only the
-    ///   last word about a group
-    private record Asked(AlertView view, List<Event> events) {
-        Alert alert() {
-            return view.alert();
-        }
+    /// @param nextFlush empty if the group no longer holds the alert
+    /// @param muted what mutes the alert, or empty
+    private record Membership(Route route, String key, Optional<Instant> nextFlush, String muted) {}
 
-        /// Whether it was muted in a group after a point in time.
-        boolean wasMuted(String group, Instant after) {
-            return events.stream()
-                    .filter(event -> MUTED.contains(event.kind()))
-                    .filter(event -> event.group().equals(group))
-                    .anyMatch(event -> event.at().isAfter(after));
-        }
+    private final Sources sources;
+    private final Notifications notifications;
+    private final AlertView view;
+    private final Alert alert;
+    private final List<Event> events;
+    private final Instant now;
+    private final List<DeliveryStatus> statuses = new ArrayList<>();
 
-        /// When an integration was last told of it.
-        Optional<Instant> named(LogKey key) {
-            return events.reversed().stream()
-                    .filter(event -> TOLD.contains(event.kind()))
-                    .filter(event -> event.group().equals(key.group()))
-                    .filter(event -> event.receiver().equals(key.place()))
-                    .map(Event::at)
-                    .findFirst();
-        }
+    /// @param events the alert's history, oldest first; the notification log has only each group's
+    ///   last notification
+    Explainer(Sources sources, AlertView view, List<Event> events, Instant now) {
+        this.sources = sources;
+        this.notifications = sources.notifications();
+        this.view = view;
+        this.alert = view.alert();
+        this.events = events;
+        this.now = now;
     }
 
-    Optional<Explanation> explain(Fingerprint id, List<Event> events) {
-        Instant now = loop.now();
-        return views.alert(id)
-                .map(view -> {
-                    List<Way> ways =
-                            current.get().config().route().match(view.alert().labels()).stream()
-                                    .map(route -> way(new Asked(view, events), route, now))
-                                    .toList();
-                    return new Explanation(view, state(view.alert(), now), ways);
+    Explanation explain() {
+        List<Explanation.Way> routes =
+                sources.current().config().route().match(alert.labels()).stream()
+                        .map(this::route)
+                        .toList();
+        String ended = alert.isExpired(now) ? "expired" : "resolved";
+        return new Explanation(
+                view,
+                alert.isResolved(now) ? ended : "firing",
+                routes,
+                DeliveryStatus.verdict(statuses));
+    }
+
+    private Explanation.Way route(Route route) {
+        Labels labels = route.groupBy().of(alert.labels());
+        Optional<Dispatcher.Snapshot> snapshot = sources.dispatcher().group(route, labels);
+        Optional<Instant> nextFlush = snapshot.map(found -> found.state().nextFlush());
+        boolean isMember =
+                snapshot.stream()
+                        .flatMap(found -> found.alerts().stream())
+                        .anyMatch(each -> each.labels().equals(alert.labels()));
+        Calendar calendar = sources.current().calendar();
+        String inactive = calendar.why(route, now);
+        var group =
+                new Membership(
+                        route,
+                        route.groupKey(labels),
+                        nextFlush.filter(_ -> isMember),
+                        muted(inactive));
+
+        var integrations = new ArrayList<>(integrations(group, route.receiver(), Optional.empty()));
+        if (integrations.isEmpty()) {
+            statuses.add(DeliveryStatus.noIntegrations(route.receiver()));
+        }
+        notifications
+                .fallback(route.receiver())
+                .ifPresent(fallback -> {
+                    String condition =
+                            "Fallback: used only if %s cannot be notified for %s"
+                                    .formatted(
+                                            route.receiver(),
+                                            DurationText.format(fallback.after()));
+                    integrations.addAll(
+                            integrations(group, fallback.receiver(), Optional.of(condition)));
                 });
-    }
-
-    private static String state(Alert alert, Instant now) {
-        if (!alert.isResolved(now)) {
-            return "firing";
+        for (Escalation step : sources.escalations().of(route.receiver())) {
+            integrations.addAll(
+                    integrations(group, step.receiver(), Optional.of(escalation(group, step))));
         }
-        return alert.isExpired(now) ? "expired" : "resolved";
-    }
-
-    private Way way(Asked asked, Route route, Instant now) {
-        Labels labels = route.groupBy().of(asked.alert().labels());
-        Optional<Instant> nextFlush =
-                dispatcher.group(route, labels).map(group -> group.state().nextFlush());
-        Calendar calendar = current.get().calendar();
-        String quiet = calendar.why(route, now);
-        var ears = new ArrayList<Ear>();
-        integrations(route.receiver())
-                .forEach(each -> ears.add(ear(asked, route, labels, each, quiet, nextFlush)));
-        ears.addAll(standingIn(asked, route, labels));
-        for (Escalation step : escalations.of(route.receiver())) {
-            ears.addAll(escalated(asked, route, labels, step));
-        }
-        return new Way(
+        return new Explanation.Way(
                 route.id(),
                 route.receiver(),
-                route.groupKey(labels),
+                group.key(),
                 labels,
                 nextFlush,
                 calendar.mutedBy(route, now),
-                quiet,
-                ears);
+                inactive,
+                integrations);
     }
 
-    private List<Integration> integrations(String receiver) {
-        return current.get().config().receivers().stream()
-                .filter(each -> each.name().equals(receiver))
-                .flatMap(each -> each.integrations().stream())
-                .toList();
-    }
-
-    /// Those who are told only while a receiver cannot be.
-    private List<Ear> standingIn(Asked asked, Route route, Labels labels) {
-        return notifications
-                .fallback(route.receiver())
-                .map(fallback -> {
-                    String cannot = route.receiver() + " could not be told";
-                    String not =
-                            "not told: only when %s for %s"
-                                    .formatted(cannot, DurationText.format(fallback.after()));
-                    return others(asked, route, labels, fallback.receiver(), cannot, not);
-                })
-                .orElse(List.of());
-    }
-
-    /// Those who are told only when nobody acknowledges.
-    private List<Ear> escalated(Asked asked, Route route, Labels labels, Escalation step) {
+    private String escalation(Membership group, Escalation step) {
+        String primary = group.route().receiver();
         String when =
-                escalations
-                        .due(route.groupKey(labels), route.receiver(), step, asked.alert())
-                        .map(at -> "told at " + second(at))
-                        .orElse(
-                                "told %s after %s was"
-                                        .formatted(
-                                                DurationText.format(step.after()),
-                                                route.receiver()));
-        String not = acknowledged(asked.view()).orElse(when + ", unless somebody acknowledges it");
-        return others(asked, route, labels, step.receiver(), "nobody had acknowledged it", not);
+                sources.escalations()
+                        .due(group.key(), primary, step, alert)
+                        .map(at -> "at " + time(at))
+                        .orElse(DurationText.format(step.after()) + " after notifying " + primary);
+        return acknowledgement()
+                .map(text -> "Not escalated: " + text)
+                .orElse("Will escalate " + when + " unless acknowledged");
     }
 
-    /// The integrations of a receiver that is not the route's own.
-    ///
-    /// @param because why it was told, if it was
-    /// @param not why it was not
-    private List<Ear> others(
-            Asked asked, Route route, Labels labels, String receiver, String because, String not) {
-        var ears = new ArrayList<Ear>();
-        for (Integration each : integrations(receiver)) {
-            LogKey key = each.key(route.groupKey(labels), receiver);
-            Optional<LastTold> told = told(key, asked.alert());
-            String why =
-                    asked.alert().isResolved(loop.now())
-                            ? whyEnded(told, each, Optional.empty(), "")
-                                    .orElseGet(() -> whyUnnamed(asked, key, told, Optional.empty()))
-                            : told.filter(LastTold::asFiring)
-                                    .map(last -> "told at " + second(last.at()) + ": " + because)
-                                    .orElse(not);
-            ears.add(new Ear(key.place(), told, why));
+    /// @param condition when a fallback or escalation is used; empty for the route's own receiver
+    private List<Explanation.Ear> integrations(
+            Membership group, String receiver, Optional<String> condition) {
+        var explained = new ArrayList<Explanation.Ear>();
+        List<Integration> integrations =
+                sources.current().config().receivers().stream()
+                        .filter(each -> each.name().equals(receiver))
+                        .flatMap(each -> each.integrations().stream())
+                        .toList();
+        for (Integration integration : integrations) {
+            LogKey key = integration.key(group.key(), receiver);
+            Optional<LastTold> last = lastNotification(key);
+            DeliveryStatus status =
+                    pending(group, key, last)
+                            .or(() -> unused(condition, last))
+                            .orElseGet(() ->
+                                    alert.isResolved(now)
+                                            ? resolved(group, key, integration, last)
+                                            : firing(group, key, last));
+            statuses.add(status);
+            explained.add(new Explanation.Ear(key.place(), last, status.text()));
         }
-        return ears;
+        return explained;
     }
 
-    private Optional<String> acknowledged(AlertView view) {
-        return escalations
-                .acks()
-                .of(view.alert())
-                .map(ack -> "not told: acknowledged " + ack.words());
+    private Optional<DeliveryStatus> unused(Optional<String> condition, Optional<LastTold> last) {
+        return condition
+                .filter(_ -> last.filter(sent -> sent.asFiring() || isCurrent(sent)).isEmpty())
+                .map(text ->
+                        new DeliveryStatus(
+                                Rank.UNUSED,
+                                alert.isResolved(now) ? "Not needed: the alert has resolved" : text,
+                                ""));
     }
 
-    /// Of an alert that fires anew nothing was said yet, though its former end may still be owed.
-    private Optional<LastTold> told(LogKey key, Alert alert) {
+    private boolean isCurrent(LastTold last) {
+        return alert.isResolved(now) ? last.asResolved() : last.asFiring();
+    }
+
+    /// An alert that fires again counts as not notified, even if its earlier resolution is pending.
+    private Optional<LastTold> lastNotification(LogKey key) {
+        NotificationLog log = notifications.log();
         Fingerprint id = alert.fingerprint();
-        boolean isOver = alert.isResolved(loop.now());
         return log.last(key)
-                .map(found ->
+                .map(entry ->
                         new LastTold(
-                                found.at(),
+                                entry.at(),
                                 log.teller(key),
-                                (isOver ? found.open() : found.standing()).contains(id),
-                                found.resolved().contains(id)));
+                                (alert.isResolved(now) ? entry.open() : entry.standing())
+                                        .contains(id),
+                                entry.resolved().contains(id)));
     }
 
-    private Ear ear(
-            Asked asked,
-            Route route,
-            Labels labels,
-            Integration integration,
-            String quiet,
-            Optional<Instant> nextFlush) {
-        LogKey key = integration.key(route.groupKey(labels), route.receiver());
-        Fingerprint id = asked.alert().fingerprint();
-        Optional<LastTold> told = told(key, asked.alert());
-        String muted = muted(asked.view().status(), quiet);
-        Optional<Instant> looked = nextFlush.filter(_ -> isHeld(route, labels, id));
-        Optional<String> waits =
-                looked.flatMap(at -> notifications.waitsFor(key).or(() -> whyRefused(key, id, at)))
-                        .filter(_ -> muted.isEmpty());
-        String why =
-                asked.alert().isResolved(loop.now())
-                        ? whyEnded(told, integration, looked, muted)
-                                .orElseGet(() ->
-                                        whyUnnamed(
-                                                asked,
-                                                key,
-                                                told,
-                                                looked.filter(_ -> muted.isEmpty())))
-                        : whyFiring(told, route, looked, muted, acknowledged(asked.view()));
-        if (waits.isPresent() && !isTold(told, asked.alert().isResolved(loop.now()))) {
-            why = "not told yet: " + waits.get();
+    /// The status of a notification that is due and has not been delivered.
+    private Optional<DeliveryStatus> pending(
+            Membership group, LogKey key, Optional<LastTold> last) {
+        if (!group.muted().isEmpty() || last.filter(this::isCurrent).isPresent()) {
+            return Optional.empty();
         }
-        return new Ear(key.place(), told, why);
-    }
-
-    /// What the other side said when it was to be told of an alert last, and would not be.
-    private Optional<String> whyRefused(LogKey key, Fingerprint id, Instant nextFlush) {
+        Fingerprint id = alert.fingerprint();
         return notifications
                 .letters()
                 .of(key)
-                .filter(letter -> letter.state() == Letter.State.DEAD)
-                .filter(letter -> letter.firing().contains(id) || letter.resolved().contains(id))
-                .map(letter ->
-                        "given up at %s, for %s; tried again at %s"
-                                .formatted(
-                                        second(letter.lastAt()),
-                                        letter.cause(),
-                                        second(nextFlush)));
-    }
-
-    private static boolean isTold(Optional<LastTold> told, boolean ended) {
-        return told.filter(last -> ended ? last.asResolved() : last.asFiring()).isPresent();
-    }
-
-    /// Whether its group holds it still. An end that was looked at is no longer held.
-    private boolean isHeld(Route route, Labels labels, Fingerprint id) {
-        return dispatcher.group(route, labels).stream()
-                .flatMap(group -> group.alerts().stream())
-                .anyMatch(alert -> alert.fingerprint().equals(id));
-    }
-
-    private static String muted(AlertStatus status, String quiet) {
-        if (!status.inhibitedBy().isEmpty()) {
-            return Cause.INHIBITION.words(
-                    status.inhibitedBy().stream().map(Fingerprint::toString).toList());
-        }
-        if (!quiet.isEmpty()) {
-            return quiet;
-        }
-        return status.silencedBy().isEmpty() ? "" : Cause.SILENCE.words(status.silencedBy());
-    }
-
-    /// For people, who read no nanoseconds.
-    private static Instant second(Instant at) {
-        return at.truncatedTo(ChronoUnit.SECONDS);
-    }
-
-    private static String whyFiring(
-            Optional<LastTold> told,
-            Route route,
-            Optional<Instant> nextFlush,
-            String muted,
-            Optional<String> acknowledged) {
-        String before =
-                told.filter(LastTold::asFiring)
-                        .map(last ->
-                                "told as firing at " + second(last.at()) + " by " + last.member())
-                        .orElse("");
-        if (!muted.isEmpty()) {
-            return before.isEmpty() ? "not told: " + muted : before + "; not told again: " + muted;
-        }
-        if (!before.isEmpty() && acknowledged.isPresent()) {
-            return before + "; again " + acknowledged.get();
-        }
-        if (!before.isEmpty()) {
-            return before
-                    + "; told again at the first flush after "
-                    + second(told.orElseThrow().at().plus(route.repeatInterval()));
-        }
-        return nextFlush
-                .map(at -> "not told yet: its group is looked at next at " + second(at))
-                .orElse("not told: it is in no group; there may be too many");
-    }
-
-    /// Empty when the notification log's last word about the group does not name the alert.
-    private static Optional<String> whyEnded(
-            Optional<LastTold> told,
-            Integration integration,
-            Optional<Instant> nextFlush,
-            String muted) {
-        if (!integration.sendResolved()) {
-            return Optional.of("the end is not told: send_resolved is off");
-        }
-        if (told.filter(LastTold::asResolved).isPresent()) {
-            LastTold end = told.get();
-            return Optional.of("the end was told at " + second(end.at()) + " by " + end.member());
-        }
-        if (told.filter(LastTold::asFiring).isEmpty()) {
-            return Optional.empty();
-        }
-        if (!muted.isEmpty() && !integration.closesIncidents()) {
-            return Optional.of("the end is not told: " + muted);
-        }
-        String inSpite =
-                muted.isEmpty()
-                        ? ""
-                        : ", so that no incident stays open, in spite of being " + muted;
-        return nextFlush
-                .map(at ->
-                        "the end is told when its group is looked at next, at "
-                                + second(at)
-                                + inSpite)
+                .filter(entry -> entry.firing().contains(id) || entry.resolved().contains(id))
+                .filter(_ -> !isHeldInMinority(key))
+                .flatMap(entry -> inOutbox(group, key, entry))
                 .or(() ->
-                        Optional.of(
-                                "the end was not told: it was muted when its group was looked at"));
+                        group.nextFlush()
+                                .flatMap(_ -> notifications.waitsFor(key))
+                                .map(DeliveryStatus::waiting));
     }
 
-    /// Why an end is not told of which the last word about the group says nothing. As upstream, who
-    /// is muted while its group is told again is owed no end.
-    ///
-    /// @param nextFlush when it is told all the same if others of its group are
-    private static String whyUnnamed(
-            Asked asked, LogKey key, Optional<LastTold> told, Optional<Instant> nextFlush) {
-        String untold =
-                nextFlush
+    private boolean isHeldInMinority(LogKey key) {
+        return notifications
+                .state(key)
+                .filter(state ->
+                        state.phase()
+                                instanceof DeliveryState.WaitingForPeers(PeerWait.MinorityHold _))
+                .isPresent();
+    }
+
+    private static Optional<DeliveryStatus> inOutbox(Membership group, LogKey key, Letter entry) {
+        DeliveryStatus failing =
+                DeliveryStatus.failing(
+                        key.receiver(),
+                        entry.attempts(),
+                        entry.cause()
+                                .replaceFirst(
+                                        "^notify retry canceled due to unrecoverable error after"
+                                                + " \\d+ attempts: ",
+                                        ""));
+        return switch (entry.state()) {
+            case PENDING, ASKED ->
+                    Optional.of(
+                            entry.attempts() > 0
+                                    ? failing.withOutlook("will retry")
+                                    : DeliveryStatus.waiting(
+                                            "queued for "
+                                                    + key.receiver()
+                                                    + " since "
+                                                    + time(entry.since())));
+            case DEAD ->
+                    Optional.of(
+                            (entry.attempts() > 0 ? failing : DeliveryStatus.notSent(entry.cause()))
+                                    .withOutlook(
+                                            group.nextFlush()
+                                                    .map(at -> "will retry at " + time(at))
+                                                    .orElse("retry it from the outbox")));
+            case DROPPED ->
+                    Optional.of(
+                            DeliveryStatus.notSent(new SkipReason.Dropped(entry.lastAt()).text()));
+            case SETTLED -> Optional.empty();
+        };
+    }
+
+    private DeliveryStatus firing(Membership group, LogKey key, Optional<LastTold> last) {
+        Optional<Instant> sentAt = last.filter(LastTold::asFiring).map(LastTold::at);
+        if (!group.muted().isEmpty()) {
+            return sentAt.or(() -> lastDelivery(key).map(Event::at))
+                    .map(at ->
+                            DeliveryStatus.sent(key.receiver(), at)
+                                    .and("not repeated: " + group.muted()))
+                    .orElseGet(() -> DeliveryStatus.notSent(group.muted()));
+        }
+        if (sentAt.isEmpty()) {
+            return group.nextFlush()
+                    .map(at -> DeliveryStatus.waiting("the next group flush is at " + time(at)))
+                    .orElseGet(() ->
+                            DeliveryStatus.notSent(
+                                    "the alert is in no group; the group limit may have been"
+                                            + " reached"));
+        }
+        DeliveryStatus sent = DeliveryStatus.sent(key.receiver(), sentAt.get());
+        return acknowledgement()
+                .map(text -> sent.and("not repeated: " + text))
+                .orElseGet(() ->
+                        sent.withOutlook(
+                                "will repeat at the first flush after "
+                                        + time(sentAt.get().plus(group.route().repeatInterval()))));
+    }
+
+    private DeliveryStatus resolved(
+            Membership group, LogKey key, Integration integration, Optional<LastTold> last) {
+        if (!integration.sendResolved()) {
+            return resolution("not sent: send_resolved is off");
+        }
+        if (last.filter(LastTold::asResolved).isPresent()) {
+            return DeliveryStatus.resolutionSent(key.receiver(), last.get().at());
+        }
+        if (last.filter(LastTold::asFiring).isEmpty()) {
+            return resolvedFromHistory(group, key);
+        }
+        if (!group.muted().isEmpty() && !integration.closesIncidents()) {
+            return resolution("not sent: " + group.muted());
+        }
+        Optional<Event> held =
+                latest(
+                        key,
+                        event ->
+                                event.kind() == Event.Kind.HELD
+                                        && event.receiver().equals(key.place())
+                                        && event.data() == EventData.Marker.NONE
+                                        && event.at().isAfter(alert.updatedAt())
+                                        && event.at().isAfter(alert.endsAt()));
+        if (held.isPresent()) {
+            return resolution("not sent: " + held.get().detail());
+        }
+        String despite =
+                group.muted().isEmpty() ? "" : " to close the incident, although " + group.muted();
+        return resolution(
+                group.nextFlush()
+                        .map(at -> "will be sent at " + time(at) + despite)
+                        .orElse("not sent: the alert was muted when its group was flushed"));
+    }
+
+    /// The group's last notification does not list the alert. As in Alertmanager, an alert that was
+    /// muted then gets no resolved notification of its own.
+    private DeliveryStatus resolvedFromHistory(Membership group, LogKey key) {
+        String outcome =
+                group.nextFlush()
+                        .filter(_ -> group.muted().isEmpty())
                         .map(at ->
-                                "the end is told only along with others of its group, at "
-                                        + second(at))
-                        .orElse("the end is not told");
-        Optional<Instant> named = asked.named(key);
-        if (named.isEmpty()) {
-            return untold + ": the alert was not told as firing";
+                                "will be sent at "
+                                        + time(at)
+                                        + " only with other alerts of its group")
+                        .orElse("not sent");
+        Optional<Instant> sent = lastDelivery(key).map(Event::at);
+        if (sent.isEmpty()) {
+            return resolution(outcome + ": no firing notification is on record");
         }
-        Instant end = asked.alert().endsAt();
-        if (!named.get().isBefore(end)) {
-            return "the end was told at " + second(named.get());
+        if (!sent.get().isBefore(alert.endsAt())) {
+            return DeliveryStatus.resolutionSent(key.receiver(), sent.get());
         }
-        if (told.isPresent() && !asked.wasMuted(key.group(), named.get())) {
-            return "the end may have been told while this member was away: ask another one";
+        return latest(key, event -> event.kind().isMuting() && event.at().isAfter(sent.get()))
+                .map(muted ->
+                        resolution(
+                                outcome
+                                        + ": the alert was muted when its group was flushed at "
+                                        + time(muted.at())))
+                .orElseGet(() ->
+                        resolution(
+                                "not on record; the firing notification was sent at "
+                                        + time(sent.get())));
+    }
+
+    private static DeliveryStatus resolution(String outcome) {
+        return new DeliveryStatus(Rank.NOT_SENT, "Resolved notification " + outcome, "");
+    }
+
+    /// The last delivery of this occurrence.
+    private Optional<Event> lastDelivery(LogKey key) {
+        return latest(
+                key,
+                event ->
+                        event.kind().isDelivery()
+                                && event.receiver().equals(key.place())
+                                && !event.at().isBefore(alert.startsAt()));
+    }
+
+    private Optional<Event> latest(LogKey key, Predicate<Event> wanted) {
+        return events.reversed().stream()
+                .filter(event -> event.group().equals(key.group()))
+                .filter(wanted)
+                .findFirst();
+    }
+
+    private Optional<String> acknowledgement() {
+        return sources.escalations()
+                .acks()
+                .of(alert)
+                .map(ack -> new SkipReason.Acknowledged(ack).text());
+    }
+
+    /// The first cause, in the order of the mute stages.
+    private String muted(String inactive) {
+        Optional<Alert> source =
+                view.status().inhibitedBy().stream()
+                        .flatMap(id -> sources.views().alert(id).stream())
+                        .map(AlertView::alert)
+                        .findFirst();
+        if (source.isPresent()) {
+            return Cause.INHIBITION.words(List.of(DeliveryStatus.name(source.get().labels())))
+                    + " since "
+                    + time(Collections.max(List.of(source.get().startsAt(), alert.startsAt())));
         }
-        String since =
-                told.map(last ->
-                                last.at().isBefore(end)
-                                        ? "it was muted when its group was last told, at "
-                                                + second(last.at())
-                                        : "it was muted when its group was looked at later")
-                        .orElse("that is too long ago to be remembered");
-        return untold
-                + ": the alert was told as firing at "
-                + second(named.get())
-                + ", but "
-                + since;
+        if (!inactive.isEmpty()) {
+            return inactive;
+        }
+        return view.status().silencedBy().stream()
+                .flatMap(id -> sources.silences().get(id).stream())
+                .max(Comparator.comparing(Silence::endsAt).thenComparing(Silence::id))
+                .map(silence ->
+                        Cause.SILENCE.words(List.of(InputRecorder.describe(silence)))
+                                + " until "
+                                + time(silence.endsAt()))
+                .orElse("");
     }
 }

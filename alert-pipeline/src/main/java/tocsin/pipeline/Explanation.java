@@ -6,20 +6,28 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// Why somebody was paged about an alert, or was not: how it stands on each of its ways.
+/// Why an alert was or was not notified, for each route that it matches.
 ///
-/// @param state `firing`, `resolved`, or `expired` when nobody spoke of it again
-public record Explanation(AlertView alert, String state, List<Way> ways) {
-    /// Copies the ways.
+/// @param state `firing`, `resolved`, or `expired` if it was not refreshed in time
+/// @param verdict a one-sentence summary
+public record Explanation(AlertView alert, String state, List<Way> ways, String verdict) {
+    /// Copies the routes.
     public Explanation {
         ways = List.copyOf(ways);
     }
 
-    /// A route that an alert takes, and the group it is in there.
+    /// An explanation without a verdict.
+    public Explanation(AlertView alert, String state, List<Way> ways) {
+        this(alert, state, ways, "");
+    }
+
+    /// A matched route, and the alert's group on it.
     ///
-    /// @param nextFlush when the group is looked at next; empty when there is no group
-    /// @param mutedBy intervals that keep the route from speaking now
-    /// @param muted the same for people, `outside of office-hours`; empty when it may speak
+    /// @param nextFlush empty if the group does not exist
+    /// @param mutedBy the time intervals that mute the route now
+    /// @param muted the same as text, such as `outside of office-hours`; empty if the route is
+    ///   active
+    /// @param ears the integrations of its receiver, fallback and escalations
     public record Way(
             String routeId,
             String receiver,
@@ -36,16 +44,16 @@ public record Explanation(AlertView alert, String state, List<Way> ways) {
         }
     }
 
-    /// An integration at the end of a way.
+    /// An integration.
     ///
-    /// @param place `pager/webhook[0]`
-    /// @param lastTold what it was last told about the group
-    /// @param why what keeps it from being told now, or that it was told
+    /// @param place for example `pager/webhook[0]`
+    /// @param lastTold its last notification for the group
+    /// @param why when it was notified, or why not
     public record Ear(String place, Optional<LastTold> lastTold, String why) {}
 
-    /// The last notification about a group.
+    /// The last notification for a group.
     ///
-    /// @param asFiring whether it named the alert as firing
-    /// @param asResolved whether it named it as resolved
+    /// @param asFiring whether it listed the alert as firing
+    /// @param asResolved whether it listed the alert as resolved
     public record LastTold(Instant at, String member, boolean asFiring, boolean asResolved) {}
 }

@@ -41,7 +41,7 @@ final class DiskHistoryTest {
     }
 
     @Test
-    void whatWasAddedIsFoundAsItWasAlsoAfterARestart() throws IOException {
+    void eventsSurviveARestart() throws IOException {
         try (DiskHistory history = open(1 << 20)) {
             history.add(event(1));
             history.add(event(2));
@@ -55,7 +55,7 @@ final class DiskHistoryTest {
     }
 
     @Test
-    void theOldestIsForgottenAndTheWholeStaysWithinItsLimit() throws IOException {
+    void theOldestEventsAreDeletedAtTheSizeLimit() throws IOException {
         long limit = 64 << 10;
         try (DiskHistory history = open(limit)) {
             for (int i = 0; i < 5_000; i++) {
@@ -67,7 +67,8 @@ final class DiskHistoryTest {
             List<Event> left = history.find(_ -> true, 10_000);
             assertThat(left).hasSizeLessThan(5_000).hasSizeGreaterThan(200).endsWith(event(4_999));
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files =
+                DiskHistory.files(folder).stream().filter(file -> !file.endsWith("origin"))) {
             long size = files.mapToLong(file -> file.toFile().length()).sum();
             // one batch may go over the size of a file before the next begins
             assertThat(size).isLessThan(limit + 1_024 * 120);
@@ -75,11 +76,12 @@ final class DiskHistoryTest {
     }
 
     @Test
-    void aTornEndCostsOnlyWhatIsTorn() throws IOException {
+    void aTornRecordLosesOnlyItself() throws IOException {
         try (DiskHistory history = open(1 << 20)) {
             history.add(event(1));
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files =
+                DiskHistory.files(folder).stream().filter(file -> !file.endsWith("origin"))) {
             Files.write(
                     files.findFirst().orElseThrow(),
                     new byte[] {0, 0, 0, 99, 1, 2, 3},
@@ -91,13 +93,14 @@ final class DiskHistoryTest {
         }
     }
 
-    /// A full disk took a part of a record; what comes once there is room again is found.
+    /// Simulates a full disk that accepted part of a record.
     @Test
-    void whatWasTakenInPartHidesNothingBehindIt() throws IOException {
+    void eventsAfterAPartialWriteAreFound() throws IOException {
         try (DiskHistory history = open(1 << 20)) {
             history.add(event(1));
             assertThat(history.find(_ -> true, 10)).hasSize(1);
-            try (Stream<Path> files = Files.list(folder)) {
+            try (Stream<Path> files =
+                    DiskHistory.files(folder).stream().filter(file -> !file.endsWith("origin"))) {
                 Files.write(
                         files.findFirst().orElseThrow(),
                         new byte[] {0, 0, 0, 99, 1, 2, 3},
@@ -109,7 +112,7 @@ final class DiskHistoryTest {
     }
 
     @Test
-    void anEventOfVeryManyAlertsNamesTheFirstAndCountsTheRest() {
+    void aVeryLargeEventIsTruncated() {
         List<Fingerprint> many = LongStream.range(0, 12_000).mapToObj(Fingerprint::new).toList();
         var event = Event.of(BEGIN, Event.Kind.DELIVERED, many, "{}:{}", "pager", "ok");
         assertThat(event.alerts()).hasSize(10_000);
@@ -117,7 +120,7 @@ final class DiskHistoryTest {
     }
 
     @Test
-    void whatMerelyGoesOnIsToldOnce() {
+    void anUnchangedStateIsRecordedOnce() {
         var history = new MemoryHistory(100);
         var recorder = new Recorder(history);
         Event quiet =

@@ -226,10 +226,11 @@ final class AlertPipelineTest {
         String id = a.silence(Duration.ofHours(1), Matcher.equal("instance", "1"));
         a.post(world.resolved("Down", "1"));
         assertThat(World.why(a, down))
-                .startsWith("the end is told when its group is looked at next, at 2026-01-01T")
-                .endsWith(", so that no incident stays open, in spite of being silenced by " + id);
+                .startsWith("Resolved notification will be sent at 2026-01-01T")
+                .contains("to close the incident, although silenced by me (quiet)");
         world.advance(60);
-        assertThat(World.why(a, down)).startsWith("the end was told at 2026-01-01T00:00:40");
+        assertThat(World.why(a, down))
+                .startsWith("Resolved notification sent to pager at 2026-01-01T00:00:40");
         assertThat(delivered(a))
                 .containsExactly(
                         "ok", "ok; sent to close the incident, although silenced by " + id);
@@ -255,11 +256,14 @@ final class AlertPipelineTest {
         String id = a.silence(Duration.ofHours(1), Matcher.equal("instance", "1"));
         a.post(world.resolved("Down", "1"));
         world.advance(60);
-        assertThat(World.why(a, down)).isEqualTo("the end is not told: silenced by " + id);
+        assertThat(World.why(a, down))
+                .startsWith("Resolved notification not sent: silenced by me (quiet)");
         a.pipeline.silences().expire(id);
         world.advance(60);
         assertThat(World.why(a, down))
-                .isEqualTo("the end was not told: it was muted when its group was looked at");
+                .isEqualTo(
+                        "Resolved notification not sent: the alert was muted when its group was"
+                                + " flushed");
         a.pipeline.use(world.config(World.groupedByName()));
         world.advance(60);
         a.post(world.resolved("Down", "2"));

@@ -15,31 +15,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What people are told who ask why they were, or were not, paged.
+/// The current status of an alert at each integration.
 final class ExplainerTest {
     private final World world = new World();
 
     @Test
-    void whoAsksWhyIsToldWhy() {
+    void theStatusFollowsAnAlertFromGroupingToResolution() {
         var a = world.start("a");
         Alert down = world.firing("Down", "1");
         a.post(down);
-        assertThat(World.why(a, down)).startsWith("not told yet: its group is looked at next at ");
+        assertThat(World.why(a, down)).startsWith("Not sent yet: the next group flush is at ");
         world.advance(15);
         assertThat(World.why(a, down))
-                .startsWith("told as firing at 2026-01-01T00:00:10")
-                .contains("by a");
+                .startsWith("Sent to pager at 2026-01-01T00:00:10")
+                .contains("will repeat");
         String id = a.silence(Duration.ofHours(1), Matcher.equal("instance", "1"));
-        assertThat(World.why(a, down)).endsWith("not told again: silenced by " + id);
+        assertThat(World.why(a, down)).contains("not repeated: silenced by me (quiet) until");
         a.post(world.resolved("Down", "1"));
-        assertThat(World.why(a, down)).isEqualTo("the end is not told: silenced by " + id);
+        assertThat(World.why(a, down)).startsWith("Resolved notification not sent: silenced by me");
         a.pipeline.silences().expire(id);
         world.advance(30);
-        assertThat(World.why(a, down)).startsWith("the end was told at 2026-01-01T00:00:40");
+        assertThat(World.why(a, down))
+                .startsWith("Resolved notification sent to pager at 2026-01-01T00:00:40");
     }
 
     @Test
-    void whoWasMutedWhileItsGroupWasToldAgainIsOwedNoEndAndThatIsSaid() {
+    void anAlertMutedAtTheLastFlushGetsNoResolvedNotification() {
         var a = world.start("a");
         Alert muted = world.firing("Down", "1");
         a.post(muted, world.firing("Down", "2"));
@@ -53,13 +54,12 @@ final class ExplainerTest {
         assertThat(world.sent).last().asString().endsWith("all alerts resolved: -2");
         assertThat(World.why(a, muted))
                 .isEqualTo(
-                        "the end is not told: the alert was told as firing at 2026-01-01T00:00:10Z,"
-                                + " but it was muted when its group was last told, at"
-                                + " 2026-01-01T00:00:40Z");
+                        "Resolved notification not sent: the alert was muted when its group was"
+                                + " flushed at 2026-01-01T00:00:40Z");
     }
 
     @Test
-    void whatFiresAnewWasNotToldYet() {
+    void anAlertThatFiresAgainIsNotSentYet() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(15);
@@ -69,11 +69,11 @@ final class ExplainerTest {
         a.pipeline.silences().expire(id);
         Alert again = world.firing("Down", "1");
         a.post(again);
-        assertThat(World.why(a, again)).startsWith("not told yet: its group is looked at next at ");
+        assertThat(World.why(a, again)).startsWith("Not sent yet: the next group flush is at ");
     }
 
     @Test
-    void whoWasAwayDoesNotSayWhyAnEndWasNotTold() {
+    void missingHistoryIsNotReportedAsMuting() {
         var a = world.start("a");
         var b = world.start("b");
         Alert down = world.firing("Down", "1");
@@ -86,12 +86,12 @@ final class ExplainerTest {
         world.advance(30);
         var back = world.start("b");
         world.advance(1);
-        assertThat(World.why(a, down)).startsWith("the end was told at ");
+        assertThat(World.why(a, down)).startsWith("Resolved notification sent to pager at ");
         assertThat(World.why(back, down)).doesNotContain("muted");
     }
 
     @Test
-    void aRouteOutsideOfItsActiveTimesSaysSo() {
+    void anInactiveRouteNamesItsInterval() {
         var office =
                 new RouteSpec(
                         Optional.of("chat"),
@@ -110,11 +110,11 @@ final class ExplainerTest {
         Alert slow = world.firing("Slow", "1");
         a.post(slow);
         world.advance(15);
-        assertThat(World.why(a, slow)).isEqualTo("not told: outside of office-hours");
+        assertThat(World.why(a, slow)).isEqualTo("Not sent: outside of office-hours");
     }
 
     @Test
-    void whoStandsInForAReceiverIsAmongThoseWhoMayBeTold() {
+    void theFallbackIsListed() {
         var fallback = new Terms.Fallback("chat", Duration.ofMinutes(1));
         world.outbox = World.outbox(Optional.empty(), Optional.of(fallback));
         world.answer =
@@ -130,17 +130,17 @@ final class ExplainerTest {
         assertThat(World.ears(a, down))
                 .extracting(Explanation.Ear::why)
                 .last()
-                .isEqualTo("not told: only when pager could not be told for 1m");
+                .isEqualTo("Fallback: used only if pager cannot be notified for 1m");
         world.advance(75);
         assertThat(World.ears(a, down))
                 .extracting(Explanation.Ear::why)
                 .last()
                 .asString()
-                .matches("told at 2026-01-01T00:01:\\d\\dZ: pager could not be told");
+                .matches("Sent to chat at 2026-01-01T00:01:\\d\\dZ; .*");
     }
 
     @Test
-    void anEndThatWasToldBeforeOthersWereIsKnownAsTold() {
+    void anEarlierResolutionIsFoundInTheHistory() {
         var a = world.start("a");
         Alert down = world.firing("Down", "1");
         a.post(down, world.firing("Down", "2"));
@@ -150,11 +150,12 @@ final class ExplainerTest {
         a.post(world.firing("Down", "3"));
         world.advance(30);
         assertThat(world.sent).last().asString().endsWith("new alerts added: +2 +3");
-        assertThat(World.why(a, down)).isEqualTo("the end was told at 2026-01-01T00:00:40Z");
+        assertThat(World.why(a, down))
+                .isEqualTo("Resolved notification sent to pager at 2026-01-01T00:00:40Z");
     }
 
     @Test
-    void anEndWithoutABeginningIsToldAlongWithOthersOnly() {
+    void anUnnotifiedAlertResolvesOnlyWithItsGroup() {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(15);
@@ -164,8 +165,8 @@ final class ExplainerTest {
         a.post(world.resolved("Down", "2"));
         assertThat(World.why(a, shortLived))
                 .isEqualTo(
-                        "the end is told only along with others of its group, at"
-                                + " 2026-01-01T00:00:40Z: the alert was not told as firing");
+                        "Resolved notification will be sent at 2026-01-01T00:00:40Z only with other"
+                                + " alerts of its group: no firing notification is on record");
         world.advance(30);
         assertThat(world.sent).last().asString().endsWith("some alerts resolved: +1 -2");
     }

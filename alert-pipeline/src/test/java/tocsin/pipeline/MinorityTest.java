@@ -63,7 +63,7 @@ final class MinorityTest {
         world.advance(69);
         assertThat(world.sent).isEmpty();
         assertThat(why(c))
-                .contains("not told yet")
+                .contains("Not sent yet")
                 .contains("no majority")
                 .contains("minority_hold");
         assertThat(held(c)).isEqualTo(1);

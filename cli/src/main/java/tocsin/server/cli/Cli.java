@@ -10,6 +10,8 @@ import tocsin.server.cli.alert.AckCommands;
 import tocsin.server.cli.alert.AlertAdd;
 import tocsin.server.cli.alert.AlertQuery;
 import tocsin.server.cli.alert.Explain;
+import tocsin.server.cli.alert.HistoryCommand;
+import tocsin.server.cli.alert.NoiseCommand;
 import tocsin.server.cli.backup.BackupCommand;
 import tocsin.server.cli.backup.RestoreCommand;
 import tocsin.server.cli.cluster.ClusterMembers;
@@ -77,6 +79,8 @@ public final class Cli {
                     entry("cluster", g -> group(new ClusterShow(g), new ClusterMembers(g))),
                     entry("config", Cli::config),
                     entry("explain", Explain::new),
+                    entry("history", HistoryCommand::new),
+                    entry("noise", NoiseCommand::new),
                     entry("kubernetes", g -> group(new SyncRules(g))),
                     entry("outbox", OutboxCommands::all),
                     entry("promql", g -> group(new PromqlFormat(g))),

@@ -10,5 +10,7 @@ public enum Lane {
     /// The stream of new samples.
     SAMPLES,
     /// Large transfers, such as copies of stored samples.
-    BULK
+    BULK,
+    /// The alert history.
+    HISTORY
 }

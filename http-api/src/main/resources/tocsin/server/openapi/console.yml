@@ -45,8 +45,12 @@ paths:
         required: true
         content: {application/x-www-form-urlencoded: {schema: {type: object, properties: {g0.expr: {type: string}}}, example: {g0.expr: "1"}}}
       responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /explain:
+    get: {summary: Explain, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
   /history:
     get: {summary: History, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /noise:
+    get: {summary: Noise report, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
   /notebooks:
     get: {summary: Notebooks, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
   /notebooks/new:
@@ -117,7 +121,6 @@ paths:
           application/x-www-form-urlencoded:
             schema:
               type: object
-              required: [file, rules]
               properties:
                 file: {type: string}
                 rules: {type: string}

@@ -38,24 +38,71 @@ paths:
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/explain:
     get:
-      summary: Explain why an alert did or did not notify
-      parameters: [{name: fingerprint, in: query, required: true, description: The alert's fingerprint, schema: {type: string}}]
+      summary: "Explain one alert by fingerprint, or rules and alerts by filter"
+      parameters:
+        - {name: filter, in: query, description: Label matchers that must all match, schema: {type: array, items: {type: string}}, example: [alertname=DiskFull]}
+        - {name: fingerprint, in: query, description: An alert's fingerprint, schema: {type: string}}
+        - {name: at, in: query, description: "A past time: RFC 3339, a local time, or a duration before now", schema: {type: string}}
+        - {name: timeZone, in: query, description: "The zone of local times; defaults to UTC", schema: {type: string}}
       responses:
-        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Explanation"}}}}
+        "200": {description: OK, content: {application/json: {schema: {oneOf: [{$ref: "#/components/schemas/ExplainReport"}, {$ref: "#/components/schemas/Explanation"}]}}}}
+        "404": {description: Nothing matches, content: {application/json: {schema: {$ref: "#/components/schemas/UnknownAlert"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/history:
     get:
-      summary: "List events, oldest first"
+      summary: "List the newest events, oldest first"
       parameters:
         - {name: filter, in: query, description: Label matchers that must all match, schema: {type: array, items: {type: string}}}
         - {name: fingerprint, in: query, description: An alert's fingerprint, schema: {type: string}}
         - {name: receiver, in: query, description: A regular expression for the receiver's name, schema: {type: string}}
         - {name: event, in: query, description: Event kinds, schema: {type: array, items: {type: string}}}
-        - {name: since, in: query, description: The start time, schema: {type: string, format: date-time}}
-        - {name: until, in: query, description: The end time, schema: {type: string, format: date-time}}
+        - {name: since, in: query, description: "The start: RFC 3339, a local time, or a duration before now", schema: {type: string}}
+        - {name: until, in: query, description: "The end", schema: {type: string}}
+        - {name: timeZone, in: query, description: "The zone of local times; defaults to UTC", schema: {type: string}}
         - {name: limit, in: query, description: The number of newest events, schema: {type: integer, default: 500, maximum: 10000}}
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Event"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/history/events:
+    get:
+      summary: "Get a page of events, newest first"
+      parameters:
+        - {name: filter, in: query, description: Label matchers that must all match, schema: {type: array, items: {type: string}}}
+        - {name: fingerprint, in: query, description: An alert's fingerprint, schema: {type: string}}
+        - {name: receiver, in: query, description: A regular expression for the receiver's name, schema: {type: string}}
+        - {name: event, in: query, description: Event kinds, schema: {type: array, items: {type: string}}}
+        - {name: since, in: query, description: "The start: RFC 3339, a local time, or a duration before now", schema: {type: string}}
+        - {name: until, in: query, description: "The end", schema: {type: string}}
+        - {name: timeZone, in: query, description: "The zone of local times; defaults to UTC", schema: {type: string}}
+        - {name: limit, in: query, description: The number of newest events, schema: {type: integer, default: 500, maximum: 10000}}
+        - {name: cursor, in: query, description: "The value of next from the previous page", schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/EventPage"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/history/export:
+    get:
+      summary: "Download all matching events"
+      parameters:
+        - {name: filter, in: query, description: Label matchers that must all match, schema: {type: array, items: {type: string}}}
+        - {name: fingerprint, in: query, description: An alert's fingerprint, schema: {type: string}}
+        - {name: receiver, in: query, description: A regular expression for the receiver's name, schema: {type: string}}
+        - {name: event, in: query, description: Event kinds, schema: {type: array, items: {type: string}}}
+        - {name: since, in: query, description: "The start: RFC 3339, a local time, or a duration before now", schema: {type: string}}
+        - {name: until, in: query, description: "The end", schema: {type: string}}
+        - {name: timeZone, in: query, description: "The zone of local times; defaults to UTC", schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/EventPage"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/noise:
+    get:
+      summary: "Get the noise report"
+      parameters:
+        - {name: since, in: query, description: "The start: RFC 3339, a local time, or a duration before now", schema: {type: string}}
+        - {name: until, in: query, description: "The end", schema: {type: string}}
+        - {name: timeZone, in: query, description: "The zone of local times; defaults to UTC", schema: {type: string}}
+        - {name: night, in: query, description: "Defaults to 22:00-06:00", schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/NoiseReport"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/history/alerts:
     get:
@@ -168,9 +215,24 @@ paths:
         - {name: type, in: query, description: The escaping; defaults to text, schema: {type: string, enum: [text, html]}}
       requestBody: {required: true, content: {text/plain: {schema: {type: string}, example: "{{ .Status }}"}}}
       responses: {"200": {description: OK, content: {text/plain: {}}}, default: {$ref: "#/components/responses/TocsinError"}}
-  /api/tocsin/v1/rules/ledger:
+  /api/tocsin/v1/rules/evaluations:
     get:
       summary: List recent rule evaluations
+      parameters:
+        - {name: group, in: query, description: A group name, schema: {type: string}}
+        - {name: file, in: query, description: A rule file, schema: {type: string}}
+        - {name: rule, in: query, description: A rule name, schema: {type: string}}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema: {type: object, required: [groups], properties: {groups: {type: array, items: {$ref: "#/components/schemas/GroupEvaluations"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/rules/ledger:
+    get:
+      summary: Deprecated path of rules/evaluations
+      deprecated: true
       parameters:
         - {name: group, in: query, description: A group name, schema: {type: string}}
         - {name: file, in: query, description: A rule file, schema: {type: string}}
@@ -382,6 +444,14 @@ components:
       type: object
       required: [fingerprint, state, history]
       properties:
+        verdict: {type: string}
+        name: {type: string}
+        at: {type: string, format: date-time}
+        complete: {type: boolean}
+        warnings: {type: array, items: {type: string}}
+        rules: {type: array, items: {$ref: "#/components/schemas/RuleExplanation"}}
+        timeline: {type: array, items: {$ref: "#/components/schemas/FoldedEvent"}}
+        truncated: {type: boolean}
         fingerprint: {type: string}
         state: {type: string}
         labels: {$ref: "#/components/schemas/Labels"}
@@ -393,6 +463,106 @@ components:
         inhibitedBy: {type: array, items: {type: string}}
         routes: {type: array, items: {$ref: "#/components/schemas/RouteMatch"}}
         history: {type: array, items: {$ref: "#/components/schemas/Event"}}
+    ExplainReport:
+      type: object
+      required: [verdict, at, complete, warnings, rules, alerts, more]
+      properties:
+        verdict: {type: string}
+        at: {type: string, format: date-time}
+        complete: {type: boolean}
+        warnings: {type: array, items: {type: string}}
+        rules: {type: array, items: {$ref: "#/components/schemas/RuleExplanation"}}
+        alerts: {type: array, items: {$ref: "#/components/schemas/Explanation"}}
+        more: {type: boolean}
+    UnknownAlert:
+      type: object
+      required: [error, suggestions]
+      properties:
+        error: {type: string}
+        suggestions: {type: array, items: {type: string}}
+    RuleExplanation:
+      type: object
+      required: [name, group, file, expression, state, verdict]
+      properties:
+        name: {type: string}
+        group: {type: string}
+        file: {type: string}
+        expression: {type: string}
+        owner: {type: string}
+        state: {type: string, enum: [failed, late, pending, firing, inactive, no-data]}
+        verdict: {type: string}
+    FoldedEvent:
+      type: object
+      required: [at, lastAt, count, type, host]
+      properties:
+        at: {type: string, format: date-time}
+        lastAt: {type: string, format: date-time}
+        count: {type: integer}
+        type: {type: string}
+        host: {type: string}
+        receiver: {type: string}
+        summary: {type: string}
+    EventPage:
+      type: object
+      required: [complete, warnings, events]
+      properties:
+        complete: {type: boolean}
+        warnings: {type: array, items: {type: string}}
+        next: {type: string}
+        events: {type: array, items: {$ref: "#/components/schemas/Event"}}
+    NoiseReport:
+      type: object
+      required: [summary, since, until, night, complete, warnings, notifications, atNight, rules, receivers, days, hours, flapping]
+      properties:
+        summary: {type: string}
+        since: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+        night: {type: string}
+        complete: {type: boolean}
+        warnings: {type: array, items: {type: string}}
+        notifications: {type: integer}
+        atNight: {type: integer}
+        timeToAcknowledge: {$ref: "#/components/schemas/NoiseTiming"}
+        timeToResolve: {$ref: "#/components/schemas/NoiseTiming"}
+        rules: {type: array, items: {$ref: "#/components/schemas/NoisyRule"}}
+        receivers: {type: array, items: {$ref: "#/components/schemas/NoiseCount"}}
+        days: {type: array, items: {$ref: "#/components/schemas/NoiseCount"}}
+        hours: {type: array, items: {$ref: "#/components/schemas/NoiseCount"}}
+        flapping: {type: array, items: {$ref: "#/components/schemas/FlappingAlert"}}
+    NoisyRule:
+      type: object
+      required: [name, notifications, atNight, fired, flaps, receivers, replay]
+      properties:
+        name: {type: string}
+        notifications: {type: integer}
+        atNight: {type: integer}
+        fired: {type: integer}
+        flaps: {type: integer}
+        timeToAcknowledge: {$ref: "#/components/schemas/NoiseTiming"}
+        timeToResolve: {$ref: "#/components/schemas/NoiseTiming"}
+        receivers: {type: array, items: {$ref: "#/components/schemas/NoiseCount"}}
+        replay: {type: string}
+    NoiseCount:
+      type: object
+      required: [name, notifications, atNight]
+      properties:
+        name: {type: string}
+        notifications: {type: integer}
+        atNight: {type: integer}
+    NoiseTiming:
+      type: object
+      required: [count, medianSeconds, p90Seconds]
+      properties:
+        count: {type: integer}
+        medianSeconds: {type: integer}
+        p90Seconds: {type: integer}
+    FlappingAlert:
+      type: object
+      required: [fingerprint, labels, flaps]
+      properties:
+        fingerprint: {type: string}
+        labels: {$ref: "#/components/schemas/Labels"}
+        flaps: {type: integer}
     RouteMatch:
       type: object
       required: [route, receiver, groupKey, groupLabels, mutedBy, integrations]
@@ -408,17 +578,28 @@ components:
           items:
             type: object
             required: [integration, why]
-            properties: {integration: {type: string}, why: {type: string}, lastTold: {$ref: "#/components/schemas/LastNotification"}}
+            properties:
+              integration: {type: string}
+              reason: {type: string}
+              lastNotification: {$ref: "#/components/schemas/LastNotification"}
+              why: {type: string, description: Use reason, deprecated: true}
+              lastTold: {$ref: "#/components/schemas/LastNotification", description: Use lastNotification, deprecated: true}
     LastNotification:
       type: object
       required: [at, member, asFiring, asResolved]
-      properties: {at: {type: string, format: date-time}, member: {type: string}, asFiring: {type: boolean}, asResolved: {type: boolean}}
+      properties: {at: {type: string, format: date-time}, member: {type: string}, host: {type: string}, asFiring: {type: boolean}, asResolved: {type: boolean}}
     Event:
       type: object
       required: [at, event, alerts]
       properties:
+        type: {type: string}
+        member: {type: string}
+        host: {type: string}
+        alertName: {type: string}
+        instance: {type: string}
+        summary: {type: string}
         at: {type: string, format: date-time}
-        event: {type: string}
+        event: {type: string, description: Use type, deprecated: true}
         alerts: {type: array, items: {type: string}, description: Fingerprints}
         labels: {$ref: "#/components/schemas/Labels"}
         groupKey: {type: string}
@@ -441,7 +622,12 @@ components:
         resolved: {type: integer}
         reason: {type: string}
         cause: {type: string}
-    OutboxCount: {type: object, required: [letters], properties: {letters: {type: integer, description: The number of affected entries}}}
+    OutboxCount:
+      type: object
+      required: [entries, letters]
+      properties:
+        entries: {type: integer}
+        letters: {type: integer, description: Use entries, deprecated: true}
     IntegrationHealth:
       type: object
       required: [receiver, integration, index, sendResolved, attempts, failuresInARow, lastLatencySeconds, queued, pending, dead, oldestSeconds, degradations]
@@ -508,10 +694,11 @@ components:
       type: object
       required: [name, file, interval, slots, rules]
       properties:
+        iterations: {type: array, items: {$ref: "#/components/schemas/Iteration"}}
         name: {type: string}
         file: {type: string}
         interval: {type: number}
-        slots: {type: array, items: {$ref: "#/components/schemas/Iteration"}}
+        slots: {type: array, items: {$ref: "#/components/schemas/Iteration"}, description: Use iterations, deprecated: true}
         rules:
           type: array
           items:
@@ -531,7 +718,8 @@ components:
       properties:
         due: {type: string, format: date-time}
         member: {type: string}
-        how: {type: string}
+        outcome: {type: string, enum: [on_time, caught_up, too_slow, skipped]}
+        how: {type: string, description: Use outcome, deprecated: true}
         lateness: {type: number, description: Seconds}
         took: {type: number, description: Seconds}
         failedRules: {type: integer}
@@ -565,6 +753,9 @@ components:
       type: object
       required: [from, to, verdict, night, after]
       properties:
+        scope: {type: string}
+        complete: {type: boolean}
+        warnings: {type: array, items: {type: string}}
         from: {type: string, format: date-time}
         to: {type: string, format: date-time}
         verdict: {type: string}
@@ -575,6 +766,8 @@ components:
       type: object
       required: [rules, tookSeconds, fired, notifications, notificationsAtNight, firedByAlertAndDay, notificationsByReceiverAndDay, episodes, moreEpisodes, notices, moreNotices, failing]
       properties:
+        notificationList: {type: array, items: {$ref: "#/components/schemas/ReplayedNotification"}}
+        moreNotifications: {type: integer}
         rules: {type: integer}
         tookSeconds: {type: number}
         fired: {type: integer}
@@ -595,8 +788,8 @@ components:
               start: {type: string, format: date-time}
               end: {type: string, format: date-time}
         moreEpisodes: {type: integer}
-        notices: {type: array, items: {$ref: "#/components/schemas/ReplayedNotification"}}
-        moreNotices: {type: integer}
+        notices: {type: array, items: {$ref: "#/components/schemas/ReplayedNotification"}, description: Use notificationList, deprecated: true}
+        moreNotices: {type: integer, description: Use moreNotifications, deprecated: true}
         failing: {type: object, additionalProperties: {type: string}}
     ReplayedNotification:
       type: object

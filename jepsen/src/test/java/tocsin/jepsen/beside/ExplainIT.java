@@ -9,11 +9,12 @@ import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Launcher;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Why somebody was, or was not, paged: asked at the command line of the real program.
+/// Runs explain, history, noise and replay as real commands against a real member.
 class ExplainIT {
     private static final String CONFIG =
             """
@@ -23,9 +24,9 @@ class ExplainIT {
 
     @TempDir private Path folder;
 
-    private static Commands.Outcome explain(Lone member, String... words) {
+    private static Commands.Outcome run(String command, Lone member, String... words) {
         var line = new ArrayList<>(Launcher.command());
-        line.addAll(List.of("explain", "--alertmanager.url=" + member.uri("")));
+        line.addAll(List.of(command, "--alertmanager.url=" + member.uri("")));
         line.addAll(List.of(words));
         return Commands.run(line);
     }
@@ -35,25 +36,45 @@ class ExplainIT {
     }
 
     @Test
-    void whoAsksForAnAlertIsToldWhoWasTold() throws Exception {
+    void theCommandsReportWhatWasSent() throws Exception {
         try (var member = new Lone(folder, CONFIG)) {
             post(member, "{\"labels\":{\"alertname\":\"Down\",\"instance\":\"n1\"}}");
             post(member, "{\"labels\":{\"alertname\":\"Slow\"}}");
-            member.until("both were told", told -> told.size() == 2);
-            assertThat(explain(member, "Down").output())
+            member.until("both notifications", sent -> sent.size() == 2);
+            assertThat(run("explain", member, "Down").output())
                     .contains("firing since ")
                     .contains("instance=\"n1\"")
-                    .containsPattern("pager/webhook\\[0]: told as firing at .*; told again at")
+                    .containsPattern("pager/webhook\\[0]: Sent to pager at .*; will repeat")
                     .containsPattern("(?s)received .*delivered")
                     .doesNotContain("Slow");
 
             String ended =
                     "{\"labels\":{\"alertname\":\"Slow\"},\"endsAt\":\"2020-01-01T00:00:00Z\"}";
             post(member, ended);
-            assertThat(explain(member, "alertname=Slow").output()).contains("resolved since ");
-            assertThat(explain(member, "Nobody").complaints())
-                    .contains("no alert that matches was heard of");
-            assertThat(explain(member).status()).isEqualTo(1);
+            assertThat(run("explain", member, "alertname=Slow").output())
+                    .contains("resolved since ");
+            assertThat(run("explain", member, "Dwon").complaints()).contains("Did you mean Down?");
+            assertThat(run("history", member, "Down", "--event=delivered", "--since=1h").output())
+                    .containsPattern("delivered +Down n1 +pager/webhook");
+            assertThat(run("noise", member).output())
+                    .startsWith("2 notifications")
+                    .contains("/rules/replay?rule=Down");
+
+            Path rules =
+                    Files.writeString(
+                            folder.resolve("typo.yml"),
+                            "groups: [{name: g, rules: [{alert: A, expr: typo > 0}]}]");
+            Path empty = Files.createDirectory(folder.resolve("empty"));
+            assertThat(
+                            run(
+                                            "replay",
+                                            member,
+                                            "--strict",
+                                            "--from=1h",
+                                            "--rules=" + rules,
+                                            "--data=" + empty)
+                                    .status())
+                    .isEqualTo(3);
         }
     }
 }

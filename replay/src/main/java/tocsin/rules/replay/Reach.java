@@ -48,7 +48,7 @@ final class Reach {
     private static double offset(Expr.Modifiers modifiers) {
         @Nullable Durations offset = modifiers.offset();
         double back = offset == null ? 0 : seconds(offset);
-        // A fixed moment may be any; nothing is forgotten then.
+        // An @ modifier can refer to any time, so everything is kept.
         return modifiers.at() == null ? back : Double.POSITIVE_INFINITY;
     }
 }

@@ -32,8 +32,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Rules over history, in virtual time: the same groups, slots and states as in a server, as fast
-/// as the machine can. What rules record is kept in memory as far back as any of them looks.
+/// Evaluates rules over stored samples in virtual time, with the server's scheduler. Recorded
+/// series stay in memory for as long as any rule can read them.
 public final class RuleReplay {
     private static final Duration SPARE = Duration.ofMinutes(10);
     private static final double FOR_EVER = 1e9;
@@ -44,10 +44,9 @@ public final class RuleReplay {
     private final Duration reach;
     private final BoundedResults results;
 
-    /// What a replay is made of.
+    /// The inputs of a replay.
     ///
-    /// @param history the samples
-    /// @param limits of the engine
+    /// @param history the stored samples
     public record Parts(
             SeriesSource history,
             List<RuleGroupSpec> groups,
@@ -56,17 +55,17 @@ public final class RuleReplay {
             Engine.Limits limits,
             Templating templating) {}
 
-    /// Makes what expands the templates of rules.
+    /// Creates the expander of rule templates.
     @FunctionalInterface
     public interface Templating {
-        /// Templates whose `query` asks this engine.
+        /// An expander whose `query` function uses this engine.
         TemplateExpander of(Engine engine, String externalUrl, Labels externalLabels);
     }
 
-    /// A replay that begins at the loop's time.
+    /// Starts a replay at the loop's time.
     ///
-    /// @param end nothing is evaluated beyond
-    /// @param alerts takes what rules send, on the loop
+    /// @param end the latest evaluation time
+    /// @param alerts called on the loop
     public RuleReplay(VirtualLoop loop, Parts parts, Instant end, AlertSink alerts) {
         this.loop = loop;
         Set<String> names = names(parts.groups());
@@ -132,7 +131,7 @@ public final class RuleReplay {
         return Duration.ofSeconds((long) Math.min(most, FOR_EVER)).plus(SPARE);
     }
 
-    /// Goes on to a time, and forgets what no rule looks back to.
+    /// Advances to a time, and drops results that no rule can read any more.
     public void advanceTo(Instant at) {
         loop.advanceTo(at);
         results.dropBefore(at.minus(reach).toEpochMilli());

@@ -20,13 +20,12 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// Expressions whose next evaluations are made in one pass: an expression that reads nothing but
-/// history, evaluated at even steps, is evaluated for many steps ahead at once. Everything else is
-/// evaluated step by step, for it may read what a rule is about to write.
+/// Evaluates many steps ahead with one range query, if an expression reads only stored samples.
+/// Other expressions may read what a rule is about to record, so they run step by step.
 public final class WindowedExpressions implements Expressions {
     private static final int FIRST_STEPS = 64;
-    private static final int MOST_STEPS = 1_920;
-    private static final int MOST_POINTS = 1_000_000;
+    private static final int MAX_STEPS = 1_920;
+    private static final int MAX_POINTS = 1_000_000;
 
     private static final long POINT_BYTES = 48;
 
@@ -36,10 +35,10 @@ public final class WindowedExpressions implements Expressions {
     private final Set<String> written;
     private final long endMillis;
 
-    /// Expressions of a replay.
+    /// Creates the compiler.
     ///
-    /// @param written names of metrics that rules of the replay write
-    /// @param endMillis nothing is evaluated beyond
+    /// @param written the metric names that replayed rules record
+    /// @param endMillis the latest evaluation time
     public WindowedExpressions(Engine engine, Set<String> written, long endMillis) {
         this(engine, written, endMillis, Engine.Limits.SERVER.plans());
     }
@@ -55,7 +54,7 @@ public final class WindowedExpressions implements Expressions {
     @Override
     public Expression compile(String text) {
         Expression plain = single.compile(text);
-        // What `@ start()` and `@ end()` mean depends on the range that is asked for.
+        // `@ start()` and `@ end()` depend on the query's range.
         boolean readsHistoryOnly =
                 !plain.canonical().contains("@ ")
                         && plain.selectors().stream().allMatch(this::isHistory);
@@ -140,7 +139,7 @@ public final class WindowedExpressions implements Expressions {
                                         Engine.Wishes.none())
                                 .value();
             } catch (QueryException e) {
-                // One bad step spoils a range; it is told where it stands, by evaluating singly.
+                // One failing step fails the range. Instant queries report it at the right time.
                 steps = Math.max(2, steps / 8);
                 return;
             }
@@ -180,8 +179,8 @@ public final class WindowedExpressions implements Expressions {
                     points++;
                 }
             }
-            long room = points == 0 ? MOST_STEPS : MOST_POINTS / (points / count + 1);
-            steps = (int) Math.clamp(room, 16, Math.min(MOST_STEPS, 4L * steps));
+            long room = points == 0 ? MAX_STEPS : MAX_POINTS / (points / count + 1);
+            steps = (int) Math.min(Math.clamp(room, 16, MAX_STEPS), 4L * steps);
             return spread;
         }
     }

@@ -21,7 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Compares what expressions give with what a test expects of them.
+/// Compares query results with a test's expected samples.
 final class ExpressionChecks {
     private final RuleTestFile file;
     private final Test test;

@@ -10,22 +10,22 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// What was not as a test expects.
+/// A failed assertion.
 ///
-/// @param text as promtool tells it, indented by four
-/// @param difference what is missing, too much, or different, a line each
+/// @param text in promtool's format, indented by four spaces
+/// @param difference one line for each missing, unexpected or different item
 public record Failure(String test, String text, List<String> difference) {
     /// Copies the lines.
     public Failure {
         difference = List.copyOf(difference);
     }
 
-    /// A failure without lines that differ.
+    /// A failure without a diff.
     public static Failure of(Test test, String text) {
         return new Failure(test.name(), named(test) + "    " + text, List.of());
     }
 
-    /// A failure with the lines that differ.
+    /// A failure with a diff.
     public static Failure of(Test test, String text, List<String> difference) {
         return new Failure(test.name(), named(test) + "    " + text, difference);
     }

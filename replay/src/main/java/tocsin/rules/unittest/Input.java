@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// The input of a test, given step by step.
+/// Supplies a test's input samples step by step.
 final class Input {
     private final List<Described> series = new ArrayList<>();
     private final Instant start;
@@ -24,9 +24,9 @@ final class Input {
     private final Optional<String> firstIgnored;
     private int next;
 
-    /// Reads all series.
+    /// Parses all series.
     ///
-    /// @throws IllegalArgumentException when one is not well formed
+    /// @throws IllegalArgumentException if one is invalid
     Input(Test test) {
         start = test.start();
         interval = test.interval();
@@ -64,7 +64,7 @@ final class Input {
         return firstIgnored;
     }
 
-    /// The samples up to `at` that were not given yet, in order of time.
+    /// The remaining samples up to `at`, in time order.
     List<Sample> until(Instant at) {
         var samples = new ArrayList<Sample>();
         int longest = series.stream().mapToInt(one -> one.values().size()).max().orElse(0);

@@ -91,11 +91,11 @@ final class RoutingReader {
     private NotificationCheck notificationCheck(Fields fields) {
         String receiver = fields.text("receiver", "");
         if (receiver.isEmpty()) {
-            fields.problem("receiver", "a receiver's name must be given");
+            fields.problem("receiver", "a receiver name is required");
         }
         Duration to = fields.duration("to").orElse(Duration.ZERO);
         if (!to.isPositive()) {
-            fields.problem("to", "the end of the time that is looked at must be given");
+            fields.problem("to", "an end time is required");
         }
         return new NotificationCheck(
                 receiver,

@@ -53,7 +53,7 @@ public record RuleTestFile(
             expressionChecks = List.copyOf(expressionChecks);
         }
 
-        /// The start plus the last time at which anything is looked at.
+        /// The time of the last assertion.
         public Instant end() {
             Duration last = Duration.ZERO;
             for (AlertCheck check : alertChecks) {
@@ -70,7 +70,7 @@ public record RuleTestFile(
         return a.compareTo(b) >= 0 ? a : b;
     }
 
-    /// A series and its values, both in the notation of series.
+    /// A series and its values, in promtool's notation.
     public record InputSeries(String series, String values) {}
 
     /// The alerts of one name that must fire at a time.
@@ -81,10 +81,10 @@ public record RuleTestFile(
         }
     }
 
-    /// An alert as it is expected. Labels hold the alert's name.
+    /// An expected alert. Its labels include `alertname`.
     public record ExpectedAlert(Labels labels, Labels annotations) {}
 
-    /// What an expression must give at a time.
+    /// The expected result of an expression at a time.
     public record ExpressionCheck(
             String expression, Duration evalTime, List<ExpectedSample> expected) {
         /// Copies the list.
@@ -93,13 +93,13 @@ public record RuleTestFile(
         }
     }
 
-    /// A sample as it is expected.
+    /// An expected sample.
     ///
-    /// @param labels in the notation of series
-    /// @param histogram in the notation of histograms; empty for a float
+    /// @param labels in series notation
+    /// @param histogram in histogram notation; empty for a float
     public record ExpectedSample(String labels, double value, String histogram) {}
 
-    /// What Tocsin adds: alerts on their way to receivers.
+    /// The routing inputs and assertions that Tocsin adds to promtool's format.
     public record Routing(
             List<InputAlert> alerts,
             List<InputSilence> silences,
@@ -133,11 +133,11 @@ public record RuleTestFile(
         }
     }
 
-    /// An alert that comes from elsewhere, and is refreshed as long as it fires.
+    /// An alert posted to the API, and refreshed while it fires.
     public record InputAlert(Labels labels, Labels annotations, Duration from, Duration until) {
-        /// As it is posted at a time, if it has begun.
+        /// The version that is posted at a time; empty before it starts.
         ///
-        /// @param validFor for how long it is believed in after it was posted
+        /// @param validFor the time until it expires
         public Optional<Alert> at(Instant start, Instant now, Duration validFor) {
             Instant begin = start.plus(from);
             if (now.isBefore(begin)) {
@@ -149,9 +149,9 @@ public record RuleTestFile(
         }
     }
 
-    /// A silence in force for a while.
+    /// A silence.
     ///
-    /// @param matchers as an `alertmanager.yml` has them
+    /// @param matchers in the syntax of `alertmanager.yml`
     public record InputSilence(List<String> matchers, Duration from, Duration until) {
         /// Copies the matchers.
         public InputSilence {
@@ -159,12 +159,12 @@ public record RuleTestFile(
         }
     }
 
-    /// What an alert's way must look like at a time.
+    /// The expected routing of an alert at a time. Empty fields are not checked.
     ///
-    /// @param labels that the alert has, among others
-    /// @param receivers that it is routed to, in order
-    /// @param groupLabels of its groups, one for each receiver; none when nothing is said of them
-    /// @param state `active`, `silenced`, `inhibited`, `muted` or `absent`, when it is said
+    /// @param labels a subset of the alert's labels
+    /// @param receivers in routing order
+    /// @param groupLabels one set for each receiver
+    /// @param state `active`, `silenced`, `inhibited`, `muted` or `absent`
     public record GroupCheck(
             Duration evalTime,
             Labels labels,
@@ -172,7 +172,7 @@ public record RuleTestFile(
             Optional<List<Labels>> groupLabels,
             Optional<String> state) {}
 
-    /// The notifications that a receiver must get in a stretch of time, all of them and no others.
+    /// Exactly the notifications that a receiver must get in a time range.
     public record NotificationCheck(
             String receiver, Duration from, Duration to, List<ExpectedNotification> expected) {
         /// Copies the list.
@@ -181,14 +181,12 @@ public record RuleTestFile(
         }
     }
 
-    /// A notification as it is expected; what is not said is not looked at.
+    /// An expected notification. Empty fields are not checked.
     ///
-    /// @param at when it is sent
     /// @param status `firing` or `resolved`
-    /// @param groupLabels of its group
-    /// @param firing labels that its firing alerts have, among others, each once
-    /// @param resolved labels that its resolved alerts have, among others, each once
-    /// @param texts templates, and what they give for it
+    /// @param firing a subset of the labels of each firing alert
+    /// @param resolved the same for resolved alerts
+    /// @param texts templates and their expected output
     public record ExpectedNotification(
             Optional<Duration> at,
             Optional<String> status,

@@ -39,8 +39,8 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/// Runs one test in virtual time: input up to each step, then all groups, then what is asserted for
-/// the time until the next step.
+/// Runs one test in virtual time. Each step appends input, evaluates all groups, and checks the
+/// assertions that are due before the next step.
 public final class RuleTestRun {
     private static final Engine.Limits LIMITS =
             new Engine.Limits(10_000, 10_000, 10_000, Duration.ofSeconds(100), 20, 0);
@@ -55,26 +55,24 @@ public final class RuleTestRun {
     private final Engine engine;
     private final RuleBench bench;
 
-    /// What of the server's a run needs.
+    /// The dependencies of a run.
     ///
-    /// @param options of the engine
-    /// @param onward where alerts go, for a test and the loop of its run
+    /// @param onward creates the destination of a test's alerts
     public record Surroundings(
             EngineOptions options,
             Templating templating,
             BiFunction<Test, VirtualLoop, Onward> onward) {}
 
-    /// Makes what expands the templates of rules.
+    /// Creates the expander of rule templates.
     @FunctionalInterface
     public interface Templating {
-        /// Templates whose `query` asks this engine.
+        /// An expander whose `query` function uses this engine.
         TemplateExpander of(Engine engine, String externalUrl, Labels externalLabels);
     }
 
-    /// Where alerts go on to, when somebody looks at their way to receivers. Everything happens on
-    /// the run's loop.
+    /// Routes a test's alerts and checks its routing assertions. Confined to the run's loop.
     public interface Onward {
-        /// Nowhere.
+        /// Discards alerts.
         Onward NOWHERE =
                 new Onward() {
                     @Override
@@ -89,13 +87,13 @@ public final class RuleTestRun {
                     }
                 };
 
-        /// Takes alerts that rules send.
+        /// Receives the alerts of rules.
         void accept(List<Alert> alerts);
 
-        /// A step begins.
+        /// Called at the start of each step.
         void step(Instant now);
 
-        /// Looks at what is asserted for a stretch of time, in which the loop may be advanced.
+        /// Checks the assertions in a time range, and may advance the loop within it.
         List<Failure> check(Instant fromInclusive, Instant toExclusive);
     }
 
@@ -131,8 +129,7 @@ public final class RuleTestRun {
 
     /// Runs a test.
     ///
-    /// @param groups of the rule files
-    /// @return what was not as expected; empty when all was
+    /// @return the failed assertions
     public static List<Failure> run(
             RuleTestFile file, Test test, List<RuleGroupSpec> groups, Surroundings with) {
         return run(file, test, groups, with, _ -> {});
@@ -168,7 +165,7 @@ public final class RuleTestRun {
         }
     }
 
-    /// Groups that are named in an order come in it; the others stand beside the first.
+    /// Sorts by `group_eval_order`. Unlisted groups rank with the first.
     private List<RuleGroupSpec> ordered(List<RuleGroupSpec> groups) {
         Map<String, Integer> places = new HashMap<>();
         file.groupOrder().forEach(name -> places.put(name, places.size()));

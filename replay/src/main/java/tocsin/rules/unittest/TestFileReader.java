@@ -35,8 +35,7 @@ public final class TestFileReader {
         this.problems = problems;
     }
 
-    /// What the text says. Where something is wrong a problem is added, and what is returned must
-    /// not be run.
+    /// Parses a file. If it adds a problem, the result must not be run.
     public static RuleTestFile read(Path file, String text, Problems problems) {
         var reader = new TestFileReader(problems);
         return YamlReader.read(file.toString(), text, problems)

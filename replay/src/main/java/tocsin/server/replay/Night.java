@@ -1,35 +1,36 @@
 package tocsin.server.replay;
 
+import tocsin.template.TimeZones;
+
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/// The hours in which a page wakes somebody.
+/// The hours that reports count as night.
 ///
-/// @param to may be the next morning
+/// @param to may be on the next day
 public record Night(LocalTime from, LocalTime to, ZoneId zone) {
-    /// For who says nothing else.
+    /// 22:00 to 06:00 UTC.
     public static final Night DEFAULT =
             new Night(LocalTime.of(22, 0), LocalTime.of(6, 0), ZoneOffset.UTC);
 
-    /// Hours as people write them.
+    /// Parses hours such as `22:00-06:00` in a zone such as `Europe/Berlin` or `+02:00`.
     ///
-    /// @param hours `22:00-06:00`
-    /// @param zone `Europe/Berlin`, `UTC`, `+02:00`
-    /// @throws IllegalArgumentException when they are not well formed
+    /// @throws IllegalArgumentException if either is invalid
     public static Night parse(String hours, String zone) {
         String[] ends = hours.strip().split("\\s*-\\s*", -1);
         if (ends.length != 2) {
             throw new IllegalArgumentException(
-                    "night: expected hours as 22:00-06:00, got \"" + hours + "\"");
+                    "night: expected hours such as 22:00-06:00, got \"" + hours + "\"");
         }
         try {
-            return new Night(time(ends[0]), time(ends[1]), ZoneId.of(zone.strip()));
+            return new Night(time(ends[0]), time(ends[1]), TimeZones.of(zone.strip()));
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
-                    "night: expected hours as 22:00-06:00 and a time zone as Europe/Berlin, got \""
+                    "night: expected hours such as 22:00-06:00 and a time zone such as"
+                            + " Europe/Berlin, got \""
                             + hours
                             + "\" and \""
                             + zone
@@ -42,16 +43,24 @@ public record Night(LocalTime from, LocalTime to, ZoneId zone) {
         return LocalTime.parse(text.length() == 4 ? "0" + text : text);
     }
 
-    boolean has(Instant at) {
+    /// The hours as [#parse] accepts them.
+    public String hours() {
+        return from + "-" + to;
+    }
+
+    public String zoneName() {
+        return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
+    }
+
+    public boolean has(Instant at) {
         LocalTime time = LocalTime.ofInstant(at, zone);
         boolean begun = !time.isBefore(from);
         boolean over = !time.isBefore(to);
         return from.isBefore(to) ? begun && !over : begun || !over;
     }
 
-    /// For people.
     @Override
     public String toString() {
-        return from + " to " + to + " " + (zone.equals(ZoneOffset.UTC) ? "UTC" : zone);
+        return from + " to " + to + " " + zoneName();
     }
 }

@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The notifications of a receiver in a stretch of time, held against those that are expected: one
-/// by one, in order.
+/// Compares a receiver's notifications with the expected ones, in order.
 record NotificationMatch(
         Test test,
         PipelineConfig config,
@@ -38,7 +37,7 @@ record NotificationMatch(
             if (i >= got.size()) {
                 lines.add("- notification " + (i + 1) + ": " + check.expected().get(i));
             } else if (i >= check.expected().size()) {
-                lines.add("+ notification " + (i + 1) + ": " + told(got.get(i)));
+                lines.add("+ notification " + (i + 1) + ": " + describe(got.get(i)));
             } else {
                 compare(i, check.expected().get(i), got.get(i), lines);
             }
@@ -61,27 +60,27 @@ record NotificationMatch(
         return DurationText.format(Duration.between(test.start(), at));
     }
 
-    private String told(VirtualPipeline.Page page) {
-        Notification about = page.notification();
+    private String describe(VirtualPipeline.Page page) {
+        Notification sent = page.notification();
         return "at "
                 + since(page.at())
                 + " "
-                + status(about)
+                + status(sent)
                 + " "
-                + about.groupLabels()
+                + sent.groupLabels()
                 + " firing "
-                + labels(about, false)
+                + labels(sent, false)
                 + " resolved "
-                + labels(about, true);
+                + labels(sent, true);
     }
 
-    private static String status(Notification about) {
-        return about.isFiring() ? "firing" : "resolved";
+    private static String status(Notification sent) {
+        return sent.isFiring() ? "firing" : "resolved";
     }
 
-    private static List<Labels> labels(Notification about, boolean resolved) {
-        return about.alerts().stream()
-                .filter(alert -> alert.isResolved(about.now()) == resolved)
+    private static List<Labels> labels(Notification sent, boolean resolved) {
+        return sent.alerts().stream()
+                .filter(alert -> alert.isResolved(sent.now()) == resolved)
                 .map(Alert::labels)
                 .toList();
     }
@@ -91,27 +90,25 @@ record NotificationMatch(
             ExpectedNotification expected,
             VirtualPipeline.Page page,
             List<String> lines) {
-        Notification about = page.notification();
+        Notification sent = page.notification();
         var own = new ArrayList<String>();
         differ("at", expected.at().map(DurationText::format), since(page.at()), own);
-        differ("status", expected.status(), status(about), own);
+        differ("status", expected.status(), status(sent), own);
         differ(
                 "group_labels",
                 expected.groupLabels().map(Labels::toString),
-                about.groupLabels().toString(),
+                sent.groupLabels().toString(),
                 own);
-        expected.firing().ifPresent(all -> match("firing", all, labels(about, false), own));
-        expected.resolved().ifPresent(all -> match("resolved", all, labels(about, true), own));
+        expected.firing().ifPresent(all -> match("firing", all, labels(sent, false), own));
+        expected.resolved().ifPresent(all -> match("resolved", all, labels(sent, true), own));
         expected.texts()
                 .forEach((template, text) -> {
                     String rendered =
-                            config.routeLabels()
-                                    .render(Map.of("text", template), about)
-                                    .get("text");
+                            config.routeLabels().render(Map.of("text", template), sent).get("text");
                     differ(template, Optional.of(text), rendered, own);
                 });
         if (!own.isEmpty()) {
-            lines.add("~ notification " + (place + 1) + ": " + told(page));
+            lines.add("~ notification " + (place + 1) + ": " + describe(page));
             lines.addAll(own);
         }
     }

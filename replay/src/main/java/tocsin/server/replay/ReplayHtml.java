@@ -17,10 +17,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// A report as one page of HTML that needs nothing else: a timeline of what fired and of who would
-/// have been told, and the numbers by day.
+/// Renders a report as a self-contained page with timelines and daily counts.
 public final class ReplayHtml {
-    private static final int MOST_MARKS = 2_000;
+    private static final int MAX_MARKS = 2_000;
     private static final String STYLE =
             """
             body{font:15px/1.45 system-ui,sans-serif;margin:2rem auto;max-width:72rem;padding:0 1rem;
@@ -68,25 +67,19 @@ public final class ReplayHtml {
         out.append("<h2>By day</h2>");
         table("Alert", Run::fired, Object::toString);
         table("Receiver", Run::pages, pages -> pages.firing() + " + " + pages.resolved());
-        if (!report.after().failing().isEmpty()) {
-            out.append("<h2>Rules that fail</h2><ul>");
-            report.after()
-                    .failing()
-                    .forEach((rule, why) ->
-                            out.append("<li><b>")
-                                    .append(escaped(rule))
-                                    .append("</b>: ")
-                                    .append(escaped(why)));
-            out.append("</ul>");
-        }
+
         out.append("</html>\n");
     }
 
     private void verdict(Verdict verdict) {
         out.append("<p class=verdict>").append(escaped(verdict.sentence())).append(".</p>");
+        verdict.warnings()
+                .forEach(warning ->
+                        out.append("<p><b>Warning:</b> ").append(escaped(warning)).append("</p>"));
+        out.append("<p>").append(escaped(verdict.scope())).append(".</p>");
         if (verdict.compares()) {
-            totals("Receiver, pages", verdict.receivers());
-            totals("Alert, began to fire", verdict.alerts());
+            totals("Notifications by receiver", verdict.receivers());
+            totals("Alerts that started firing", verdict.alerts());
         }
     }
 
@@ -103,8 +96,8 @@ public final class ReplayHtml {
     }
 
     private void summary() {
-        out.append("<table><tr><th><th>rules<th>alerts fired<th>notifications of firing");
-        out.append("<th>of ends alone<th>took</tr>");
+        out.append("<table><tr><th><th>rules<th>alerts fired<th>firing notifications");
+        out.append("<th>resolved notifications<th>duration</tr>");
         report.before().ifPresent(run -> summary("before", run));
         summary(report.before().isPresent() ? "after" : "replay", report.after());
         out.append("</table>");
@@ -212,7 +205,7 @@ public final class ReplayHtml {
                 .append(escaped(name))
                 .append("</b><div class=track>");
         double whole = Math.max(1, Duration.between(report.from(), report.to()).toMillis());
-        for (Mark mark : marks.subList(0, Math.min(MOST_MARKS, marks.size()))) {
+        for (Mark mark : marks.subList(0, Math.min(MAX_MARKS, marks.size()))) {
             double left = place(mark.from(), whole);
             double width = place(mark.to(), whole) - left;
             out.append(
@@ -236,11 +229,11 @@ public final class ReplayHtml {
         SortedMap<String, SortedMap<LocalDate, T>> of(Run run);
     }
 
-    private interface Word<T> {
+    private interface CellFormat<T> {
         String of(T value);
     }
 
-    private <T> void table(String what, Counts<T> counts, Word<T> word) {
+    private <T> void table(String what, Counts<T> counts, CellFormat<T> format) {
         SortedMap<String, SortedMap<LocalDate, T>> after = counts.of(report.after());
         SortedMap<String, SortedMap<LocalDate, T>> before =
                 report.before().map(counts::of).orElseGet(TreeMap::new);
@@ -255,8 +248,8 @@ public final class ReplayHtml {
             var days = new TreeSet<>(now.keySet());
             days.addAll(then.keySet());
             for (LocalDate day : days) {
-                String a = said(then, day, word);
-                String b = said(now, day, word);
+                String a = cell(then, day, format);
+                String b = cell(now, day, format);
                 out.append(both && !a.equals(b) ? "<tr class=changed><td>" : "<tr><td>");
                 out.append(escaped(name)).append("<td>").append(day);
                 out.append(both ? "<td class=n>" + a : "").append("<td class=n>").append(b);
@@ -266,9 +259,9 @@ public final class ReplayHtml {
         out.append("</table>");
     }
 
-    private static <T> String said(Map<LocalDate, T> days, LocalDate day, Word<T> word) {
+    private static <T> String cell(Map<LocalDate, T> days, LocalDate day, CellFormat<T> format) {
         T value = days.get(day);
-        return value == null ? "–" : word.of(value);
+        return value == null ? "–" : format.of(value);
     }
 
     private static String escaped(String text) {

@@ -30,7 +30,13 @@ public final class ReplayJson {
             json.writeStartObject();
             json.writeStringField("from", report.from().toString());
             json.writeStringField("to", report.to().toString());
-            json.writeStringField("verdict", Verdict.of(report).sentence());
+            Verdict verdict = Verdict.of(report);
+            json.writeStringField("verdict", verdict.sentence());
+            json.writeStringField("scope", verdict.scope());
+            json.writeBooleanField("complete", verdict.warnings().isEmpty());
+            json.writeFieldName("warnings");
+            json.writeArray(
+                    verdict.warnings().toArray(String[]::new), 0, verdict.warnings().size());
             json.writeStringField("night", report.night().toString());
             if (report.before().isPresent()) {
                 json.writeFieldName("before");
@@ -59,18 +65,24 @@ public final class ReplayJson {
         }
         json.writeEndArray();
         json.writeNumberField("moreEpisodes", run.moreEpisodes());
-        json.writeArrayFieldStart("notices");
-        for (Notice notice : run.notices()) {
-            write(json, notice);
-        }
-        json.writeEndArray();
-        json.writeNumberField("moreNotices", run.moreNotices());
+        notifications(json, run, "notificationList", "moreNotifications");
+        notifications(json, run, "notices", "moreNotices"); // deprecated
         json.writeObjectFieldStart("failing");
         for (Map.Entry<String, String> each : run.failing().entrySet()) {
             json.writeStringField(each.getKey(), each.getValue());
         }
         json.writeEndObject();
         json.writeEndObject();
+    }
+
+    private static void notifications(JsonGenerator json, Run run, String listed, String omitted)
+            throws IOException {
+        json.writeArrayFieldStart(listed);
+        for (Notice notice : run.notices()) {
+            write(json, notice);
+        }
+        json.writeEndArray();
+        json.writeNumberField(omitted, run.moreNotices());
     }
 
     private static void counts(JsonGenerator json, Run run) throws IOException {

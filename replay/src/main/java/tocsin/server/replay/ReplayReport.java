@@ -10,23 +10,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// What rules and routing would have caused in a stretch of time, and, when there is something to
-/// compare it with, what those before a change would have.
+/// The result of a replay.
 ///
-/// @param night the hours that are counted apart
+/// @param before the run of the original configuration, if there is a comparison
 public record ReplayReport(Instant from, Instant to, Night night, Run after, Optional<Run> before) {
-    /// One run.
+    /// The result of one configuration.
     ///
-    /// @param fired how many alerts began to fire, by name and day
-    /// @param pages how many notifications, by receiver and day
-    /// @param nights how many notifications of something that fires came at night, by receiver
-    /// @param episodes when alerts fired, oldest first; no more than a bounded number
-    /// @param moreEpisodes how many are not among them
-    /// @param notices what would have been sent, oldest first; no more than a bounded number
-    /// @param moreNotices how many are not among them
-    /// @param failing rules whose last evaluation failed, and why
-    /// @param rules how many ran
-    /// @param took how long the replay took
+    /// @param fired alerts that started firing, by name and UTC day
+    /// @param pages notifications by receiver and UTC day
+    /// @param nights firing notifications at night, by receiver
+    /// @param episodes oldest first; `moreEpisodes` counts those beyond the limit
+    /// @param notices oldest first; `moreNotices` counts those beyond the limit
+    /// @param failing the first error of each rule that failed
+    /// @param scope a sentence on what was replayed
+    /// @param warnings failed rules and missing data
     public record Run(
             SortedMap<String, SortedMap<LocalDate, Integer>> fired,
             SortedMap<String, SortedMap<LocalDate, Pages>> pages,
@@ -37,14 +34,16 @@ public record ReplayReport(Instant from, Instant to, Night night, Run after, Opt
             long moreNotices,
             Map<String, String> failing,
             int rules,
-            Duration took) {
+            Duration took,
+            String scope,
+            List<String> warnings) {
         /// Copies the lists.
         public Run {
             episodes = List.copyOf(episodes);
             notices = List.copyOf(notices);
         }
 
-        /// All alerts that began to fire.
+        /// The number of alerts that started firing.
         public long allFired() {
             return fired.values().stream()
                     .flatMap(days -> days.values().stream())
@@ -52,12 +51,12 @@ public record ReplayReport(Instant from, Instant to, Night night, Run after, Opt
                     .sum();
         }
 
-        /// All notifications of something that fires that came at night.
+        /// The number of firing notifications at night.
         public int allNights() {
             return nights.values().stream().mapToInt(Integer::intValue).sum();
         }
 
-        /// All notifications of a receiver, or of all of them when it is empty.
+        /// The notifications of a receiver, or of all receivers if the name is empty.
         public Pages allPages(String receiver) {
             Pages sum = Pages.NONE;
             for (Map.Entry<String, SortedMap<LocalDate, Pages>> each : pages.entrySet()) {
@@ -71,7 +70,7 @@ public record ReplayReport(Instant from, Instant to, Night night, Run after, Opt
         }
     }
 
-    /// Notifications: those that tell of something that fires, and those that only tell of ends.
+    /// Counts notifications with a firing alert, and those with only resolved alerts.
     public record Pages(int firing, int resolved) {
         static final Pages NONE = new Pages(0, 0);
 
@@ -80,14 +79,14 @@ public record ReplayReport(Instant from, Instant to, Night night, Run after, Opt
         }
     }
 
-    /// A stretch of time in which an alert fired.
+    /// A period in which an alert fired.
     ///
-    /// @param end empty while it still did at the end
+    /// @param end empty if it was firing when the replay ended
     public record Episode(String name, Labels labels, Instant start, Optional<Instant> end) {}
 
     /// A notification.
     ///
-    /// @param alerts how many it is about
+    /// @param alerts the number of its alerts
     public record Notice(
             Instant at,
             String receiver,

@@ -1,7 +1,11 @@
 package tocsin.server.replay;
 
+import org.slf4j.MDC;
+
 import tocsin.alert.Alert;
 import tocsin.config.rules.RuleTemplates;
+import tocsin.history.EventStore;
+import tocsin.history.Occurrence;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.VirtualLoop;
 import tocsin.memory.MemoryBudget;
@@ -9,12 +13,12 @@ import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.notify.Notification;
+import tocsin.pipeline.DeliveryStatus;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.replay.RuleReplay;
@@ -28,6 +32,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -37,32 +42,34 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/// Rules and routing over a stretch of history, from the first sample to the last page.
+/// Runs one configuration over stored samples and recorded alerts, in virtual time.
 public final class ReplayRun {
-    private static final int MOST_KEPT = 20_000;
-    private static final long MIN_BYTES = 4 << 20;
-    private static final int STEPS = 200;
-    private static final Duration SHORTEST_STEP = Duration.ofMinutes(10);
-    private static final Duration LONGEST_WARM_UP = Duration.ofDays(2);
+    /// The logging context has this key during a run, so that simulated failures stay out of the
+    /// log.
+    public static final String LOG_CONTEXT_KEY = "replay";
 
-    private final Over over;
+    private static final int MAX_LISTED = 20_000;
+    private static final long MIN_BYTES = 4 << 20;
+    private static final Duration MAX_STEP = Duration.ofHours(1);
+    private static final Duration MAX_WARM_UP = Duration.ofDays(2);
+
+    private final Input input;
     private final Change change;
     private final SortedMap<String, SortedMap<LocalDate, Integer>> fired = new TreeMap<>();
     private final SortedMap<String, SortedMap<LocalDate, Pages>> pages = new TreeMap<>();
     private final SortedMap<String, Integer> nights = new TreeMap<>();
-    private final Map<Fingerprint, Episode> open = new HashMap<>();
+    private final Map<Fingerprint, Episode> firing = new HashMap<>();
     private final List<Episode> episodes = new ArrayList<>();
     private final List<Notice> notices = new ArrayList<>();
     private long moreEpisodes;
     private long moreNotices;
 
-    /// What is replayed over.
+    /// The data and time range that both sides of a comparison share.
     ///
-    /// @param night the hours that are counted apart
-    /// @param limits of the engine
-    /// @param nanos measures how long it takes
-    public record Over(
-            SeriesSource history,
+    /// @param nanos measures the run's duration
+    public record Input(
+            SeriesSource samples,
+            Recording recording,
             Instant from,
             Instant to,
             Night night,
@@ -70,9 +77,9 @@ public final class ReplayRun {
             Engine.Limits limits,
             LongSupplier nanos) {}
 
-    /// What is replayed.
+    /// The configuration to replay.
     ///
-    /// @param routing empty when nobody asks for pages
+    /// @param routing empty to replay only the rules
     public record Change(
             List<RuleGroupSpec> groups, RuleSettings settings, Optional<PipelineConfig> routing) {
         /// Copies the groups.
@@ -80,168 +87,209 @@ public final class ReplayRun {
             groups = List.copyOf(groups);
         }
 
-        /// How long before the stretch it must begin, so that what was pending or firing then is:
-        /// the longest `for` and `keep_firing_for`, and a little.
+        /// How early rules must start to be in the right state when the range begins.
         Duration warmUp() {
-            Duration longest = Duration.ZERO;
-            for (RuleGroupSpec group : groups) {
-                for (RuleSpec rule : group.rules()) {
-                    if (rule instanceof RuleSpec.Alerting alerting) {
-                        Duration both = alerting.holdFor().plus(alerting.keepFiringFor());
-                        longest = both.compareTo(longest) > 0 ? both : longest;
-                    }
-                }
-            }
-            Duration all = longest.plusMinutes(15);
-            return all.compareTo(LONGEST_WARM_UP) > 0 ? LONGEST_WARM_UP : all;
+            Duration longest =
+                    groups.stream()
+                            .flatMap(group -> group.rules().stream())
+                            .map(rule ->
+                                    rule instanceof RuleSpec.Alerting alerting
+                                            ? alerting.holdFor().plus(alerting.keepFiringFor())
+                                            : Duration.ZERO)
+                            .max(Comparator.naturalOrder())
+                            .orElse(Duration.ZERO);
+            return Collections.min(List.of(longest.plusMinutes(15), MAX_WARM_UP));
         }
     }
 
-    /// Told how far a run is.
+    /// Observes a run.
     @FunctionalInterface
     public interface Progress {
-        /// Told now and then.
+        /// Reports the completed fraction.
         ///
-        /// @param done from 0 to 1
-        /// @throws InterruptedException when the run is to end
+        /// @throws InterruptedException to cancel the run
         void at(double done) throws InterruptedException;
     }
 
-    private ReplayRun(Over over, Change change) {
-        this.over = over;
+    private ReplayRun(Input input, Change change) {
+        this.input = input;
         this.change = change;
     }
 
-    /// Runs it.
+    /// Runs a replay on this thread.
     ///
-    /// @throws InterruptedException when `progress` ends it
-    public static Run run(Over over, Change change, Progress progress) throws InterruptedException {
-        // A budget of its own, taken from that of queries, releases everything at once when the
-        // replay ends.
-        MemoryPool queries = over.limits().evaluations();
-        try (MemoryLease lease = queries.lease()) {
-            lease.grow(Math.max(MIN_BYTES, queries.available() / 3 * 2));
-            var own = new MemoryBudget(lease.size(), Map.of());
-            return new ReplayRun(over, change)
+    /// @throws InterruptedException if `progress` cancels it
+    public static Run run(Input input, Change change, Progress progress)
+            throws InterruptedException {
+        MemoryPool queries = input.limits().evaluations();
+        try (MemoryLease inputMemory = queries.lease();
+                MemoryLease ruleMemory = queries.lease();
+                var _ = MDC.putCloseable(LOG_CONTEXT_KEY, "true")) {
+            var recorded =
+                    new RecordedInput(
+                            input.recording(),
+                            input.from().minus(MAX_WARM_UP),
+                            input.to(),
+                            queries,
+                            inputMemory);
+            // Rules get a budget of their own, so that closing the lease releases everything.
+            ruleMemory.grow(Math.max(MIN_BYTES, queries.available() / 3 * 2));
+            var own = new MemoryBudget(ruleMemory.size(), Map.of());
+            return new ReplayRun(input, change)
                     .run(
+                            recorded,
                             progress,
-                            over.limits()
+                            input.limits()
                                     .withMemory(
                                             own.pool(MemoryUse.RULE_EVALUATION),
                                             own.pool(MemoryUse.CACHES)));
         }
     }
 
-    private Run run(Progress progress, Engine.Limits limits) throws InterruptedException {
-        long began = over.nanos().getAsLong();
-        Instant start = over.from().minus(change.warmUp());
-        var loop = new VirtualLoop(start);
+    private Run run(RecordedInput recorded, Progress progress, Engine.Limits limits)
+            throws InterruptedException {
+        long began = input.nanos().getAsLong();
+        var loop = new VirtualLoop(input.from().minus(MAX_WARM_UP));
         Optional<VirtualPipeline> pipeline =
                 change.routing()
                         .map(config ->
                                 new VirtualPipeline(
-                                        loop, config, VirtualPipeline.Ways.CONFIGURED, this::told));
+                                        loop,
+                                        config,
+                                        VirtualPipeline.Integrations.CONFIGURED,
+                                        this::notified));
+        pipeline.ifPresent(target -> recorded.schedule(loop, target));
+        Instant rulesStart = input.from().minus(change.warmUp());
+        while (loop.now().isBefore(rulesStart)) {
+            loop.advanceTo(Collections.min(List.of(loop.now().plus(MAX_STEP), rulesStart)));
+            progress.at(0);
+        }
         var parts =
                 new RuleReplay.Parts(
-                        over.history(),
+                        input.samples(),
                         change.groups(),
                         change.settings(),
-                        over.options(),
+                        input.options(),
                         limits,
                         RuleTemplates::new);
         var rules =
                 new RuleReplay(
                         loop,
                         parts,
-                        over.to(),
+                        input.to(),
                         alerts -> {
-                            alerts.forEach(alert -> note(alert, loop.now()));
-                            pipeline.ifPresent(to -> to.put(alerts));
+                            alerts.forEach(alert -> track(alert, loop.now()));
+                            pipeline.ifPresent(target ->
+                                    target.put(input.recording().relabel().apply(alerts)));
                         });
-        Duration whole = Duration.between(start, over.to());
-        Duration step = whole.dividedBy(STEPS);
-        step = step.compareTo(SHORTEST_STEP) < 0 ? SHORTEST_STEP : step;
-        for (Instant at = start; at.isBefore(over.to()); ) {
-            at = at.plus(step).isAfter(over.to()) ? over.to() : at.plus(step);
+        RuleFailures failures = evaluate(rules, rulesStart, progress);
+        return result(recorded, failures, began);
+    }
+
+    private RuleFailures evaluate(RuleReplay rules, Instant start, Progress progress)
+            throws InterruptedException {
+        var failures = new RuleFailures(input.from());
+        Duration step =
+                rules.groups().stream()
+                        .map(group ->
+                                group.interval()
+                                        .multipliedBy(RuleFailures.EVALUATIONS_BETWEEN_CHECKS))
+                        .min(Comparator.naturalOrder())
+                        .orElse(MAX_STEP);
+        double whole = (double) Duration.between(start, input.to()).toMillis();
+        for (Instant at = start; at.isBefore(input.to()); ) {
+            at = Collections.min(List.of(at.plus(step), input.to()));
             rules.advanceTo(at);
-            progress.at((double) Duration.between(start, at).toMillis() / whole.toMillis());
+            failures.check(rules.groups(), at);
+            progress.at((double) Duration.between(start, at).toMillis() / whole);
         }
-        return result(rules.groups(), Duration.ofNanos(over.nanos().getAsLong() - began));
+        return failures;
     }
 
     private static LocalDate day(Instant at) {
         return LocalDate.ofInstant(at, ZoneOffset.UTC);
     }
 
-    private void note(Alert alert, Instant now) {
-        Episode known = open.get(alert.fingerprint());
+    private void track(Alert alert, Instant now) {
         if (!alert.isResolved(now)) {
-            if (known == null) {
-                open.put(
-                        alert.fingerprint(),
-                        new Episode(
-                                alert.name(), alert.labels(), alert.startsAt(), Optional.empty()));
-                if (!alert.startsAt().isBefore(over.from())) {
-                    fired.computeIfAbsent(alert.name(), _ -> new TreeMap<>())
-                            .merge(day(alert.startsAt()), 1, Integer::sum);
-                }
-            }
-        } else if (known != null) {
-            open.remove(alert.fingerprint());
-            keep(new Episode(known.name(), known.labels(), known.start(), Optional.of(now)));
+            firing.putIfAbsent(
+                    alert.fingerprint(),
+                    new Episode(alert.name(), alert.labels(), alert.startsAt(), Optional.empty()));
+            return;
+        }
+        Episode open = firing.remove(alert.fingerprint());
+        if (open != null) {
+            count(new Episode(open.name(), open.labels(), open.start(), Optional.of(now)));
         }
     }
 
-    private void keep(Episode episode) {
-        if (episode.end().filter(end -> end.isBefore(over.from())).isPresent()) {
+    private void count(Episode episode) {
+        if (episode.end().filter(input.from()::isAfter).isPresent()) {
             return;
         }
-        if (episodes.size() < MOST_KEPT) {
+        if (!episode.start().isBefore(input.from())) {
+            fired.computeIfAbsent(episode.name(), _ -> new TreeMap<>())
+                    .merge(day(episode.start()), 1, Integer::sum);
+        }
+        if (episodes.size() < MAX_LISTED) {
             episodes.add(episode);
         } else {
             moreEpisodes++;
         }
     }
 
-    private void told(VirtualPipeline.Page page) {
-        if (page.at().isBefore(over.from())) {
+    private void notified(VirtualPipeline.Page page) {
+        if (page.at().isBefore(input.from())) {
             return;
         }
-        Notification about = page.notification();
-        boolean firing = about.isFiring();
-        pages.computeIfAbsent(about.receiver(), _ -> new TreeMap<>())
-                .merge(day(page.at()), firing ? new Pages(1, 0) : new Pages(0, 1), Pages::plus);
-        if (firing && over.night().has(page.at())) {
-            nights.merge(about.receiver(), 1, Integer::sum);
+        Notification sent = page.notification();
+        pages.computeIfAbsent(sent.receiver(), _ -> new TreeMap<>())
+                .merge(
+                        day(page.at()),
+                        sent.isFiring() ? new Pages(1, 0) : new Pages(0, 1),
+                        Pages::plus);
+        if (sent.isFiring() && input.night().has(page.at())) {
+            nights.merge(sent.receiver(), 1, Integer::sum);
         }
-        if (notices.size() < MOST_KEPT) {
+        if (notices.size() < MAX_LISTED) {
             notices.add(
                     new Notice(
                             page.at(),
-                            about.receiver(),
+                            sent.receiver(),
                             page.integration(),
-                            about.groupLabels(),
-                            firing,
-                            about.reason(),
-                            about.alerts().size()));
+                            sent.groupLabels(),
+                            sent.isFiring(),
+                            sent.reason(),
+                            sent.alerts().size()));
         } else {
             moreNotices++;
         }
     }
 
-    private Run result(List<RuleGroupView> groups, Duration took) {
-        open.values().forEach(this::keep);
+    private Run result(RecordedInput recorded, RuleFailures failures, long began) {
+        firing.values().forEach(this::count);
+        List<Occurrence> routed =
+                recorded.occurrences().stream()
+                        .filter(each ->
+                                change.routing().isPresent()
+                                        && each.hasFired()
+                                        && each.endedAt().filter(input.from()::isAfter).isEmpty())
+                        .toList();
+        routed.forEach(each ->
+                count(
+                        new Episode(
+                                DeliveryStatus.name(each.labels()),
+                                each.labels(),
+                                each.receivedAt(),
+                                each.endedAt().filter(input.to()::isAfter))));
         episodes.sort(Comparator.comparing(Episode::start).thenComparing(Episode::labels));
-        var failing = new TreeMap<String, String>();
-        int rules = 0;
-        for (RuleGroupView group : groups) {
-            for (RuleGroupView.RuleView rule : group.rules()) {
-                rules++;
-                if (!rule.lastError().isEmpty()) {
-                    failing.put(group.spec().name() + "/" + rule.spec().name(), rule.lastError());
-                }
-            }
+
+        var warnings = new ArrayList<>(failures.warnings());
+        warnings.addAll(MissingSamples.warnings(input, change.groups()));
+        if (change.routing().isPresent()) {
+            warnings.addAll(historyWarnings());
         }
+        int rules = change.groups().stream().mapToInt(group -> group.rules().size()).sum();
         return new Run(
                 fired,
                 pages,
@@ -250,8 +298,41 @@ public final class ReplayRun {
                 moreEpisodes,
                 notices,
                 moreNotices,
-                failing,
+                failures.errors(),
                 rules,
-                took);
+                Duration.ofNanos(input.nanos().getAsLong() - began),
+                scope(rules, routed.size(), recorded.silencesSince(input.from())),
+                warnings);
+    }
+
+    private List<String> historyWarnings() {
+        EventStore history = input.recording().history();
+        var warnings = new ArrayList<>(input.recording().warnings());
+        warnings.addAll(history.gaps(input.from()));
+        history.start()
+                .filter(input.from()::isBefore)
+                .ifPresent(start ->
+                        warnings.add(
+                                "Missing data: the alert history has no events before "
+                                        + DeliveryStatus.time(start)));
+        if (history.start().isEmpty() && input.recording().ruleNames().isEmpty()) {
+            warnings.add("Missing data: there are neither alerting rules nor recorded alerts");
+        }
+        return warnings;
+    }
+
+    private String scope(int rules, int alerts, int silences) {
+        String evaluated = "Replayed " + Verdict.count(rules, "rule");
+        if (change.routing().isEmpty()) {
+            return evaluated + " without routing, so notifications are not counted";
+        }
+        return input.recording().history().start().isEmpty()
+                ? evaluated
+                        + "; there is no alert history, so posted alerts and silences are left out"
+                : evaluated
+                        + ", "
+                        + Verdict.count(alerts, "recorded alert")
+                        + " and "
+                        + Verdict.count(silences, "silence");
     }
 }

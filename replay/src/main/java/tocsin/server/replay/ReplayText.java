@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// A report as text: what would have fired and who would have been told, a line for each day.
+/// Renders a report for a terminal.
 public final class ReplayText {
     private final ReplayReport report;
     private final StringBuilder out = new StringBuilder();
@@ -32,19 +32,17 @@ public final class ReplayText {
         out.append("Replay from ").append(report.from()).append(" to ").append(report.to());
         Verdict verdict = Verdict.of(report);
         out.append("\n").append(verdict.sentence()).append(".\n");
+        verdict.warnings().forEach(warning -> out.append("Warning: ").append(warning).append('\n'));
+        out.append(verdict.scope()).append(".\n");
         totals("receiver", verdict.receivers());
         totals("alert", verdict.alerts());
         out.append("\n");
         report.before().ifPresent(run -> summary("before", run));
         summary(report.before().isPresent() ? "after " : "run   ", report.after());
-        table("Alerts that would have begun to fire", rows(Run::fired, Object::toString));
+        table("Alerts that would have started firing", rows(Run::fired, Object::toString));
         table(
                 "Notifications by receiver (firing+resolved)",
                 rows(Run::pages, pages -> pages.firing() + "+" + pages.resolved()));
-        report.after()
-                .failing()
-                .forEach((rule, why) ->
-                        out.append("Failing: ").append(rule).append(": ").append(why).append('\n'));
     }
 
     private void summary(String name, Run run) {
@@ -52,8 +50,8 @@ public final class ReplayText {
         out.append(
                 String.format(
                         Locale.ROOT,
-                        "%s: %d rules, %d alerts fired, %d notifications of firing and %d of ends"
-                                + " alone (in %.1f s)%n",
+                        "%s: %d rules, %d alerts fired, %d firing and %d resolved notifications"
+                                + " (in %.1f s)%n",
                         name,
                         run.rules(),
                         run.allFired(),
@@ -79,18 +77,17 @@ public final class ReplayText {
         }
     }
 
-    /// A row: name, day, before, after.
     private record Row(String name, String day, String before, String after) {}
 
     private interface Counts<T> {
         SortedMap<String, SortedMap<LocalDate, T>> of(Run run);
     }
 
-    private interface Word<T> {
+    private interface CellFormat<T> {
         String of(T value);
     }
 
-    private <T> List<Row> rows(Counts<T> counts, Word<T> word) {
+    private <T> List<Row> rows(Counts<T> counts, CellFormat<T> format) {
         SortedMap<String, SortedMap<LocalDate, T>> after = counts.of(report.after());
         SortedMap<String, SortedMap<LocalDate, T>> before =
                 report.before().map(counts::of).orElseGet(TreeMap::new);
@@ -104,15 +101,19 @@ public final class ReplayText {
             days.addAll(then.keySet());
             for (LocalDate day : days) {
                 rows.add(
-                        new Row(name, day.toString(), said(then, day, word), said(now, day, word)));
+                        new Row(
+                                name,
+                                day.toString(),
+                                cell(then, day, format),
+                                cell(now, day, format)));
             }
         }
         return rows;
     }
 
-    private static <T> String said(Map<LocalDate, T> days, LocalDate day, Word<T> word) {
+    private static <T> String cell(Map<LocalDate, T> days, LocalDate day, CellFormat<T> format) {
         T value = days.get(day);
-        return value == null ? "-" : word.of(value);
+        return value == null ? "-" : format.of(value);
     }
 
     private void table(String title, List<Row> rows) {

@@ -3,9 +3,10 @@ package tocsin.server.replay;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.memory.MemoryLimitException;
 import tocsin.server.replay.ReplayReport.Run;
 import tocsin.server.replay.ReplayRun.Change;
-import tocsin.server.replay.ReplayRun.Over;
+import tocsin.server.replay.ReplayRun.Input;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,12 +17,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// The replays that were asked for over HTTP: one at a time, a few waiting, the last ones kept. A
-/// replay reads what rules also read, on a thread of its own.
+/// Runs requested replays one at a time on their own thread, and keeps the latest results.
 public final class Replays implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replays.class);
-    private static final int MOST_WAITING = 4;
-    private static final int MOST_KEPT = 16;
+    private static final int MAX_WAITING = 4;
+    private static final int MAX_KEPT = 16;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final LinkedHashMap<String, Job> jobs = new LinkedHashMap<>();
@@ -30,12 +30,12 @@ public final class Replays implements AutoCloseable {
                     Thread.ofPlatform().name("replay").daemon().factory());
     private long asked;
 
-    /// A replay.
+    /// A requested replay.
     ///
-    /// @param rules the text that somebody sent, so that he may change it further
-    /// @param routing the same of an alertmanager.yml
-    public record Asked(
-            Over over,
+    /// @param rules the submitted text, kept for further editing
+    /// @param routing the same for alertmanager.yml
+    public record ReplayRequest(
+            Input input,
             Change after,
             Optional<Change> before,
             Optional<Rules> rules,
@@ -46,62 +46,59 @@ public final class Replays implements AutoCloseable {
     /// @param file the loaded file that it replaces; empty to replace all
     public record Rules(Optional<String> file, String text) {}
 
-    /// A replay on its way.
+    /// A queued, running or finished replay.
     public static final class Job {
         private final String id;
-        private final Asked asked;
+        private final ReplayRequest asked;
         private final AtomicBoolean cancelled = new AtomicBoolean();
         private volatile double progress;
         private volatile State state = new State.Waiting();
 
-        private Job(String id, Asked asked) {
+        private Job(String id, ReplayRequest asked) {
             this.id = id;
             this.asked = asked;
         }
 
-        /// Its name.
         public String id() {
             return id;
         }
 
-        /// What was asked for.
-        public Asked asked() {
+        public ReplayRequest asked() {
             return asked;
         }
 
-        /// How far it is, from 0 to 1.
+        /// The completed fraction.
         public double progress() {
             return progress;
         }
 
-        /// Where it stands.
         public State state() {
             return state;
         }
 
-        /// Ends it before its time.
+        /// Stops the replay at its next step.
         public void cancel() {
             cancelled.set(true);
         }
     }
 
-    /// Where a replay stands.
+    /// The state of a job.
     public sealed interface State {
-        /// Others are before it.
+        /// Queued behind other replays.
         record Waiting() implements State {}
 
-        /// It runs.
+        /// In progress.
         record Running() implements State {}
 
-        /// It is done.
+        /// Finished with a report.
         record Done(ReplayReport report) implements State {}
 
-        /// It ended without a result.
+        /// Cancelled or failed.
         record Failed(String why) implements State {}
     }
 
-    /// Begins a replay, or puts it in line; empty when too many wait.
-    public Optional<Job> begin(Asked wanted) {
+    /// Queues a replay; empty if the queue is full.
+    public Optional<Job> begin(ReplayRequest wanted) {
         Job job;
         lock.lock();
         try {
@@ -109,13 +106,13 @@ public final class Replays implements AutoCloseable {
                     jobs.values().stream()
                             .filter(each -> each.state() instanceof State.Waiting)
                             .count();
-            if (waiting >= MOST_WAITING) {
+            if (waiting >= MAX_WAITING) {
                 return Optional.empty();
             }
             job = new Job("r" + ++asked, wanted);
             jobs.put(job.id(), job);
             for (var oldest = jobs.values().iterator();
-                    jobs.size() > MOST_KEPT && oldest.hasNext(); ) {
+                    jobs.size() > MAX_KEPT && oldest.hasNext(); ) {
                 State state = oldest.next().state();
                 if (state instanceof State.Done || state instanceof State.Failed) {
                     oldest.remove();
@@ -132,7 +129,7 @@ public final class Replays implements AutoCloseable {
         return Optional.of(job);
     }
 
-    /// A replay by its name.
+    /// Finds a job by its ID.
     public Optional<Job> find(String id) {
         lock.lock();
         try {
@@ -142,7 +139,7 @@ public final class Replays implements AutoCloseable {
         }
     }
 
-    /// All of them, the oldest first.
+    /// All jobs, oldest first.
     public Map<String, Job> all() {
         lock.lock();
         try {
@@ -152,35 +149,37 @@ public final class Replays implements AutoCloseable {
         }
     }
 
-    private void run(Job job, Asked wanted) {
+    private void run(Job job, ReplayRequest wanted) {
         job.state = new State.Running();
         double share = wanted.before().isPresent() ? 0.5 : 1;
         try {
             Optional<Run> before = Optional.empty();
             if (wanted.before().isPresent()) {
-                before = Optional.of(run(job, wanted.over(), wanted.before().get(), 0, share));
+                before = Optional.of(run(job, wanted.input(), wanted.before().get(), 0, share));
             }
-            Run after = run(job, wanted.over(), wanted.after(), 1 - share, share);
+            Run after = run(job, wanted.input(), wanted.after(), 1 - share, share);
             job.state =
                     new State.Done(
                             new ReplayReport(
-                                    wanted.over().from(),
-                                    wanted.over().to(),
-                                    wanted.over().night(),
+                                    wanted.input().from(),
+                                    wanted.input().to(),
+                                    wanted.input().night(),
                                     after,
                                     before));
         } catch (InterruptedException e) {
             job.state = new State.Failed("cancelled");
+        } catch (MemoryLimitException e) {
+            job.state = new State.Failed("choose a shorter range; " + e.getMessage());
         } catch (RuntimeException | OutOfMemoryError e) {
             LOG.atError().addKeyValue("id", job.id()).log("A replay failed", e);
             job.state = new State.Failed(String.valueOf(e.getMessage()));
         }
     }
 
-    private static Run run(Job job, Over over, Change change, double base, double share)
+    private static Run run(Job job, Input input, Change change, double base, double share)
             throws InterruptedException {
         return ReplayRun.run(
-                over,
+                input,
                 change,
                 done -> {
                     job.progress = base + share * done;
@@ -190,7 +189,7 @@ public final class Replays implements AutoCloseable {
                 });
     }
 
-    /// When the member stops, so do its replays.
+    /// Cancels all replays.
     @Override
     public void close() {
         worker.shutdownNow();

@@ -23,9 +23,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// The way of a test's alerts to their receivers: the alerts of rules and of the test itself go
-/// through the pipeline of an `alertmanager.yml` in virtual time, and what is asserted of groups,
-/// muting and notifications is held against what became of them.
+/// Sends a unit test's alerts through a virtual pipeline, and checks its assertions on groups,
+/// muting and notifications.
 public final class RoutingTest implements Onward {
     private static final Duration VALID = Duration.ofMinutes(5);
 
@@ -35,15 +34,16 @@ public final class RoutingTest implements Onward {
     private final VirtualPipeline pipeline;
     private final List<VirtualPipeline.Page> pages = new ArrayList<>();
 
-    /// Routing by a configuration.
+    /// Creates the pipeline and the test's silences.
     ///
-    /// @throws IllegalArgumentException when a silence's matchers are not well formed
+    /// @throws IllegalArgumentException if a matcher is invalid
     public RoutingTest(Test test, VirtualLoop loop, PipelineConfig config) {
         this.test = test;
         this.loop = loop;
         this.config = config;
         this.pipeline =
-                new VirtualPipeline(loop, config, VirtualPipeline.Ways.ONE_EACH, pages::add);
+                new VirtualPipeline(
+                        loop, config, VirtualPipeline.Integrations.ONE_EACH, pages::add);
         var parser = new MatcherParser(MatcherParser.Mode.FALLBACK, "test");
         for (InputSilence silence : test.routing().silences()) {
             var matchers = new ArrayList<Matcher>();
@@ -73,7 +73,7 @@ public final class RoutingTest implements Onward {
         }
     }
 
-    /// What is asserted of a time, in order of times.
+    /// An assertion and its time.
     private record Due(Instant at, Runnable look) {}
 
     @Override

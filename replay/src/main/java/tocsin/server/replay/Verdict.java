@@ -1,5 +1,6 @@
 package tocsin.server.replay;
 
+import tocsin.pipeline.DeliveryStatus;
 import tocsin.server.replay.ReplayReport.Run;
 
 import java.time.LocalDate;
@@ -9,17 +10,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/// What a replay comes to, in a sentence and by receiver and alert: how often somebody would have
-/// been paged, and how often at night.
+/// The summary of a replay.
 ///
 /// @param compares whether there is a run before the change
-/// @param receivers those whose pages changed most first
-/// @param alerts the same of alerts that began to fire
-public record Verdict(String sentence, boolean compares, List<Line> receivers, List<Line> alerts) {
+/// @param receivers notification counts, largest change first
+/// @param alerts counts of alerts that started firing, in the same order
+/// @param warnings failed rules and missing data in either run
+public record Verdict(
+        String sentence,
+        boolean compares,
+        List<Line> receivers,
+        List<Line> alerts,
+        String scope,
+        List<String> warnings) {
     /// Copies the lists.
     public Verdict {
         receivers = List.copyOf(receivers);
@@ -30,13 +39,13 @@ public record Verdict(String sentence, boolean compares, List<Line> receivers, L
     ///
     /// @param nightBefore how many of `before` were at night; 0 for alerts
     public record Line(String name, int before, int after, int nightBefore, int nightAfter) {
-        /// `14 less`, `3 more`, `the same`.
+        /// `14 fewer`, `3 more` or `no change`.
         public String change() {
             return Verdict.change(before, after);
         }
     }
 
-    /// Of a report.
+    /// Summarizes a report.
     public static Verdict of(ReplayReport report) {
         Run after = report.after();
         Optional<Run> before = report.before();
@@ -55,7 +64,26 @@ public record Verdict(String sentence, boolean compares, List<Line> receivers, L
                         (run, name) ->
                                 sum(run.fired().getOrDefault(name, Collections.emptySortedMap())),
                         (_, _) -> 0);
-        return new Verdict(sentence(report, receivers), before.isPresent(), receivers, alerts);
+        return new Verdict(
+                sentence(report, receivers),
+                before.isPresent(),
+                receivers,
+                alerts,
+                after.scope(),
+                warnings(report));
+    }
+
+    private static List<String> warnings(ReplayReport report) {
+        List<String> after = report.after().warnings();
+        Stream<String> onlyBefore =
+                report.before().stream()
+                        .flatMap(run -> run.warnings().stream())
+                        .filter(warning -> !after.contains(warning));
+        return Stream.concat(
+                        after.stream(),
+                        onlyBefore.map(warning ->
+                                "Before the change: " + DeliveryStatus.asClause(warning)))
+                .toList();
     }
 
     private interface Count {
@@ -96,41 +124,38 @@ public record Verdict(String sentence, boolean compares, List<Line> receivers, L
         int after = receivers.stream().mapToInt(Line::after).sum();
         int nightBefore = receivers.stream().mapToInt(Line::nightBefore).sum();
         int nightAfter = receivers.stream().mapToInt(Line::nightAfter).sum();
-        String night = " at night (" + report.night() + ")";
+        String total =
+                "%s (%d at night, %s)"
+                        .formatted(count(after, "notification"), nightAfter, report.night());
         if (report.before().isEmpty()) {
-            return "It would have paged " + times(after) + ", " + nightAfter + " of them" + night;
+            return "Would have sent " + total;
         }
-        String pages =
-                before == after
-                        ? "as often as before, " + times(after)
-                        : timesBy(before, after) + ", " + after + " instead of " + before;
-        String nights =
-                nightBefore == nightAfter
-                        ? "; " + nightAfter + " of them" + night + ", as before"
-                        : "; "
-                                + timesBy(nightBefore, nightAfter)
-                                + night
-                                + ", "
-                                + nightAfter
-                                + " instead of "
-                                + nightBefore;
-        return "This change would have paged " + pages + nights;
+        if (before != after || nightBefore != nightAfter) {
+            return "This change would have sent %s instead of %d (%d instead of %d at night, %s)"
+                    .formatted(
+                            count(after, "notification"),
+                            before,
+                            nightAfter,
+                            nightBefore,
+                            report.night());
+        }
+        if (receivers.stream().anyMatch(line -> line.before() != line.after())) {
+            return "Different receivers, same total: " + total;
+        }
+        Run old = report.before().get();
+        if (!old.fired().equals(report.after().fired())) {
+            return "Different alerts, same total: " + total;
+        }
+        boolean same = Set.copyOf(old.notices()).equals(Set.copyOf(report.after().notices()));
+        return (same ? "No change: " : "Different timing or contents, same total: ") + total;
     }
 
-    private static String times(int count) {
-        return switch (count) {
-            case 0 -> "never";
-            case 1 -> "once";
-            default -> count + " times";
-        };
-    }
-
-    private static String timesBy(int before, int after) {
-        return times(Math.abs(after - before)) + (after < before ? " less" : " more");
+    static String count(int count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
     }
 
     private static String change(int before, int after) {
         int by = after - before;
-        return by == 0 ? "the same" : Math.abs(by) + (by < 0 ? " less" : " more");
+        return by == 0 ? "no change" : Math.abs(by) + (by < 0 ? " fewer" : " more");
     }
 }

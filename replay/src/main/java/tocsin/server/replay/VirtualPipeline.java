@@ -3,7 +3,10 @@ package tocsin.server.replay;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
+import tocsin.history.Event;
+import tocsin.history.EventData;
 import tocsin.history.MemoryHistory;
+import tocsin.incident.Acknowledgements;
 import tocsin.labels.Matcher;
 import tocsin.loop.VirtualLoop;
 import tocsin.notify.Delivery;
@@ -12,12 +15,14 @@ import tocsin.notify.Notification;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
 import tocsin.pipeline.AlertPipeline;
+import tocsin.pipeline.AlertView;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
 import tocsin.pipeline.Views;
 import tocsin.replica.LoneReplication;
 import tocsin.silence.SilenceRequest;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,32 +32,31 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// The alert pipeline in virtual time: groups, inhibits, silences and routes as in a server, and
-/// keeps every notification instead of sending it.
+/// The server's alert pipeline in virtual time. It captures notifications instead of sending them.
 public final class VirtualPipeline {
     private final VirtualLoop loop;
     private final AlertPipeline pipeline;
     private final Consumer<Page> pages;
     private int silences;
 
-    /// A notification that would have been sent.
+    /// A captured notification.
     ///
-    /// @param integration the kind of way, as `pagerduty`
+    /// @param integration its type, such as `pagerduty`
     public record Page(Instant at, String integration, Notification notification) {}
 
-    /// Which ways of a receiver are told.
-    public enum Ways {
-        /// Those that are configured; a receiver without any tells nobody.
+    /// Which integrations to simulate.
+    public enum Integrations {
+        /// The configured ones.
         CONFIGURED,
-        /// One for each receiver, whatever is configured.
+        /// Exactly one for each receiver.
         ONE_EACH
     }
 
-    /// A pipeline that is open from the start.
+    /// Opens a pipeline.
     ///
-    /// @param pages takes what would have been sent
+    /// @param pages receives the captured notifications
     public VirtualPipeline(
-            VirtualLoop loop, PipelineConfig config, Ways ways, Consumer<Page> pages) {
+            VirtualLoop loop, PipelineConfig config, Integrations mode, Consumer<Page> pages) {
         this.loop = loop;
         this.pages = pages;
         this.pipeline =
@@ -66,7 +70,7 @@ public final class VirtualPipeline {
                                 this::nextId,
                                 new Random(0)),
                         PipelineSettings.defaults(),
-                        captured(config, ways),
+                        captured(config, mode),
                         new PrometheusRegistry());
         pipeline.open();
     }
@@ -75,11 +79,11 @@ public final class VirtualPipeline {
         return "silence-" + ++silences;
     }
 
-    private PipelineConfig captured(PipelineConfig config, Ways ways) {
+    private PipelineConfig captured(PipelineConfig config, Integrations mode) {
         var receivers = new ArrayList<Receiver>();
         for (Receiver receiver : config.receivers()) {
             List<Integration> captured =
-                    switch (ways) {
+                    switch (mode) {
                         case CONFIGURED ->
                                 receiver.integrations().stream().map(this::captured).toList();
                         case ONE_EACH -> List.of(one(receiver.integrations()));
@@ -92,35 +96,36 @@ public final class VirtualPipeline {
                 config.inhibitRules(),
                 config.timeIntervals(),
                 config.resolveTimeout(),
-                config.routeLabels());
+                config.routeLabels(),
+                config.outbox());
     }
 
     private Integration one(List<Integration> of) {
         boolean ends = of.isEmpty() || of.stream().anyMatch(Integration::sendResolved);
-        return new Integration("any", 0, ends, about -> told("any", about));
+        return new Integration("any", 0, ends, about -> capture("any", about));
     }
 
-    private Integration captured(Integration way) {
+    private Integration captured(Integration integration) {
         return new Integration(
-                way.name(),
-                way.index(),
-                way.sendResolved(),
-                way.closesIncidents(),
-                way.settings(),
-                about -> told(way.name(), about));
+                integration.name(),
+                integration.index(),
+                integration.sendResolved(),
+                integration.closesIncidents(),
+                integration.settings(),
+                about -> capture(integration.name(), about));
     }
 
-    private Delivery told(String integration, Notification notification) {
+    private Delivery capture(String integration, Notification notification) {
         pages.accept(new Page(loop.now(), integration, notification));
         return new Delivery.Delivered(Map.of(), "");
     }
 
-    /// Takes alerts in, as of now.
+    /// Posts alerts at the loop's time.
     public void put(List<Alert> alerts) {
         CompletableFuture<Integer> _ = pipeline.put(alerts);
     }
 
-    /// Silences what matches.
+    /// Creates a silence.
     public void silence(List<Matcher> matchers, Instant from, Instant until) {
         var _ =
                 pipeline.silences()
@@ -131,11 +136,35 @@ public final class VirtualPipeline {
                                         Optional.of(from),
                                         until,
                                         "test",
-                                        "a silence of a test",
+                                        "simulated",
                                         Map.of()));
     }
 
-    /// What can be seen of it.
+    /// Applies a recorded acknowledgement or its withdrawal, if the alert was firing then.
+    void acknowledge(Event event) {
+        Optional<Alert> alert =
+                views().alert(event.alerts().getFirst())
+                        .map(AlertView::alert)
+                        .filter(found ->
+                                !found.isResolved(loop.now())
+                                        && !found.startsAt().isAfter(event.at()));
+        if (alert.isEmpty()) {
+            return;
+        }
+        if (event.kind() == Event.Kind.UNACKNOWLEDGED) {
+            var _ = pipeline.acks().withdraw(alert.get(), "replay");
+        } else {
+            Instant end =
+                    event.data() instanceof EventData.Acknowledged(var until)
+                            ? until
+                            : event.at().plus(Acknowledgements.STANDARD);
+            var _ =
+                    pipeline.acks()
+                            .put(alert.get(), "replay", "", Duration.between(loop.now(), end));
+        }
+    }
+
+    /// Read-only views of the pipeline.
     public Views views() {
         return pipeline.views();
     }

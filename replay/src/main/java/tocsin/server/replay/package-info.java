@@ -1,5 +1,4 @@
-/// The whole way from rule to receiver in virtual time: replays over history, and what unit tests
-/// say of routing. Nothing leaves the process.
+/// Replays and routing tests: the path from rule to receiver in virtual time. Nothing is sent.
 @NullMarked
 package tocsin.server.replay;
 

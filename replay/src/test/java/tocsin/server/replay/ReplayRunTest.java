@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 
 import tocsin.config.AlertmanagerFile;
+import tocsin.history.EventStore;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
@@ -25,17 +26,20 @@ import tocsin.server.replay.ReplayReport.Run;
 import tocsin.server.replay.ReplayRun.Change;
 import tocsin.yaml.Problems;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
-/// Two days of one series that goes bad for a while each night, replayed.
+/// Replays two days of a series that is high for an hour each night.
 class ReplayRunTest {
     private static final ExpressionSyntax SYNTAX = text -> Parser.parse(text, ParserOptions.SERVER);
     private static final Instant DAY = Instant.parse("2026-01-05T00:00:00Z");
@@ -72,7 +76,10 @@ class ReplayRunTest {
 
     private final MemorySeries history = new MemorySeries();
 
-    ReplayRunTest() {
+    private final Recording nothingRecorded;
+
+    ReplayRunTest() throws IOException {
+        nothingRecorded = new Recording(EventStore.read(Path.of("no-history")), Set.of("HighLoad"));
         Labels labels = Labels.of("__name__", "load", "host", "h1");
         for (int minute = -120; minute < 3 * 1_440; minute++) {
             int ofDay = Math.floorMod(minute, 1_440);
@@ -82,7 +89,7 @@ class ReplayRunTest {
         }
     }
 
-    private static PipelineConfig routes() {
+    static PipelineConfig routes(String yaml) {
         var network =
                 new Network(
                         new Network.Rules(
@@ -97,7 +104,7 @@ class ReplayRunTest {
                         "http://localhost",
                         network);
         var problems = new Problems();
-        return reader.read(Path.of("am.yml"), ROUTES, problems)
+        return reader.read(Path.of("am.yml"), yaml, problems)
                 .orElseThrow(() -> new AssertionError(problems.report()))
                 .pipeline();
     }
@@ -106,21 +113,28 @@ class ReplayRunTest {
         var problems = new Problems();
         var groups = RuleFile.read("r.yml", RULES.formatted(threshold), SYNTAX, problems);
         assertThat(problems.report()).isEmpty();
-        return new Change(groups, RuleSettings.defaults("http://x"), Optional.of(routes()));
+        return new Change(groups, RuleSettings.defaults("http://x"), Optional.of(routes(ROUTES)));
     }
 
-    private ReplayRun.Over over(Instant from, Instant to) {
-        return new ReplayRun.Over(
-                history, from, to, NIGHT, EngineOptions.SERVER, Engine.Limits.SERVER, () -> 0);
+    private ReplayRun.Input input(Instant from, Instant to) {
+        return new ReplayRun.Input(
+                history,
+                nothingRecorded,
+                from,
+                to,
+                NIGHT,
+                EngineOptions.SERVER,
+                Engine.Limits.SERVER,
+                () -> 0);
     }
 
     private Run run(int threshold) throws InterruptedException {
         Instant to = DAY.plus(Duration.ofDays(2));
-        return ReplayRun.run(over(DAY, to), change(threshold), _ -> {});
+        return ReplayRun.run(input(DAY, to), change(threshold), _ -> {});
     }
 
     @Test
-    void alertsAndPagesAreCountedByDay() throws Exception {
+    void alertsAndNotificationsAreCountedByDay() throws Exception {
         Run run = run(5);
         assertThat(run.fired().get("HighLoad"))
                 .containsExactlyEntriesOf(
@@ -141,28 +155,28 @@ class ReplayRunTest {
     }
 
     @Test
-    void whatFiredAlreadyBeforeTheStretchIsNoNewAlert() throws Exception {
+    void anAlertThatStartedBeforeTheRangeIsNotCountedAsNew() throws Exception {
         Run run =
                 ReplayRun.run(
-                        over(DAY.plusSeconds(9_000), DAY.plusSeconds(12_000)), change(5), _ -> {});
+                        input(DAY.plusSeconds(9_000), DAY.plusSeconds(12_000)), change(5), _ -> {});
         assertThat(run.fired()).doesNotContainKey("HighLoad");
         assertThat(run.episodes()).anyMatch(episode -> episode.name().equals("HighLoad"));
         assertThat(run.pages().get("pager").values()).containsExactly(new Pages(0, 1));
     }
 
     @Test
-    void aChangeIsSeenAgainstWhatWasBefore() throws Exception {
+    void aChangeIsComparedWithTheOriginal() throws Exception {
         var report =
                 new ReplayReport(
                         DAY, DAY.plus(Duration.ofDays(2)), NIGHT, run(10), Optional.of(run(5)));
         assertThat(report.after().allPages("")).isEqualTo(new Pages(0, 0));
         assertThat(ReplayText.of(report))
                 .contains(
-                        "This change would have paged 2 times less, 0 instead of 2; 2 times less"
-                                + " at night (22:00 to 06:00 UTC), 0 instead of 2.")
-                .contains("  receiver pager: 2 less, 0 instead of 2")
-                .contains("before: 3 rules, 2 alerts fired, 2 notifications of firing")
-                .contains("after : 3 rules, 0 alerts fired, 0 notifications of firing")
+                        "This change would have sent 0 notifications instead of 2 (0 instead of 2"
+                                + " at night")
+                .contains("  receiver pager: 2 fewer, 0 instead of 2")
+                .contains("before: 3 rules, 2 alerts fired, 2 firing and 2 resolved")
+                .contains("after : 3 rules, 0 alerts fired, 0 firing and 0 resolved")
                 .containsPattern("~ pager  2026-01-05 +1\\+1 +-");
         assertThat(ReplayJson.of(report)).contains("\"2026-01-06\" : 1");
         assertThat(ReplayHtml.of(report))
@@ -172,9 +186,9 @@ class ReplayRunTest {
     }
 
     @Test
-    void windowsGiveWhatSingleEvaluationsGive() throws Exception {
-        // Rules of one file read history and are evaluated ahead; through a recorded copy of it
-        // they read what was written a moment ago, and are evaluated step by step.
+    void rangeAndInstantEvaluationAgree() throws Exception {
+        // A rule on stored samples is evaluated ahead. The same rule on a recorded copy is
+        // evaluated step by step.
         String direct = "groups: [{name: g, interval: 30s, rules: [{alert: A, expr: '%s'}]}]";
         String copied =
                 "groups: [{name: g, interval: 30s, rules: [{record: copy, expr: load}, {alert: A,"
@@ -195,21 +209,61 @@ class ReplayRunTest {
         }
     }
 
+    @Test
+    void aRuleRecoversFromAPassingErrorAndTheErrorIsReported() throws Exception {
+        for (int minute = 0; minute < 300; minute++) {
+            Labels info =
+                    Labels.of("__name__", "info", "host", "h1", "version", minute < 80 ? "1" : "2");
+            history.append(
+                    List.of(new Sample(info, DAY.plusSeconds(60L * minute).toEpochMilli(), 1)));
+        }
+        Run run =
+                alone("groups: [{name: g, rules: [{alert: A, expr: 'load * on(host) info > 5'}]}]");
+        assertThat(run.allFired()).isEqualTo(1);
+        assertThat(run.warnings())
+                .singleElement()
+                .asString()
+                .contains("Rule g/A failed in 4 evaluations", "duplicate series");
+    }
+
+    @Test
+    void missingMetricsAreReportedUnlessTheRuleTestsForAbsence() throws Exception {
+        Run run = alone("groups: [{name: g, rules: [{alert: A, expr: 'lod > 5 or absent(up)'}]}]");
+        assertThat(run.warnings())
+                .containsExactly("Missing data: lod has no samples in the range (read by A)");
+    }
+
+    @Test
+    void typedTimesAreReadInTheGivenZone() {
+        ZoneId zone = Night.parse("22:00-06:00", "EST").zone();
+        assertThat(
+                        List.of(
+                                "20:10",
+                                "2026-01-03 20:10",
+                                "2026-01-04T01:10:00Z",
+                                "22h50m",
+                                "1767489000"))
+                .map(text -> TimeInput.parse(text, DAY, zone))
+                .containsOnly(Instant.parse("2026-01-04T01:10:00Z"));
+        assertThatThrownBy(() -> TimeInput.parse("25:00", DAY, zone))
+                .hasMessageContaining("got \"25:00\"");
+    }
+
     private Run alone(String rules) throws InterruptedException {
         var problems = new Problems();
         var groups = RuleFile.read("r.yml", rules, SYNTAX, problems);
         assertThat(problems.report()).isEmpty();
         return ReplayRun.run(
-                over(DAY.plusSeconds(3_600), DAY.plusSeconds(5 * 3_600)),
+                input(DAY.plusSeconds(3_600), DAY.plusSeconds(5 * 3_600)),
                 new Change(groups, RuleSettings.defaults("http://x"), Optional.empty()),
                 _ -> {});
     }
 
     @Test
-    void aReplayCanBeEnded() {
+    void aReplayCanBeCancelled() {
         assertThatThrownBy(() ->
                         ReplayRun.run(
-                                over(DAY, DAY.plusSeconds(86_400)),
+                                input(DAY, DAY.plusSeconds(86_400)),
                                 change(5),
                                 _ -> {
                                     throw new InterruptedException("enough");

@@ -3,6 +3,7 @@ package tocsin.server.backup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.history.DiskHistory;
 import tocsin.server.cli.backup.ArchiveWriter;
 import tocsin.storage.block.BlockFolders;
 import tocsin.storage.local.LocalStore;
@@ -59,15 +60,13 @@ public record BackupSource(
 
     /// History files are append-only, and their reader ignores an incomplete last record.
     private void addHistory(ArchiveWriter archive) throws IOException {
-        try (var files = Files.newDirectoryStream(directory.resolve("history"), "[0-9]*.events")) {
-            for (Path file : files) {
-                try {
-                    archive.addFile("history/" + file.getFileName(), file);
-                } catch (NoSuchFileException _) {
-                    LOG.atDebug()
-                            .addKeyValue("file", file)
-                            .log("A history file expired during the backup");
-                }
+        for (Path file : DiskHistory.files(directory.resolve("history"))) {
+            try {
+                archive.addFile(directory.relativize(file).toString(), file);
+            } catch (NoSuchFileException _) {
+                LOG.atDebug()
+                        .addKeyValue("file", file)
+                        .log("A history file expired during the backup");
             }
         }
     }

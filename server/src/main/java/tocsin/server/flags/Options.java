@@ -54,7 +54,16 @@ public record Options(
     ///
     /// @param retention applies to expired silences and the notification log
     public record Storage(
-            Path path, Duration retention, Duration maintenanceInterval, Samples samples) {}
+            Path path,
+            Duration retention,
+            Duration maintenanceInterval,
+            Samples samples,
+            History history) {}
+
+    /// Limits of the alert history.
+    ///
+    /// @param retention zero for no age limit
+    public record History(Duration retention, long bytes) {}
 
     /// Settings of the embedded store.
     ///

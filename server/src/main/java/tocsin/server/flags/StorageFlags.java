@@ -34,6 +34,17 @@ final class StorageFlags {
     long samplesBytes;
 
     @Option(
+            names = "--storage.history.retention",
+            description = "How long to keep the alert history; 0s for no age limit.")
+    Duration historyRetention = Duration.ZERO;
+
+    @Option(
+            names = "--storage.history.retention-size",
+            paramLabel = "BYTES",
+            description = "Maximum size of this member's copy of the cluster's alert history.")
+    long historyBytes = 1L << 30;
+
+    @Option(
             names = "--storage.samples.out-of-order-window",
             description = "How far behind the newest sample an out-of-order sample may be.")
     Duration outOfOrderWindow = Duration.ZERO;
@@ -132,7 +143,18 @@ final class StorageFlags {
                         Math.max(0, samplesBytes),
                         outOfOrderWindow,
                         Math.max(0, exemplars));
-        return new Options.Storage(Path.of(path), retention, maintenance, samples);
+        return new Options.Storage(Path.of(path), retention, maintenance, samples, history());
+    }
+
+    private Options.History history() {
+        if (historyRetention.isNegative()) {
+            throw new IllegalArgumentException("--storage.history.retention must not be negative");
+        }
+        if (historyBytes < 1 << 20) {
+            throw new IllegalArgumentException(
+                    "--storage.history.retention-size must be at least 1MB");
+        }
+        return new Options.History(historyRetention, historyBytes);
     }
 
     Options.Alerts alerts() {

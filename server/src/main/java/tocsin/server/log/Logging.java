@@ -3,12 +3,16 @@ package tocsin.server.log;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.turbo.MDCFilter;
+import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.Layout;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
+
+import tocsin.server.replay.ReplayRun;
 
 import java.util.List;
 
@@ -52,6 +56,7 @@ public final class Logging {
         hangUps.setContext(context);
         hangUps.start();
         context.addTurboFilter(hangUps);
+        context.addTurboFilter(withoutReplays());
         var root = context.getLogger("ROOT");
         root.addAppender(appender);
         root.setLevel(threshold(level));
@@ -61,6 +66,16 @@ public final class Logging {
         // Jersey uses java.util.logging.
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
+    }
+
+    /// A replay's failures are simulated, and belong in its report.
+    private static TurboFilter withoutReplays() {
+        var filter = new MDCFilter();
+        filter.setMDCKey(ReplayRun.LOG_CONTEXT_KEY);
+        filter.setValue("true");
+        filter.setOnMatch("DENY");
+        filter.start();
+        return filter;
     }
 
     private static Level threshold(LogLevel level) {

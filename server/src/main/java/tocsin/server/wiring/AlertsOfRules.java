@@ -46,7 +46,7 @@ public final class AlertsOfRules implements AlertSink {
     /// Runs on the pipeline's loop, which must not block, so failures are logged asynchronously.
     private CompletableFuture<Integer> put(List<Alert> alerts) {
         return pipeline.telemetry()
-                .ingest(alerts, () -> pipeline.pipeline().put(alerts))
+                .ingest(alerts, () -> pipeline.pipeline().putFromRules(alerts))
                 .exceptionally(failure -> {
                     LOG.atWarn().addKeyValue("err", failure).log("Persisting rule alerts failed");
                     return 0;

@@ -287,7 +287,7 @@ public final class Assembly {
                                         hostName(), options.web().listen().getFirst().port()));
     }
 
-    private static String hostName() {
+    static String hostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {

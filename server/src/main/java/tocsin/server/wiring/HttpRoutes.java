@@ -4,6 +4,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.parse.Parser;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
@@ -38,6 +39,7 @@ import tocsin.server.api.tocsin.ExplainResource;
 import tocsin.server.api.tocsin.HistoryResource;
 import tocsin.server.api.tocsin.Inbox;
 import tocsin.server.api.tocsin.LedgerResource;
+import tocsin.server.api.tocsin.NoiseResource;
 import tocsin.server.api.tocsin.OutboxResource;
 import tocsin.server.api.tocsin.Outgoing;
 import tocsin.server.api.tocsin.ReceiversResource;
@@ -45,6 +47,7 @@ import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.api.tocsin.RuleStand;
 import tocsin.server.backup.BackupResource;
 import tocsin.server.backup.BackupSource;
+import tocsin.server.explain.ExplainService;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.Errors;
 import tocsin.server.http.MetricsPage;
@@ -119,7 +122,13 @@ record HttpRoutes(
         pages.addAll(prometheusApi(forwarding));
         pages.add(inbox);
         var making =
-                new ReplayMaking(config, storages.queries().limits(), store.store(), externalUrl);
+                new ReplayMaking(
+                        config,
+                        storages.queries().limits(),
+                        store.store(),
+                        explainService().source(),
+                        alertmanagers::labelled,
+                        externalUrl);
         pages.addAll(UserInterface.pages(shown(inbox, outgoing, making, URI.create(externalUrl))));
         pages.add(
                 new ClusterResource(
@@ -145,7 +154,7 @@ record HttpRoutes(
 
     private List<Object> alertmanagerApi() {
         var alerting = new PipelineAlerting(pipeline);
-        var explaining = new PipelineExplaining(pipeline);
+        ExplainService explain = explainService();
         var parser = new MatcherParser(settings.matchers(), "api");
         Function<String, Matcher> matchers = parser::one;
         var metrics = new ApiMetrics(registry);
@@ -162,8 +171,9 @@ record HttpRoutes(
         pages.add(new SilencesResource(alerting, matchers, parser::accepts));
         pages.add(new SilenceResource(alerting));
         pages.add(new AcksResource(new PipelineResponding(pipeline), alerting, matchers));
-        pages.add(new ExplainResource(explaining));
-        pages.add(new HistoryResource(explaining, matchers));
+        pages.add(new ExplainResource(explain, matchers));
+        pages.add(new NoiseResource(explain.source(), matchers));
+        pages.add(new HistoryResource(explain.source(), matchers));
         pages.add(new StatusResource(alerting, mesh::view, matchers, Version.ALERTMANAGER));
         return pages;
     }
@@ -197,6 +207,12 @@ record HttpRoutes(
                         settings.adminApi(),
                         settings.otlp().isPresent()),
                 new PromStatusResource(settings.process(), store.store()));
+    }
+
+    private ExplainService explainService() {
+        return new ExplainService(
+                new PipelineExplainSource(pipeline, memory.budget().pool(MemoryUse.QUERIES)),
+                new LoadedRuleSource(rules, storages.consoleQueries(), config));
     }
 
     private RuleStand stand() {
@@ -237,7 +253,7 @@ record HttpRoutes(
                 stand(),
                 new ReplayPage.Replaying(replays, making),
                 storages.consoleQueries(),
-                new PipelineExplaining(pipeline),
+                explainService(),
                 new PipelineResponding(pipeline),
                 () -> pipeline.config().pipeline().route(),
                 () -> inbox.letters().stream().map(HttpRoutes::received).toList(),

@@ -12,6 +12,7 @@ import tocsin.cluster.PeerChannel;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
 import tocsin.durable.RecordLog;
+import tocsin.history.HistoryReplication;
 import tocsin.loop.EventLoop;
 import tocsin.mesh.Links;
 import tocsin.mesh.LogStores;
@@ -225,7 +226,8 @@ public final class MeshPart {
     }
 
     private static Set<String> capabilities(Options options) {
-        var capabilities = new HashSet<String>(Set.of(Mesh.CONFLICT_REPLIES));
+        var capabilities =
+                new HashSet<String>(Set.of(Mesh.CONFLICT_REPLIES, HistoryReplication.CAPABILITY));
         if (options.replication().enabled()) {
             capabilities.add(SampleReplication.CAPABILITY);
         }
@@ -292,6 +294,11 @@ public final class MeshPart {
             }
             Thread.sleep(LOOK_EVERY);
         }
+    }
+
+    /// This member's name, even if clustering is off.
+    String self() {
+        return links.self();
     }
 
     /// Opens a channel to the peers that announce a capability. Empty if clustering is off.

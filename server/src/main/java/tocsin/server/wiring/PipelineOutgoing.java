@@ -3,6 +3,8 @@ package tocsin.server.wiring;
 import tocsin.alert.Alert;
 import tocsin.dispatch.Dispatcher;
 import tocsin.history.Event;
+import tocsin.history.EventQuery;
+import tocsin.history.StoredEvent;
 import tocsin.integration.TemplateWording;
 import tocsin.integration.WordingException;
 import tocsin.integration.Words;
@@ -38,6 +40,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Implements the outbox API on the pipeline's loop. Test notifications are sent on the caller's
 /// thread, and bypass the queue and the notification log.
@@ -92,7 +95,19 @@ public final class PipelineOutgoing implements Outgoing {
 
     @Override
     public List<Destination> destinations() throws InterruptedException {
-        return ask(pipeline -> pipeline.notifications().destinations());
+        Map<Place, Long> failedAttempts =
+                letters().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        entry -> Place.of(entry.key()),
+                                        Collectors.summingLong(
+                                                entry -> entry.letter().attempts())));
+        return ask(pipeline -> pipeline.notifications().destinations()).stream()
+                .map(local ->
+                        part.history()
+                                .withClusterHealth(
+                                        local, failedAttempts.getOrDefault(local.place(), 0L)))
+                .toList();
     }
 
     @Override
@@ -152,13 +167,9 @@ public final class PipelineOutgoing implements Outgoing {
                                 .filter(group -> group.route().receiver().equals(receiver))
                                 .map(Dispatcher.Snapshot::key)
                                 .collect(Collectors.toCollection(TreeSet::new)));
-        part.pipeline()
-                .history()
-                .find(
-                        event ->
-                                event.kind() == Event.Kind.DELIVERED
-                                        && receiver(event).equals(receiver),
-                        MAX_PAST)
+        deliveries(EventQuery.ALL.receiver(receiver))
+                .filter(event -> event.receiverName().equals(receiver))
+                .limit(MAX_PAST)
                 .forEach(event -> keys.add(event.group()));
         return List.copyOf(keys);
     }
@@ -174,8 +185,12 @@ public final class PipelineOutgoing implements Outgoing {
         return Optional.of(html ? words.html(template) : words.text(template));
     }
 
-    private static String receiver(Event event) {
-        return event.receiver().replaceAll("/[^/]*$", "");
+    /// Newest first.
+    private Stream<Event> deliveries(EventQuery query) {
+        return part.history()
+                .store()
+                .newest(query.kinds(Event.Kind.DELIVERED::equals))
+                .map(StoredEvent::event);
     }
 
     private static Optional<Notification> live(AlertPipeline pipeline, String groupKey) {
@@ -219,39 +234,32 @@ public final class PipelineOutgoing implements Outgoing {
     /// The alerts of a group's last notification. The history supplies the labels of those that
     /// have left the store.
     private Optional<Notification> past(String groupKey) throws InterruptedException {
-        Optional<Event> told =
-                part
-                        .pipeline()
-                        .history()
-                        .find(
-                                event ->
-                                        event.group().equals(groupKey)
-                                                && event.kind() == Event.Kind.DELIVERED,
-                                1)
-                        .stream()
+        Optional<Event> sent =
+                deliveries(EventQuery.ALL.where(event -> event.group().equals(groupKey)))
                         .findFirst();
-        if (told.isEmpty()) {
+        if (sent.isEmpty()) {
             return Optional.empty();
         }
         Map<Fingerprint, Labels> labels = new HashMap<>();
-        part.pipeline()
-                .history()
-                .find(
-                        event -> !event.labels().isEmpty() && event.group().equals(groupKey),
-                        Integer.MAX_VALUE >> 12)
-                .forEach(event -> labels.put(event.labels().fingerprint(), event.labels()));
+        part.history()
+                .store()
+                .labels(
+                        Set.copyOf(sent.get().alerts()),
+                        Instant.MAX,
+                        found -> labels.put(found.fingerprint(), found));
         var alerts = new ArrayList<Alert>();
-        for (Fingerprint id : told.get().alerts()) {
+        for (Fingerprint id : sent.get().alerts()) {
             Optional<Alert> known =
                     ask(pipeline -> pipeline.views().alert(id)).map(AlertView::alert);
             known.or(() ->
                             Optional.ofNullable(labels.get(id))
-                                    .map(set -> ended(set, told.get().at())))
+                                    .map(set -> ended(set, sent.get().at())))
                     .ifPresent(alerts::add);
         }
         return alerts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(about(groupKey, receiver(told.get()), groupLabels(groupKey), alerts));
+                : Optional.of(
+                        about(groupKey, sent.get().receiverName(), groupLabels(groupKey), alerts));
     }
 
     private static Alert ended(Labels labels, Instant at) {

@@ -8,7 +8,6 @@ import org.slf4j.LoggerFactory;
 import tocsin.alerts.AlertLimits;
 import tocsin.cluster.ClusterTiming;
 import tocsin.config.AlertmanagerFile;
-import tocsin.history.DiskHistory;
 import tocsin.loop.EventLoop;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
@@ -23,8 +22,6 @@ import tocsin.server.lifecycle.StartException;
 import tocsin.server.migration.AlertmanagerImport;
 import tocsin.server.shadow.ShadowMode;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
@@ -44,15 +41,17 @@ public final class PipelinePart {
 
     private static final int LOOP_LIMIT = 100_000;
     private static final String NAMES_IN_METRICS = "alert-names-in-metrics";
-    private static final long HISTORY_BYTES = 256L << 20;
+    private static final Duration SILENCE_RECORDING_INTERVAL = Duration.ofDays(1);
 
     private final EventLoop loop;
     private final AlertPipeline pipeline;
     private final Telemetry telemetry;
+    private final HistoryPart history;
     private final MigrationPart migration;
     private volatile AlertmanagerFile.Read config;
 
     private PipelinePart(
+            HistoryPart history,
             MigrationPart migration,
             EventLoop loop,
             AlertPipeline pipeline,
@@ -60,6 +59,7 @@ public final class PipelinePart {
             Telemetry telemetry) {
         this.telemetry = telemetry;
         this.loop = loop;
+        this.history = history;
         this.migration = migration;
         this.pipeline = pipeline;
         this.config = config;
@@ -76,7 +76,7 @@ public final class PipelinePart {
             PrometheusRegistry registry)
             throws StartException {
         Optional<AlertmanagerImport> files = MigrationPart.readFiles(options.storage().path());
-        DiskHistory history = lifecycle.opened("history", history(options, registry));
+        HistoryPart history = HistoryPart.open(options, mesh, lifecycle, registry);
         ExecutorService senders =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("send-", 0).factory());
         lifecycle.opened("senders", senders::shutdownNow);
@@ -90,7 +90,7 @@ public final class PipelinePart {
                                                 senders,
                                                 mesh.replication(),
                                                 Peers.of(mesh.cluster(loop)),
-                                                telemetry.observing(history),
+                                                telemetry.observing(history.disk()),
                                                 () -> UUID.randomUUID().toString(),
                                                 new Random()),
                                         settings(options, memory),
@@ -101,7 +101,8 @@ public final class PipelinePart {
         telemetry.attach(loop, pipeline);
         var migration =
                 new MigrationPart(options, files, loop, pipeline, mesh, lifecycle, registry);
-        var part = new PipelinePart(migration, loop, pipeline, config, telemetry);
+        loop.surely(() -> recordSilences(loop, pipeline));
+        var part = new PipelinePart(history, migration, loop, pipeline, config, telemetry);
         if (part.shadow().isPresent()) {
             part.use(config);
         }
@@ -127,14 +128,9 @@ public final class PipelinePart {
         }
     }
 
-    private static DiskHistory history(Options options, PrometheusRegistry registry)
-            throws StartException {
-        Path folder = options.storage().path().resolve("history");
-        try {
-            return new DiskHistory(folder, HISTORY_BYTES, registry);
-        } catch (IOException e) {
-            throw new StartException("cannot open the alert history in " + folder + ": " + e, e);
-        }
+    private static void recordSilences(EventLoop loop, AlertPipeline pipeline) {
+        pipeline.recordSilences();
+        loop.after(SILENCE_RECORDING_INTERVAL, () -> recordSilences(loop, pipeline));
     }
 
     private static PipelineSettings settings(Options options, MemoryBudget memory) {
@@ -192,6 +188,10 @@ public final class PipelinePart {
     /// The pipeline, to be used on its loop only.
     public AlertPipeline pipeline() {
         return pipeline;
+    }
+
+    HistoryPart history() {
+        return history;
     }
 
     Telemetry telemetry() {

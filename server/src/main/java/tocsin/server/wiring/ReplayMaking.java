@@ -1,5 +1,6 @@
 package tocsin.server.wiring;
 
+import tocsin.alert.Alert;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.files.TextFiles;
 import tocsin.pipeline.PipelineConfig;
@@ -11,10 +12,12 @@ import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSettings;
 import tocsin.server.api.tocsin.ReplayResource;
+import tocsin.server.explain.ExplainSource;
 import tocsin.server.reload.ConfigPart;
+import tocsin.server.replay.Recording;
 import tocsin.server.replay.ReplayRun.Change;
-import tocsin.server.replay.ReplayRun.Over;
-import tocsin.server.replay.Replays.Asked;
+import tocsin.server.replay.ReplayRun.Input;
+import tocsin.server.replay.Replays.ReplayRequest;
 import tocsin.server.replay.Replays.Rules;
 import tocsin.yaml.Problems;
 
@@ -23,24 +26,33 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/// Replays over what this member stores, of what runs now or of texts somebody sends.
+/// Builds replays of the running or a submitted configuration over this member's data.
 ///
-/// @param history the samples
+/// @param relabel applies external labels and relabelling to the alerts of rules
 /// @param externalUrl for links in alerts
-public record ReplayMaking(
-        ConfigPart config, Engine.Limits limits, SeriesSource history, String externalUrl)
-        implements ReplayResource.Making {
+record ReplayMaking(
+        ConfigPart config,
+        Engine.Limits limits,
+        SeriesSource samples,
+        ExplainSource recorded,
+        UnaryOperator<List<Alert>> relabel,
+        String externalUrl)
+        implements ReplayResource.ReplayFactory {
     @Override
-    public Asked of(
-            ReplayResource.Stretch stretch, Optional<Rules> rules, Optional<String> routing) {
+    public ReplayRequest of(
+            ReplayResource.ReplayRange range, Optional<Rules> rules, Optional<String> routing)
+            throws InterruptedException {
         ConfigPart.Loaded now = now();
         RuleSettings settings = RulesPart.settings(now.own(), externalUrl);
         PipelineConfig runs = now.routing().pipeline();
         var before = new Change(now.rules(), settings, Optional.of(runs));
         List<RuleGroupSpec> groups =
                 rules.map(text -> groups(text, now.rules())).orElse(now.rules());
-        PipelineConfig routes = routing.map(text -> config.routing(text).pipeline()).orElse(runs);
+        PipelineConfig routes =
+                routing.map(text -> config.routing(text).pipeline().with(runs.outbox()))
+                        .orElse(runs);
         var options =
                 new EngineOptions(
                         ParserOptions.SERVER,
@@ -49,29 +61,38 @@ public record ReplayMaking(
                         false,
                         false,
                         false);
-        var over =
-                new Over(
-                        history,
-                        stretch.from(),
-                        stretch.to(),
-                        stretch.night(),
+        var recording =
+                new Recording(
+                        recorded.history(),
+                        Recording.alertNames(now.rules(), groups),
+                        Optional.of(recorded::alerts),
+                        relabel,
+                        recorded.synchronize());
+        var input =
+                new Input(
+                        samples,
+                        recording,
+                        range.from(),
+                        range.to(),
+                        range.night(),
                         options,
                         limits,
                         System::nanoTime);
-        return new Asked(
-                over,
+        return new ReplayRequest(
+                input,
                 new Change(groups, settings, Optional.of(routes)),
-                stretch.compares() ? Optional.of(before) : Optional.empty(),
+                range.compares() ? Optional.of(before) : Optional.empty(),
                 rules,
                 routing);
     }
 
     private ConfigPart.Loaded now() {
         return config.current()
-                .orElseThrow(() -> new IllegalArgumentException("nothing is loaded yet"));
+                .orElseThrow(
+                        () -> new IllegalArgumentException("the configuration is not loaded yet"));
     }
 
-    /// The groups of a text, with those of all files that it does not take the place of.
+    /// The submitted groups, and those of the files that they do not replace.
     private List<RuleGroupSpec> groups(Rules rules, List<RuleGroupSpec> now) {
         var problems = new Problems();
         var groups = new ArrayList<RuleGroupSpec>();
@@ -103,9 +124,18 @@ public record ReplayMaking(
     }
 
     @Override
+    public Optional<String> fileOf(String alertName) {
+        return now().rules().stream()
+                .filter(group ->
+                        group.rules().stream().anyMatch(rule -> rule.name().equals(alertName)))
+                .map(RuleGroupSpec::file)
+                .findFirst();
+    }
+
+    @Override
     public String text(String file) {
         if (!files().contains(file)) {
-            throw new IllegalArgumentException("no rule file " + file + " runs here");
+            throw new IllegalArgumentException("no rule file " + file + " is loaded");
         }
         try {
             return TextFiles.read(Path.of(file));

@@ -4,10 +4,10 @@ import tocsin.labels.Matcher;
 import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.ClusterStatus;
-import tocsin.server.api.tocsin.Explaining;
 import tocsin.server.api.tocsin.Outgoing;
 import tocsin.server.api.tocsin.Responding;
 import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.explain.ExplainService;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.server.ui.alerts.AcksPage;
@@ -17,7 +17,9 @@ import tocsin.server.ui.alerts.AlertRules;
 import tocsin.server.ui.alerts.AlertsPage;
 import tocsin.server.ui.alerts.CompletionsResource;
 import tocsin.server.ui.alerts.Snapshots;
+import tocsin.server.ui.explain.ExplainPage;
 import tocsin.server.ui.explain.HistoryPage;
+import tocsin.server.ui.explain.NoisePage;
 import tocsin.server.ui.explain.WhyPage;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
@@ -66,7 +68,7 @@ public final class UserInterface {
             RuleStand rules,
             ReplayPage.Replaying replaying,
             Queries queries,
-            Explaining explaining,
+            ExplainService explain,
             Responding responding,
             Supplier<Route> routes,
             Supplier<List<Received>> received,
@@ -116,8 +118,10 @@ public final class UserInterface {
                 new LedgerPage(ports.rules(), ports.alerting()::now, render),
                 new ReplayPage(ports.replaying(), ports.alerting()::now, origin, render),
                 new GraphPage(ports.queries(), ports.alerting()::now, render),
-                new WhyPage(ports.explaining(), ports.alerting()::now, render),
-                new HistoryPage(ports.explaining(), matchers, ports.alerting()::now, render),
+                new WhyPage(ports.explain(), render),
+                new ExplainPage(ports.explain(), matchers, render),
+                new HistoryPage(ports.explain().source(), matchers, render),
+                new NoisePage(ports.explain().source(), render),
                 new RoutesPage(ports.routes(), matchers, render),
                 new ReceiverPage(ports.outgoing(), origin, render),
                 new StatusPages(

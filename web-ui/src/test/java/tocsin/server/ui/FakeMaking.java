@@ -7,37 +7,40 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.server.api.tocsin.ReplayResource;
+import tocsin.server.replay.Recording;
 import tocsin.server.replay.ReplayRun.Change;
-import tocsin.server.replay.ReplayRun.Over;
+import tocsin.server.replay.ReplayRun.Input;
 import tocsin.server.replay.Replays;
-import tocsin.server.replay.Replays.Asked;
+import tocsin.server.replay.Replays.ReplayRequest;
 import tocsin.yaml.Problems;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
-/// Replays over no samples at all, and of alerts alone. One rule file runs.
-public final class FakeMaking implements ReplayResource.Making {
+/// Replays one rule file without samples or routing.
+public final class FakeMaking implements ReplayResource.ReplayFactory {
     public static final String FILE = "/etc/rules/<b>.yml";
     public static final String RUNS =
             "groups: [{name: g, rules: [{alert: Always, expr: vector(time()) > 1767600000}]}]";
 
     @Override
-    public Asked of(
-            ReplayResource.Stretch stretch,
+    public ReplayRequest of(
+            ReplayResource.ReplayRange range,
             Optional<Replays.Rules> rules,
             Optional<String> config) {
-        var over =
-                new Over(
+        var input =
+                new Input(
                         new MemorySeries(),
-                        stretch.from(),
-                        stretch.to(),
-                        stretch.night(),
+                        new Recording(new EmptyExplainSource().history(), Set.of("Always")),
+                        range.from(),
+                        range.to(),
+                        range.night(),
                         EngineOptions.SERVER,
                         Engine.Limits.SERVER,
                         () -> 0);
-        return new Asked(
-                over,
+        return new ReplayRequest(
+                input,
                 change(rules.map(Replays.Rules::text).orElse(RUNS)),
                 Optional.of(change(RUNS)),
                 rules,
@@ -59,9 +62,14 @@ public final class FakeMaking implements ReplayResource.Making {
     }
 
     @Override
+    public Optional<String> fileOf(String alertName) {
+        return Optional.of(FILE).filter(_ -> alertName.equals("Always"));
+    }
+
+    @Override
     public String text(String file) {
         if (!file.equals(FILE)) {
-            throw new IllegalArgumentException("no rule file " + file + " runs here");
+            throw new IllegalArgumentException("no rule file " + file + " is loaded");
         }
         return RUNS;
     }

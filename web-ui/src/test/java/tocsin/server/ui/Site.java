@@ -86,7 +86,7 @@ public final class Site implements AutoCloseable {
                                 rules,
                                 new ReplayPage.Replaying(replays, new FakeMaking()),
                                 queries,
-                                new FakeExplaining(),
+                                EmptyExplainSource.service(),
                                 responding,
                                 () -> ROUTES,
                                 () -> List.copyOf(received),

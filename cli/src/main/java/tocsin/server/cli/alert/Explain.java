@@ -2,48 +2,47 @@ package tocsin.server.cli.alert;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import tocsin.labels.Matcher;
-import tocsin.labels.MatcherText;
-import tocsin.server.cli.command.Arguments;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Output;
 import tocsin.server.cli.output.Table;
-import tocsin.server.cli.output.TerminalStream;
 
-import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Map.Entry;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// `explain`: how it stands with alerts on each of their ways to a receiver, and what happened.
-@Command(name = "explain", description = "Say why somebody was, or was not, paged about alerts.")
+/// `explain`: a verdict, and the rules, deliveries and events behind it.
+@Command(name = "explain", description = "Explain why an alert was or was not notified.")
 public final class Explain implements Callable<Integer> {
-    private static final String FINGERPRINT = "[0-9a-fA-F]{16}";
-
-    /// More are no answer to a question about one.
-    private static final int MOST = 20;
-
     private final Globals globals;
 
     @Option(
             names = {"-n", "--events"},
             defaultValue = "20",
-            description = "How many of the newest events to show of each alert; 0 for none.")
+            description = "Number of recent events to show for each alert.")
     int events = 20;
 
-    @Parameters(arity = "0..*", description = "A fingerprint, or matchers; all must match.")
+    @Option(
+            names = "--at",
+            description = "A past time: 03:10, 2026-01-31 03:10, RFC 3339, or 2h (ago).")
+    Optional<String> at = Optional.empty();
+
+    @Option(
+            names = "--time-zone",
+            defaultValue = "Local",
+            description = "Time zone of --at and of the output.")
+    String zone = "Local";
+
+    @Parameters(arity = "0..*", description = "An alert name and matchers, or a fingerprint.")
     List<String> alerts = List.of();
 
     public Explain(Globals globals) {
@@ -53,83 +52,118 @@ public final class Explain implements Callable<Integer> {
     @Override
     public Integer call() {
         if (alerts.isEmpty()) {
-            throw new CommandException("expected a fingerprint, or matchers");
+            throw new CommandException("expected an alert name, matchers or a fingerprint");
         }
-        boolean isOne = alerts.size() == 1 && alerts.getFirst().matches(FINGERPRINT);
-        Set<String> found = isOne ? Set.of(alerts.getFirst()) : matching();
-        if (found.isEmpty()) {
-            throw new CommandException("no alert that matches was heard of");
-        }
-        ArrayNode answers = Json.MAPPER.createArrayNode();
-        found.stream()
-                .limit(MOST)
-                .forEach(id -> answers.add(globals.own().get("/explain?fingerprint=" + id)));
-        PrintStream out = globals.streams().out();
+        var out = new ReportPrinter(globals, zone);
+        var query = new ArrayList<>(AlertSelection.parameters(alerts, globals));
+        at.ifPresent(time -> query.add(out.parameter("at", time)));
+        JsonNode report = globals.own().get("/explain" + QueryString.of(query));
+        List<JsonNode> found =
+                report.has("alerts") ? Output.list(report.path("alerts")) : List.of(report);
         if (globals.wantsJson()) {
-            out.print(answers + "\n");
+            globals.format().json(asArray(report, found));
             return 0;
         }
-        for (JsonNode each : answers) {
-            print(each, out);
-        }
-        if (found.size() > MOST) {
-            out.print((found.size() - MOST) + " more match; name one more closely\n");
+        String verdict = report.path("verdict").asText();
+        out.line(verdict);
+        out.warnings(report);
+        report.path("rules").forEach(rule -> printRule(rule, verdict, out));
+        found.forEach(alert -> printAlert(alert, verdict, out));
+        if (report.path("more").asBoolean()) {
+            out.line("More alerts or rules match; add matchers to see them");
         }
         return 0;
     }
 
-    /// The fingerprints of alerts that fire, then of all others that were heard of.
-    private Set<String> matching() {
-        var filters = new ArrayList<Entry<String, String>>();
-        for (Matcher matcher : Arguments.matchers(alerts, globals.matchers())) {
-            filters.add(Map.entry("filter", MatcherText.of(matcher)));
+    /// One element for each alert, with the rules and warnings. Without alerts, the report itself.
+    private static JsonNode asArray(JsonNode report, List<JsonNode> found) {
+        ArrayNode array = Json.MAPPER.createArrayNode();
+        for (JsonNode alert : found) {
+            ObjectNode element = alert.deepCopy();
+            List.of("at", "rules", "complete", "warnings")
+                    .forEach(field -> element.set(field, report.get(field)));
+            array.add(element);
         }
-        var found = new LinkedHashSet<String>();
-        globals.api().alerts(filters).forEach(each -> found.add(each.path("fingerprint").asText()));
-        globals.own()
-                .get("/history/alerts" + QueryString.of(filters))
-                .forEach(each -> found.add(each.asText()));
-        return found;
+        return found.isEmpty() ? array.add(report) : array;
     }
 
-    private void print(JsonNode alert, PrintStream out) {
-        Output output = globals.format();
-        out.print(alert.path("fingerprint").asText() + "  " + alert.path("state").asText());
-        if (alert.has("startsAt")) {
-            boolean fires = alert.path("state").asText().equals("firing");
-            out.print(" since " + output.date(alert, fires ? "startsAt" : "endsAt"));
-            out.print("\n" + Output.labels(alert.path("labels")));
+    private static void printRule(JsonNode rule, String verdict, ReportPrinter out) {
+        out.line("");
+        out.line(
+                "Rule %s (group %s in %s%s)"
+                        .formatted(
+                                rule.path("name").asText(),
+                                rule.path("group").asText(),
+                                rule.path("file").asText(),
+                                rule.has("owner")
+                                        ? ", evaluated on " + rule.path("owner").asText()
+                                        : ""));
+        out.line("  " + rule.path("expression").asText());
+        printIfDifferent(rule, verdict, out);
+    }
+
+    private static void printIfDifferent(JsonNode part, String verdict, ReportPrinter out) {
+        if (!part.path("verdict").asText().equals(verdict)) {
+            out.line("  " + part.path("verdict").asText());
         }
-        out.print("\n");
+    }
+
+    private void printAlert(JsonNode alert, String verdict, ReportPrinter out) {
+        String state = alert.path("state").asText();
+        String since =
+                alert.has("startsAt")
+                        ? " since "
+                                + alert.path(state.equals("firing") ? "startsAt" : "endsAt")
+                                        .asText()
+                        : "";
+        out.line("");
+        out.line(
+                "Alert "
+                        + alert.path("name").asText()
+                        + ": "
+                        + (state.equals("forgotten") ? "ended" : state)
+                        + since);
+        globals.streams().out().print("  " + Output.labels(alert.path("labels")) + "\n");
+        printIfDifferent(alert, verdict, out);
         for (JsonNode route : alert.path("routes")) {
             if (route.path("integrations").isEmpty()) {
-                out.print(
-                        "  %s: tells nobody, for it has no integrations\n"
-                                .formatted(route.path("receiver").asText()));
+                out.line("  " + route.path("receiver").asText() + ": no integrations");
             }
-            for (JsonNode ear : route.path("integrations")) {
-                out.print(
-                        "  %s: %s\n"
-                                .formatted(
-                                        ear.path("integration").asText(),
-                                        TerminalStream.oneLine(ear.path("why").asText())));
-            }
+            route.path("integrations")
+                    .forEach(each ->
+                            out.line(
+                                    "  "
+                                            + each.path("integration").asText()
+                                            + ": "
+                                            + each.path("reason").asText()));
         }
-        List<JsonNode> history = new ArrayList<>();
-        alert.path("history").forEach(history::add);
-        if (events > 0 && !history.isEmpty()) {
-            out.print("\n");
-            var table = new Table("At", "Event", "Receiver", "Detail");
-            for (JsonNode event :
-                    history.subList(Math.max(0, history.size() - events), history.size())) {
-                table.line(
-                        output.date(event, "at"),
-                        event.path("event").asText(),
-                        event.path("receiver").asText(),
-                        event.path("detail").asText());
-            }
-            table.print(out);
+        printTimeline(alert, out);
+    }
+
+    private void printTimeline(JsonNode alert, ReportPrinter out) {
+        List<JsonNode> timeline = Output.list(alert.path("timeline"));
+        if (events <= 0 || timeline.isEmpty()) {
+            return;
         }
-        out.print("\n");
+        var table = new Table("At", "Event", "Receiver", "Member", "Detail");
+        for (JsonNode line :
+                timeline.subList(Math.max(0, timeline.size() - events), timeline.size())) {
+            int count = line.path("count").asInt();
+            String repeats =
+                    count > 1
+                            ? " (%d times, last at %s)"
+                                    .formatted(count, line.path("lastAt").asText())
+                            : "";
+            table.line(
+                    out.date(line),
+                    line.path("type").asText(),
+                    line.path("receiver").asText(),
+                    line.path("host").asText(),
+                    out.local(line.path("summary").asText() + repeats));
+        }
+        out.table(table);
+        if (timeline.size() > events || alert.path("truncated").asBoolean()) {
+            out.line("For older events, run: tocsin history " + alert.path("fingerprint").asText());
+        }
     }
 }

@@ -5,6 +5,7 @@ import picocli.CommandLine.Option;
 
 import tocsin.config.RuleFiles;
 import tocsin.duration.DurationText;
+import tocsin.history.EventStore;
 import tocsin.labels.Labels;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
@@ -16,6 +17,7 @@ import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.replay.Night;
+import tocsin.server.replay.Recording;
 import tocsin.server.replay.ReplayHtml;
 import tocsin.server.replay.ReplayJson;
 import tocsin.server.replay.ReplayReport;
@@ -23,6 +25,7 @@ import tocsin.server.replay.ReplayReport.Run;
 import tocsin.server.replay.ReplayRun;
 import tocsin.server.replay.ReplayRun.Change;
 import tocsin.server.replay.ReplayText;
+import tocsin.server.replay.TimeInput;
 import tocsin.storage.local.DataFolder;
 import tocsin.yaml.Problems;
 
@@ -30,67 +33,79 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
-/// `replay`: rules and routing over history, in virtual time: what would have fired, and whom it
-/// would have paged, before and after a change.
+/// `replay`: runs rules and routing over a data directory, and compares two configurations.
 @Command(
         name = "replay",
         mixinStandardHelpOptions = true,
-        description = "Run rules and routing over history: what would have fired, who been paged?")
+        description = "Show which notifications a change to rules or routing would have caused.")
 public final class Replay implements Callable<Integer> {
+    private static final int INCOMPLETE = 3;
+
     private final Globals globals;
 
     @Option(
             names = "--from",
             required = true,
-            description = "RFC 3339, seconds since 1970, or so long before the end: 7d.")
+            description =
+                    "Start time: RFC 3339, a local time, Unix seconds, or a duration before"
+                            + " the end, such as 7d.")
     String from = "";
 
-    @Option(names = "--to", description = "The same; now without it.")
+    @Option(names = "--to", description = "End time (default: now).")
     Optional<String> to = Optional.empty();
 
     @Option(
             names = "--data",
             defaultValue = "data",
-            description = "The data folder of a Tocsin or of a Prometheus; it may be in use.")
+            description = "Tocsin or Prometheus data directory; it may be in use.")
     Path data = Path.of("data");
 
-    @Option(names = "--rules", required = true, description = "Rule files, as globs; repeatable.")
+    @Option(names = "--rules", description = "Rule files, as globs; repeatable.")
     List<String> rules = List.of();
 
-    @Option(names = "--config.file", description = "The alertmanager.yml to route by.")
+    @Option(names = "--config.file", description = "Alertmanager configuration to replay.")
     Optional<Path> config = Optional.empty();
 
     @Option(names = "--before.rules", description = "Rules to compare with; repeatable.")
     List<String> beforeRules = List.of();
 
-    @Option(names = "--before.config.file", description = "Routing to compare with.")
+    @Option(
+            names = "--before.config.file",
+            description = "Alertmanager configuration to compare with.")
     Optional<Path> beforeConfig = Optional.empty();
 
     @Option(
             names = "--night",
             defaultValue = "22:00-06:00",
-            description = "Hours whose pages are counted apart.")
+            description = "Hours that count as night.")
     String night = "22:00-06:00";
 
-    @Option(names = "--time-zone", defaultValue = "UTC", description = "Of --night.")
+    @Option(
+            names = "--time-zone",
+            defaultValue = "UTC",
+            description = "Time zone of --night and of local times.")
     String zone = "UTC";
 
-    @Option(names = "--interval", defaultValue = "1m", description = "Of groups that name none.")
+    @Option(names = "--interval", defaultValue = "1m", description = "Default evaluation interval.")
     String interval = "1m";
 
     @Option(names = "--format", defaultValue = "text", description = "text, json or html.")
     String format = "text";
 
-    @Option(names = "--out", description = "The file to write to; standard output without it.")
+    @Option(names = "--out", description = "Output file (default: standard output).")
     Optional<Path> file = Optional.empty();
+
+    @Option(
+            names = "--strict",
+            description = "Exit with status 3 if a rule failed or data is missing.")
+    boolean strict;
 
     public Replay(Globals globals) {
         this.globals = globals;
@@ -101,45 +116,55 @@ public final class Replay implements Callable<Integer> {
         if (!List.of("text", "json", "html").contains(format)) {
             throw new CommandException("--format: expected text, json or html, got " + format);
         }
-        Instant end = to.map(text -> time(text, Instant.now())).orElseGet(Instant::now);
-        Instant start = time(from, end);
+        if (rules.isEmpty() && config.isEmpty()) {
+            throw new CommandException("expected --rules, --config.file or both");
+        }
+        Instant end = to.map(text -> time("--to", text, Instant.now())).orElseGet(Instant::now);
+        Instant start = time("--from", from, end);
         if (!start.isBefore(end)) {
             throw new CommandException("start time is not before end time");
         }
-        ReplayRun.Over over = over(start, end);
         boolean compares = !beforeRules.isEmpty() || beforeConfig.isPresent();
-        Optional<Run> before = Optional.empty();
-        if (compares) {
-            List<String> old = beforeRules.isEmpty() ? rules : beforeRules;
-            before = Optional.of(run(over, change(old, beforeConfig.or(() -> config)), "before"));
+        Change changed = change(rules, config);
+        Change original =
+                compares
+                        ? change(
+                                beforeRules.isEmpty() ? rules : beforeRules,
+                                beforeConfig.or(() -> config))
+                        : changed;
+        ReplayRun.Input input =
+                input(start, end, Recording.alertNames(original.groups(), changed.groups()));
+        Optional<Run> before =
+                compares ? Optional.of(run(input, original, "before")) : Optional.empty();
+        var report =
+                new ReplayReport(
+                        start,
+                        end,
+                        input.night(),
+                        run(input, changed, compares ? "after" : "replay"),
+                        before);
+        write(report);
+        if (strict && !report.after().warnings().isEmpty()) {
+            globals.streams()
+                    .err()
+                    .print(
+                            "The replay is incomplete. "
+                                    + report.after().warnings().getFirst()
+                                    + "\n");
+            return INCOMPLETE;
         }
-        Run after = run(over, change(rules, config), compares ? "after" : "replay");
-        write(new ReplayReport(start, end, over.night(), after, before));
         return 0;
     }
 
-    private static Instant time(String text, Instant end) {
+    private Instant time(String flag, String text, Instant end) {
         try {
-            return text.matches("[0-9]+(\\.[0-9]+)?")
-                    ? Instant.ofEpochMilli(Math.round(Double.parseDouble(text) * 1e3))
-                    : OffsetDateTime.parse(text).toInstant();
-        } catch (DateTimeException e) {
-            return before(text, end);
-        }
-    }
-
-    private static Instant before(String text, Instant end) {
-        try {
-            return end.minus(DurationText.parse(text));
+            return TimeInput.parse(text, end, night().zone());
         } catch (IllegalArgumentException e) {
-            throw new CommandException(
-                    "not a time: \""
-                            + text
-                            + "\"; expected RFC 3339, seconds since 1970, or a duration");
+            throw new CommandException(flag + ": " + e.getMessage());
         }
     }
 
-    private ReplayRun.Over over(Instant start, Instant end) {
+    private ReplayRun.Input input(Instant start, Instant end, Set<String> ruleNames) {
         Path samples = data.resolve("samples");
         Path folder = Files.isDirectory(samples) ? samples : data;
         var options =
@@ -151,8 +176,9 @@ public final class Replay implements Callable<Integer> {
                         false,
                         false);
         try {
-            return new ReplayRun.Over(
+            return new ReplayRun.Input(
                     DataFolder.open(folder),
+                    new Recording(EventStore.read(data.resolve("history")), ruleNames),
                     start,
                     end,
                     night(),
@@ -187,7 +213,7 @@ public final class Replay implements Callable<Integer> {
         if (!problems.isEmpty()) {
             throw new CommandException(problems.report().strip());
         }
-        if (groups.isEmpty()) {
+        if (groups.isEmpty() && !globs.isEmpty()) {
             throw new CommandException("no rules in " + String.join(", ", globs));
         }
         RuleSettings defaults = RuleSettings.defaults("http://localhost");
@@ -205,9 +231,9 @@ public final class Replay implements Callable<Integer> {
                 routing.map(path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline()));
     }
 
-    private Run run(ReplayRun.Over over, Change change, String name) throws InterruptedException {
+    private Run run(ReplayRun.Input input, Change change, String name) throws InterruptedException {
         var progress = new ProgressBar(globals.streams().err(), name);
-        Run run = ReplayRun.run(over, change, progress::at);
+        Run run = ReplayRun.run(input, change, progress::at);
         progress.done();
         return run;
     }

@@ -84,7 +84,9 @@ class OutboxCommandsTest {
         String id = run("outbox").out().lines().skip(1).findFirst().orElseThrow().substring(0, 16);
         assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
         assertThat(fake.decided()).containsExactly("ASKED chat", "DROPPED pager");
-        assertThat(run("outbox", "drop", id).err()).contains("404").contains("no open letter");
+        assertThat(run("outbox", "drop", id).err())
+                .contains("404")
+                .contains("no undelivered notification");
     }
 
     @Test
@@ -139,7 +141,7 @@ class OutboxCommandsTest {
                                 .out())
                 .isEqualTo("firing Down");
         assertThat(run("template", "render", glob, "--template.text=x", "--template.group=y").err())
-                .contains("nothing is known of a group");
+                .contains("unknown group");
     }
 
     @Test

@@ -35,23 +35,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// `/api/tocsin/v1/acks`: who looks after which alerts. `POST` takes `{"fingerprint" or "matchers",
-/// "createdBy", "comment", "duration"}`.
+/// Lists, creates and removes acknowledgements.
 @Path("/api/tocsin/v1/acks")
 public final class AcksResource {
-    /// An acknowledgement is a person's word about what they have seen; nobody has seen more.
-    private static final int MOST = 1_000;
+    /// A responder cannot have checked more alerts than this.
+    private static final int MAX_ALERTS = 1_000;
 
-    private static final int LONGEST_TEXT = 4_096;
+    private static final int MAX_TEXT_LENGTH = 4_096;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Responding responding;
     private final Alerting alerting;
     private final Function<String, Matcher> matchers;
 
-    /// The acknowledgements of this member.
+    /// Creates the resource.
     ///
-    /// @param matchers reads one matcher, and throws IllegalArgumentException
+    /// @param matchers parses one matcher, or throws IllegalArgumentException
     public AcksResource(
             Responding responding, Alerting alerting, Function<String, Matcher> matchers) {
         this.responding = responding;
@@ -59,7 +58,7 @@ public final class AcksResource {
         this.matchers = matchers;
     }
 
-    /// The alerts that somebody looks after, the longest ago first.
+    /// The acknowledged alerts, oldest first.
     @GET
     public Response list() throws InterruptedException {
         return answer(responding.acknowledged());
@@ -69,27 +68,27 @@ public final class AcksResource {
     @POST
     public Response acknowledge(String body, @Context HttpHeaders headers)
             throws InterruptedException {
-        JsonNode asked = json(body);
+        JsonNode request = json(body);
         var word =
                 new Word(
-                        who(asked.path("createdBy").asText(""), headers),
-                        text(asked, "comment"),
-                        length(text(asked, "duration")));
+                        author(request.path("createdBy").asText(""), headers),
+                        text(request, "comment"),
+                        length(text(request, "duration")));
         var found = new ArrayList<Acknowledged>();
-        for (Fingerprint alert : alerts(asked)) {
+        for (Fingerprint alert : alerts(request)) {
             responding.acknowledge(alert, word).ifPresent(found::add);
         }
         if (found.isEmpty()) {
-            throw JsonAnswer.refused(404, "no alert fires that this is about");
+            throw JsonAnswer.refused(404, "no matching firing alert found");
         }
         return answer(found);
     }
 
     private static JsonNode json(String body) {
         try {
-            JsonNode asked = JSON.readTree(body);
-            if (asked.isObject()) {
-                return asked;
+            JsonNode request = JSON.readTree(body);
+            if (request.isObject()) {
+                return request;
             }
             throw JsonAnswer.refused(400, "expected a JSON object");
         } catch (JsonProcessingException e) {
@@ -97,26 +96,26 @@ public final class AcksResource {
         }
     }
 
-    private static String text(JsonNode asked, String field) {
-        String text = asked.path(field).asText("");
-        if (text.length() > LONGEST_TEXT) {
+    private static String text(JsonNode request, String field) {
+        String text = request.path(field).asText("");
+        if (text.length() > MAX_TEXT_LENGTH) {
             throw JsonAnswer.refused(
-                    400, field + ": expected at most " + LONGEST_TEXT + " characters");
+                    400, field + ": expected at most " + MAX_TEXT_LENGTH + " characters");
         }
         return text;
     }
 
-    /// Where people log in, nobody speaks for another.
-    private static String who(String said, HttpHeaders headers) {
+    /// The authenticated user overrides the name in the request.
+    private static String author(String given, HttpHeaders headers) {
         String user = Caller.of(headers).name();
-        String who = user.isEmpty() ? said.strip() : user;
-        if (who.isEmpty() || who.length() > LONGEST_TEXT) {
-            throw JsonAnswer.refused(400, "createdBy: expected the name of who looks after it");
+        String author = user.isEmpty() ? given.strip() : user;
+        if (author.isEmpty() || author.length() > MAX_TEXT_LENGTH) {
+            throw JsonAnswer.refused(400, "createdBy: expected the responder's name");
         }
-        return who;
+        return author;
     }
 
-    /// How long an acknowledgement holds that says so; the standard for an empty text.
+    /// Parses a duration; an empty text means the default.
     private static Duration length(String text) {
         if (text.isEmpty()) {
             return Acknowledgements.STANDARD;
@@ -129,16 +128,16 @@ public final class AcksResource {
         } catch (IllegalArgumentException e) {
             throw JsonAnswer.refused(400, "duration: " + e.getMessage());
         }
-        throw JsonAnswer.refused(400, "duration: expected more than nothing and at most 30d");
+        throw JsonAnswer.refused(400, "duration: expected more than 0s and at most 30d");
     }
 
-    private List<Fingerprint> alerts(JsonNode asked) throws InterruptedException {
-        String id = asked.path("fingerprint").asText("");
+    private List<Fingerprint> alerts(JsonNode request) throws InterruptedException {
+        String id = request.path("fingerprint").asText("");
         if (!id.isEmpty()) {
             return List.of(fingerprint(id));
         }
         var wanted = new ArrayList<Matcher>();
-        for (JsonNode each : asked.path("matchers")) {
+        for (JsonNode each : request.path("matchers")) {
             try {
                 wanted.add(matchers.apply(each.asText()));
             } catch (IllegalArgumentException e) {
@@ -153,12 +152,11 @@ public final class AcksResource {
                 new AlertFilter(
                         labels -> Matcher.all(wanted, labels), _ -> true, true, true, true, true);
         alerting.alerts(filter).rest().forEach(view -> found.add(view.alert().fingerprint()));
-        if (found.size() > MOST) {
+        if (found.size() > MAX_ALERTS) {
             throw JsonAnswer.refused(
                     400,
-                    "%d alerts match, at most %d are acknowledged at once; a silence may be what is"
-                                    .formatted(found.size(), MOST)
-                            + " meant");
+                    "%d alerts match, but at most %d can be acknowledged at once; use a silence instead"
+                            .formatted(found.size(), MAX_ALERTS));
         }
         return found;
     }
@@ -171,7 +169,7 @@ public final class AcksResource {
         return Fingerprint.parse(text);
     }
 
-    /// Takes an acknowledgement back.
+    /// Removes an acknowledgement.
     @DELETE
     @Path("{fingerprint}")
     public Response unacknowledge(
@@ -179,8 +177,8 @@ public final class AcksResource {
             @QueryParam("by") @Nullable String by,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        if (!responding.unacknowledge(fingerprint(text), who(by == null ? "" : by, headers))) {
-            throw JsonAnswer.refused(404, "nobody looks after an alert " + text);
+        if (!responding.unacknowledge(fingerprint(text), author(by == null ? "" : by, headers))) {
+            throw JsonAnswer.refused(404, "no acknowledgement found for alert " + text);
         }
         return answer(List.of());
     }
@@ -199,11 +197,7 @@ public final class AcksResource {
         Acknowledgement by = found.by();
         json.writeStartObject();
         json.writeStringField("fingerprint", found.alert().fingerprint().toString());
-        json.writeObjectFieldStart("labels");
-        for (int i = 0; i < found.alert().labels().size(); i++) {
-            json.writeStringField(found.alert().labels().name(i), found.alert().labels().value(i));
-        }
-        json.writeEndObject();
+        JsonFields.labels(json, "labels", found.alert().labels());
         json.writeStringField("createdBy", by.by());
         json.writeStringField("comment", by.comment());
         json.writeStringField("createdAt", by.at().toString());

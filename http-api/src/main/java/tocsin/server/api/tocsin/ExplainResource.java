@@ -2,54 +2,76 @@ package tocsin.server.api.tocsin;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 
-import org.jspecify.annotations.Nullable;
-
-import tocsin.history.Event;
 import tocsin.labels.Fingerprint;
-import tocsin.pipeline.Explanation;
+import tocsin.labels.Matcher;
+import tocsin.server.explain.ExplainReport;
+import tocsin.server.explain.ExplainService;
+import tocsin.server.http.JsonAnswer;
 
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
-/// `GET /api/tocsin/v1/explain?fingerprint=…`: why somebody was, or was not, paged about an alert.
+/// Explains why alerts were or were not notified.
 @Path("/api/tocsin/v1/explain")
 public final class ExplainResource {
-    private static final int MOST_EVENTS = 1_000;
+    private final ExplainService service;
+    private final QueryParsing requests;
 
-    private final Explaining explaining;
-
-    /// Explains by this member.
-    public ExplainResource(Explaining explaining) {
-        this.explaining = explaining;
+    public ExplainResource(ExplainService service, Function<String, Matcher> matchers) {
+        this.service = service;
+        this.requests = new QueryParsing(matchers, service.source()::now);
     }
 
-    /// How it stands with an alert, and the newest of its events.
+    /// Explains one alert by `fingerprint`, or rules and alerts by `filter`, now or `at` a past
+    /// time.
     @GET
-    public Response explain(@QueryParam("fingerprint") @Nullable String text)
-            throws InterruptedException {
-        Fingerprint id = fingerprint(text == null ? "" : text);
-        List<Event> events = explaining.history(event -> event.alerts().contains(id), MOST_EVENTS);
-        Optional<Explanation> found = explaining.explain(id, events);
-        if (found.isEmpty() && events.isEmpty()) {
-            throw Pages.refused(404, "no alert with the fingerprint " + id + " was heard of");
-        }
-        return Pages.answer(pages -> {
-            if (found.isPresent()) {
-                pages.explanation(found.get(), events);
+    public Response explain(@Context UriInfo uri) throws InterruptedException {
+        return requests.handle(
+                uri,
+                parameters -> {
+                    Optional<Fingerprint> one = parameters.fingerprint();
+                    if (one.isEmpty() && parameters.matchers().isEmpty()) {
+                        throw new IllegalArgumentException("expected a fingerprint or a filter");
+                    }
+                    ExplainReport report =
+                            one.isPresent()
+                                    ? service.explain(one.get(), parameters.time("at"))
+                                    : service.explain(parameters.matchers(), parameters.time("at"));
+                    return report.isEmpty() ? notFound(report) : found(report, one.isPresent());
+                });
+    }
+
+    private Response found(ExplainReport report, boolean singleAlert) {
+        return JsonAnswer.of(json -> {
+            var fields = new ExplainJson(json, service.source().history()::host);
+            json.writeStartObject();
+            if (singleAlert) {
+                fields.alert(report.alerts().getFirst());
+                fields.context(report);
             } else {
-                pages.forgotten(id, events);
+                fields.report(report);
             }
+            json.writeEndObject();
         });
     }
 
-    static Fingerprint fingerprint(String text) {
-        if (!text.matches("[0-9a-fA-F]{16}")) {
-            throw Pages.refused(
-                    400, "fingerprint: expected 16 hexadecimal digits, got \"" + text + "\"");
-        }
-        return Fingerprint.parse(text);
+    private static Response notFound(ExplainReport report) {
+        Response body =
+                JsonAnswer.of(json -> {
+                    json.writeStartObject();
+                    json.writeStringField(
+                            "error",
+                            report.verdict()
+                                    + (report.warnings().isEmpty()
+                                            ? ""
+                                            : " (" + String.join("; ", report.warnings()) + ")"));
+                    JsonFields.strings(json, "suggestions", report.suggestions());
+                    json.writeEndObject();
+                });
+        return Response.fromResponse(body).status(404).build();
     }
 }

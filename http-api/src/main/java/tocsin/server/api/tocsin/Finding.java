@@ -6,15 +6,15 @@ import tocsin.rules.RuleSpec;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// What in a rule deserves a look.
+/// A reason that a rule needs attention.
 public enum Finding {
     /// Its last evaluation failed.
     FAILING("failing"),
-    /// An evaluation that is remembered was passed over.
+    /// A recent evaluation was skipped.
     SKIPPED("skipped"),
-    /// Its selectors found nothing as long as is remembered: a name may be misspelt.
+    /// No recent evaluation read a sample; a name may be misspelled.
     MATCHES_NOTHING("matches nothing"),
-    /// No alert of it has fired as far as is known: nobody knows whether it would.
+    /// It is not known to have ever fired.
     NEVER_FIRED("never fired");
 
     private final String words;
@@ -23,13 +23,12 @@ public enum Finding {
         this.words = words;
     }
 
-    /// For people.
     @Override
     public String toString() {
         return words;
     }
 
-    /// All that holds for a rule.
+    /// The findings for a rule.
     public static Set<Finding> of(RuleView rule) {
         var found = EnumSet.noneOf(Finding.class);
         if (rule.health().equals("err")) {

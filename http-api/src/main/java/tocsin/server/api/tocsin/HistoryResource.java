@@ -1,166 +1,151 @@
 package tocsin.server.api.tocsin;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
+import com.fasterxml.jackson.core.JsonGenerator;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
-import tocsin.history.Event;
 import tocsin.labels.Fingerprint;
-import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.labels.Patterns;
+import tocsin.server.explain.EventLine;
+import tocsin.server.explain.ExplainSource;
+import tocsin.server.explain.HistorySearch;
+import tocsin.server.explain.Parameters;
+import tocsin.server.http.JsonAnswer;
 
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
+import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
-/// `GET /api/tocsin/v1/history`: what happened, oldest first, by `filter` (matchers of alerts,
-/// repeated), `fingerprint`, `receiver` (an expression for the receiver's name), `event` (its word,
-/// repeated), `since`, `until` (RFC 3339) and `limit` (the newest so many). And `GET
-/// /api/tocsin/v1/history/alerts?filter=…`: the fingerprints of alerts that match, of those that
-/// are known and of those that the history alone remembers.
+/// The cluster's alert history. [HistorySearch] defines the filters.
 @Path("/api/tocsin/v1/history")
 public final class HistoryResource {
-    private static final int LIMIT = 500;
-    private static final int LARGEST_LIMIT = 10_000;
+    private static final int DEFAULT_LIMIT = 500;
+    private static final int MAX_LIMIT = 10_000;
+    private static final int EXPORT_PAGE = 5_000;
 
-    private final Explaining explaining;
-    private final Function<String, Matcher> matchers;
+    private final ExplainSource source;
+    private final QueryParsing requests;
 
-    /// The history of this member.
-    ///
-    /// @param matchers reads one matcher, and throws IllegalArgumentException
-    public HistoryResource(Explaining explaining, Function<String, Matcher> matchers) {
-        this.explaining = explaining;
-        this.matchers = matchers;
+    public HistoryResource(ExplainSource source, Function<String, Matcher> matchers) {
+        this.source = source;
+        this.requests = new QueryParsing(matchers, source::now);
     }
 
-    /// The newest events that pass.
+    /// The newest events as an array, oldest first. The header `X-Tocsin-Complete` is false if some
+    /// may be missing.
     @GET
     public Response list(@Context UriInfo uri) throws InterruptedException {
-        MultivaluedMap<String, String> query = uri.getQueryParameters();
-        Predicate<Event> wanted =
-                between(query).and(kinds(query)).and(receiver(query)).and(alerts(query));
-        List<Event> events = explaining.history(wanted, limit(query));
-        return Pages.answer(pages -> pages.events(events));
+        return requests.handle(
+                uri,
+                parameters -> {
+                    int limit = limit(parameters);
+                    var search = new HistorySearch(source, parameters);
+                    HistorySearch.Page page = search.page("", limit);
+                    boolean endedEarly = page.lines().size() < limit && !page.next().isEmpty();
+                    Response body =
+                            JsonAnswer.of(json -> {
+                                json.writeStartArray();
+                                write(json, page.lines().reversed());
+                                json.writeEndArray();
+                            });
+                    return Response.fromResponse(body)
+                            .header("X-Tocsin-Complete", search.warnings().isEmpty() && !endedEarly)
+                            .build();
+                });
     }
 
-    /// The alerts that match: those known first, then those remembered, the newest first.
+    /// One page of events, newest first. Pass its `next` as `cursor` for the following page.
+    @GET
+    @Path("events")
+    public Response page(@Context UriInfo uri) throws InterruptedException {
+        return requests.handle(
+                uri,
+                parameters -> {
+                    parameters.requireOrderedRange();
+                    var search = new HistorySearch(source, parameters);
+                    HistorySearch.Page page =
+                            search.page(parameters.text("cursor"), limit(parameters));
+                    return events(search, page.next(), json -> write(json, page.lines()));
+                });
+    }
+
+    /// Streams all matching events as a download, newest first.
+    @GET
+    @Path("export")
+    public Response export(@Context UriInfo uri) throws InterruptedException {
+        return requests.handle(
+                uri,
+                parameters -> {
+                    parameters.requireOrderedRange();
+                    var search = new HistorySearch(source, parameters);
+                    Response body =
+                            events(
+                                    search,
+                                    "",
+                                    json -> {
+                                        String cursor = "";
+                                        do {
+                                            HistorySearch.Page page =
+                                                    search.page(cursor, EXPORT_PAGE);
+                                            write(json, page.lines());
+                                            cursor = page.next();
+                                        } while (!cursor.isEmpty());
+                                    });
+                    return Response.fromResponse(body)
+                            .header(
+                                    "Content-Disposition",
+                                    "attachment; filename=\"tocsin-history.json\"")
+                            .build();
+                });
+    }
+
+    /// The fingerprints of the current and past alerts that match `filter`.
     @GET
     @Path("alerts")
     public Response alerts(@Context UriInfo uri) throws InterruptedException {
-        List<Matcher> all = parsed(uri.getQueryParameters().getOrDefault("filter", List.of()));
-        Predicate<Labels> matches = labels -> Matcher.all(all, labels);
-        var found = new LinkedHashSet<>(explaining.known(matches));
-        explaining
-                .history(
-                        event -> !event.labels().isEmpty() && matches.test(event.labels()),
-                        LARGEST_LIMIT)
-                .reversed()
-                .forEach(event -> found.addAll(event.alerts()));
-        return Pages.answer(pages -> pages.fingerprints(found));
+        return requests.handle(
+                uri,
+                parameters -> {
+                    String[] found =
+                            HistorySearch.matching(source, parameters.matchers()).stream()
+                                    .map(Fingerprint::toString)
+                                    .toArray(String[]::new);
+                    return JsonAnswer.of(json -> json.writeArray(found, 0, found.length));
+                });
     }
 
-    private static int limit(MultivaluedMap<String, String> query) {
-        String text = query.getFirst("limit");
-        if (text == null || text.isEmpty()) {
-            return LIMIT;
+    private static Response events(HistorySearch search, String next, JsonAnswer.Part elements) {
+        return JsonAnswer.of(json -> {
+            json.disable(
+                    JsonGenerator.Feature
+                            .AUTO_CLOSE_JSON_CONTENT); // an aborted export must not look whole
+            json.writeStartObject();
+            JsonFields.completeness(json, search.warnings());
+            JsonFields.unlessEmpty(json, "next", next);
+            json.writeArrayFieldStart("events");
+            elements.write(json);
+            json.writeEndArray();
+            json.writeEndObject();
+        });
+    }
+
+    private void write(JsonGenerator json, List<EventLine> lines) throws IOException {
+        JsonFields.elements(json, lines, new ExplainJson(json, source.history()::host)::event);
+    }
+
+    private static int limit(Parameters parameters) {
+        String text = parameters.text("limit");
+        if (text.isEmpty()) {
+            return DEFAULT_LIMIT;
         }
-        if (!text.matches("[1-9][0-9]{0,4}") || Integer.parseInt(text) > LARGEST_LIMIT) {
-            throw Pages.refused(
-                    400, "limit: expected a number from 1 to " + LARGEST_LIMIT + ", got " + text);
+        if (!text.matches("[1-9][0-9]{0,4}") || Integer.parseInt(text) > MAX_LIMIT) {
+            throw new IllegalArgumentException(
+                    "limit: expected a number from 1 to " + MAX_LIMIT + ", got " + text);
         }
         return Integer.parseInt(text);
-    }
-
-    private static Predicate<Event> between(MultivaluedMap<String, String> query) {
-        Instant since = time(query, "since", Instant.MIN);
-        Instant until = time(query, "until", Instant.MAX);
-        return event -> !event.at().isBefore(since) && event.at().isBefore(until);
-    }
-
-    private static Instant time(
-            MultivaluedMap<String, String> query, String name, Instant otherwise) {
-        String text = query.getFirst(name);
-        if (text == null || text.isEmpty()) {
-            return otherwise;
-        }
-        try {
-            return OffsetDateTime.parse(text).toInstant();
-        } catch (DateTimeException e) {
-            throw Pages.refused(
-                    400, name + ": expected RFC 3339 as 2026-01-31T12:00:00Z, got " + text);
-        }
-    }
-
-    private static Predicate<Event> kinds(MultivaluedMap<String, String> query) {
-        List<String> words = query.getOrDefault("event", List.of());
-        List<String> known = Arrays.stream(Event.Kind.values()).map(Event.Kind::word).toList();
-        for (String word : words) {
-            if (!known.contains(word)) {
-                throw Pages.refused(
-                        400, "event: expected one of " + known + ", got \"" + word + "\"");
-            }
-        }
-        return event -> words.isEmpty() || words.contains(event.kind().word());
-    }
-
-    private static Predicate<Event> receiver(MultivaluedMap<String, String> query) {
-        String text = query.getFirst("receiver");
-        if (text == null || text.isEmpty()) {
-            return event -> true;
-        }
-        try {
-            Pattern pattern = Patterns.compile("^(?:" + text + ")(?:/.*)?$");
-            return event -> pattern.matches(event.receiver());
-        } catch (PatternSyntaxException e) {
-            throw Pages.refused(400, "receiver: " + e.getMessage());
-        }
-    }
-
-    /// An event of many alerts names fingerprints only; which labels those have is known of alerts
-    /// that are still known, and of those whose coming is among the events.
-    private Predicate<Event> alerts(MultivaluedMap<String, String> query)
-            throws InterruptedException {
-        Predicate<Event> wanted = event -> true;
-        String id = query.getFirst("fingerprint");
-        if (id != null && !id.isEmpty()) {
-            Fingerprint fingerprint = ExplainResource.fingerprint(id);
-            wanted = event -> event.alerts().contains(fingerprint);
-        }
-        List<Matcher> all = parsed(query.getOrDefault("filter", List.of()));
-        if (all.isEmpty()) {
-            return wanted;
-        }
-        Set<Fingerprint> known = explaining.known(labels -> Matcher.all(all, labels));
-        return wanted.and(event ->
-                event.labels().isEmpty()
-                        ? event.alerts().stream().anyMatch(known::contains)
-                        : Matcher.all(all, event.labels()));
-    }
-
-    private List<Matcher> parsed(List<String> texts) {
-        var parsed = new ArrayList<Matcher>();
-        for (String text : texts) {
-            try {
-                parsed.add(matchers.apply(text));
-            } catch (IllegalArgumentException e) {
-                throw Pages.refused(400, "filter: " + e.getMessage());
-            }
-        }
-        return parsed;
     }
 }

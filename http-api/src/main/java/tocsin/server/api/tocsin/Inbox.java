@@ -27,40 +27,40 @@ import java.util.concurrent.CompletionException;
 /// things out without a service to send to. Point `webhook_configs` at it.
 @Path("/api/tocsin/v1/inbox")
 public final class Inbox {
-    /// Letters kept; an older one makes room for a newer one.
-    private static final int LETTERS = 100;
+    /// Older notifications are discarded.
+    private static final int MAX_NOTIFICATIONS = 100;
 
-    /// Bytes read of one letter; a longer one is refused.
-    private static final int LETTER_BYTES = 256 << 10;
+    /// Larger notifications are rejected.
+    private static final int MAX_BODY_BYTES = 256 << 10;
 
     private final EventLoop loop;
     private final ObjectMapper json = new ObjectMapper();
     private final Deque<Letter> letters = new ArrayDeque<>();
 
-    /// An empty inbox whose letters belong to this loop.
+    /// Creates an empty inbox, confined to `loop`.
     public Inbox(EventLoop loop) {
         this.loop = loop;
     }
 
-    /// A notification as it came.
+    /// A received notification.
     ///
     /// @param status `firing` or `resolved`
-    /// @param title the names of the alerts, and how many of each
+    /// @param title the names and number of its alerts
     public record Letter(Instant at, String receiver, String status, String title, String body) {}
 
-    /// Takes a notification.
+    /// Receives a notification.
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     public Response post(InputStream body) throws IOException {
-        byte[] bytes = body.readNBytes(LETTER_BYTES + 1);
-        if (bytes.length > LETTER_BYTES) {
+        byte[] bytes = body.readNBytes(MAX_BODY_BYTES + 1);
+        if (bytes.length > MAX_BODY_BYTES) {
             return refusal(Response.Status.REQUEST_ENTITY_TOO_LARGE, "more than 256 KiB");
         }
         Letter letter;
         try {
             letter = letter(json.readTree(bytes));
         } catch (JsonProcessingException e) {
-            return refusal(Response.Status.BAD_REQUEST, "not the JSON of a webhook");
+            return refusal(Response.Status.BAD_REQUEST, "expected a JSON webhook payload");
         }
         loop.execute(() -> keep(letter));
         return Response.ok().build();
@@ -85,22 +85,22 @@ public final class Inbox {
     }
 
     private void keep(Letter letter) {
-        if (letters.size() == LETTERS) {
+        if (letters.size() == MAX_NOTIFICATIONS) {
             letters.removeLast();
         }
         letters.addFirst(letter);
     }
 
-    /// The letters, newest first.
+    /// The notifications, newest first.
     public List<Letter> letters() {
         try {
             return loop.ask(() -> List.copyOf(letters)).join();
         } catch (CompletionException e) {
-            throw new IllegalStateException("the inbox's loop does not answer", e);
+            throw new IllegalStateException("reading the inbox failed", e);
         }
     }
 
-    /// The letters, newest first, as JSON.
+    /// The notifications as JSON, newest first.
     @GET
     @Produces(MediaType.APPLICATION_JSON)
     public String get() throws IOException {

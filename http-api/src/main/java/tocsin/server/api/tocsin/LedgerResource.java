@@ -1,12 +1,10 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.rules.RuleGroupMark.Tick;
@@ -14,50 +12,40 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.EvaluationView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
+import tocsin.server.http.JsonAnswer;
 
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// `GET /api/tocsin/v1/rules/ledger`: for each group the last slots and who evaluated them, for
-/// each rule its last evaluations on this member: when each was due, when it began, what it took,
-/// what went in and what came out, and why one was skipped. By `group`, `file` and `rule`.
-///
-/// `GET /api/tocsin/v1/rules/report`: what deserves a look: rules that fail, that match nothing,
-/// that have never fired; groups that read one another in a circle; files that are quarantined.
+/// Recent rule evaluations, and the rules that need attention.
 @Path("/api/tocsin/v1/rules")
 public final class LedgerResource {
-    private static final JsonFactory JSON = new JsonFactory();
 
     private final RuleStand rules;
 
-    /// The rules of this member.
     public LedgerResource(RuleStand rules) {
         this.rules = rules;
     }
 
-    private interface Body {
-        void write(JsonGenerator json) throws IOException;
-    }
-
-    private static Response answer(Body body) {
-        var text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
-            body.write(json);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return Response.ok(text.toString(), MediaType.APPLICATION_JSON_TYPE).build();
-    }
-
-    /// The ledger.
+    /// The deprecated path of [#evaluations].
     @GET
     @Path("ledger")
     public Response ledger(
+            @QueryParam("group") Optional<String> group,
+            @QueryParam("file") Optional<String> file,
+            @QueryParam("rule") Optional<String> rule)
+            throws InterruptedException {
+        return evaluations(group, file, rule);
+    }
+
+    /// The recent iterations of each group on any member, and the evaluations of each rule on this
+    /// one.
+    @GET
+    @Path("evaluations")
+    public Response evaluations(
             @QueryParam("group") Optional<String> group,
             @QueryParam("file") Optional<String> file,
             @QueryParam("rule") Optional<String> rule)
@@ -67,7 +55,7 @@ public final class LedgerResource {
                         .filter(each -> group.filter(n -> !n.equals(each.spec().name())).isEmpty())
                         .filter(each -> file.filter(n -> !n.equals(each.spec().file())).isEmpty())
                         .toList();
-        return answer(json -> {
+        return JsonAnswer.of(json -> {
             json.writeStartObject();
             json.writeArrayFieldStart("groups");
             for (RuleGroupView each : groups) {
@@ -84,18 +72,8 @@ public final class LedgerResource {
         json.writeStringField("name", group.spec().name());
         json.writeStringField("file", group.spec().file());
         json.writeNumberField("interval", seconds(group.interval()));
-        json.writeArrayFieldStart("slots");
-        for (Tick tick : group.ticks()) {
-            json.writeStartObject();
-            json.writeStringField("due", tick.slot().toString());
-            json.writeStringField("member", tick.member());
-            json.writeStringField("how", tick.kind().name().toLowerCase(Locale.ROOT));
-            json.writeNumberField("lateness", seconds(tick.lateness()));
-            json.writeNumberField("took", seconds(tick.took()));
-            json.writeNumberField("failedRules", tick.failed());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+        JsonFields.objects(json, "iterations", group.ticks(), tick -> write(json, tick));
+        JsonFields.objects(json, "slots", group.ticks(), tick -> write(json, tick)); // deprecated
         json.writeArrayFieldStart("rules");
         for (RuleView each : group.rules()) {
             if (rule.filter(name -> !name.equals(each.spec().name())).isEmpty()) {
@@ -104,6 +82,23 @@ public final class LedgerResource {
         }
         json.writeEndArray();
         json.writeEndObject();
+    }
+
+    private static void write(JsonGenerator json, Tick tick) throws IOException {
+        json.writeStringField("due", tick.slot().toString());
+        json.writeStringField("member", tick.member());
+        json.writeStringField(
+                "outcome",
+                switch (tick.kind()) {
+                    case IN_TIME -> "on_time";
+                    case CAUGHT_UP -> "caught_up";
+                    case TOO_SLOW -> "too_slow";
+                    case LET_GO -> "skipped";
+                });
+        json.writeStringField("how", tick.kind().name().toLowerCase(Locale.ROOT)); // deprecated
+        json.writeNumberField("lateness", seconds(tick.lateness()));
+        json.writeNumberField("took", seconds(tick.took()));
+        json.writeNumberField("failedRules", tick.failed());
     }
 
     private static void write(JsonGenerator json, RuleView rule) throws IOException {
@@ -150,13 +145,13 @@ public final class LedgerResource {
         return duration.toNanos() / 1e9;
     }
 
-    /// The report.
+    /// Rules that fail, match nothing or never fired, dependency cycles, and quarantined files.
     @GET
     @Path("report")
     public Response report() throws InterruptedException {
         List<RuleGroupView> groups = rules.groups();
         List<List<String>> cycles = rules.cycles();
-        return answer(json -> {
+        return JsonAnswer.of(json -> {
             json.writeStartObject();
             list(json, "failing", groups, Finding.FAILING);
             list(json, "matchNothing", groups, Finding.MATCHES_NOTHING);

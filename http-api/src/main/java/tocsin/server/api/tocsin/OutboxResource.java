@@ -16,31 +16,29 @@ import tocsin.outbox.Letters;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// `/api/tocsin/v1/outbox`: what is not told yet, on all members, and what people decide about it.
+/// Lists, retries and discards the cluster's undelivered notifications.
 @Path("/api/tocsin/v1/outbox")
 public final class OutboxResource {
     private final Outgoing outgoing;
 
-    /// The outbox of this member.
     public OutboxResource(Outgoing outgoing) {
         this.outgoing = outgoing;
     }
 
-    /// The letters, the oldest first.
+    /// The entries, oldest first.
     @GET
     public Response list(
             @QueryParam("state") @Nullable String state,
             @QueryParam("receiver") @Nullable String receiver)
             throws InterruptedException {
         List<Letters.Entry> letters = chosen(state, receiver);
-        return OutboxPages.answer(pages -> pages.letters(letters));
+        return OutboxJson.answer(pages -> pages.letters(letters));
     }
 
     private List<Letters.Entry> chosen(@Nullable String state, @Nullable String receiver)
             throws InterruptedException {
         if (state != null && !state.equals("pending") && !state.equals("dead")) {
-            throw OutboxPages.refused(
-                    400, "state: expected pending or dead, got \"" + state + "\"");
+            throw OutboxJson.refused(400, "state: expected pending or dead, got \"" + state + "\"");
         }
         Predicate<Letters.Entry> wanted =
                 entry ->
@@ -49,40 +47,40 @@ public final class OutboxResource {
         return outgoing.letters().stream().filter(wanted).toList();
     }
 
-    /// One letter.
+    /// One entry.
     @GET
     @Path("{id}")
     public Response one(@PathParam("id") String id) throws InterruptedException {
         List<Letters.Entry> found = byId(id);
-        return OutboxPages.answer(pages -> pages.letter(found.getFirst()));
+        return OutboxJson.answer(pages -> pages.letter(found.getFirst()));
     }
 
     private List<Letters.Entry> byId(String id) throws InterruptedException {
         List<Letters.Entry> found =
                 outgoing.letters().stream()
-                        .filter(entry -> OutboxPages.id(entry.key()).equals(id))
+                        .filter(entry -> OutboxJson.id(entry.key()).equals(id))
                         .toList();
         if (found.isEmpty()) {
-            throw OutboxPages.refused(404, "there is no open letter \"" + id + "\"");
+            throw OutboxJson.refused(404, "no undelivered notification has the ID \"" + id + "\"");
         }
         return found;
     }
 
-    /// Tries a letter again, now and with a new deadline.
+    /// Retries an entry now, with a new deadline.
     @POST
     @Path("{id}/retry")
     public Response retry(@PathParam("id") String id) throws InterruptedException {
         return decided(byId(id), Letter.State.ASKED);
     }
 
-    /// Decides that a letter need not be told, until there is something else to tell.
+    /// Discards an entry. Its group notifies again when it changes.
     @DELETE
     @Path("{id}")
     public Response drop(@PathParam("id") String id) throws InterruptedException {
         return decided(byId(id), Letter.State.DROPPED);
     }
 
-    /// Tries many letters again: those of a state, of a receiver, or of both.
+    /// Retries the entries with a state, a receiver or both.
     @POST
     @Path("retry")
     public Response retryMany(
@@ -92,14 +90,14 @@ public final class OutboxResource {
         return decided(chosen(state, receiver), Letter.State.ASKED);
     }
 
-    /// Drops many letters; which must be said.
+    /// Discards the entries with a state, a receiver or both.
     @DELETE
     public Response dropMany(
             @QueryParam("state") @Nullable String state,
             @QueryParam("receiver") @Nullable String receiver)
             throws InterruptedException {
         if (state == null && receiver == null) {
-            throw OutboxPages.refused(400, "expected a state or a receiver, so as not to drop all");
+            throw OutboxJson.refused(400, "expected a state or a receiver");
         }
         return decided(chosen(state, receiver), Letter.State.DROPPED);
     }
@@ -107,6 +105,6 @@ public final class OutboxResource {
     private Response decided(List<Letters.Entry> letters, Letter.State as)
             throws InterruptedException {
         int done = outgoing.decide(letters.stream().map(Letters.Entry::key).toList(), as);
-        return OutboxPages.answer(pages -> pages.count(done));
+        return OutboxJson.answer(pages -> pages.count(done));
     }
 }

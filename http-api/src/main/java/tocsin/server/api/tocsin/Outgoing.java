@@ -15,39 +15,37 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What the pages of the outbox ask of a member. Methods block until there is an answer.
+/// The outbox and receivers, as the API and pages use them. Methods block.
 public interface Outgoing {
-    /// The time.
     Instant now();
 
-    /// The letters that somebody waits for, the oldest first.
+    /// The undelivered notifications, oldest first.
     List<Letters.Entry> letters() throws InterruptedException;
 
-    /// Retries or drops letters; how many of them were still there.
+    /// Retries or discards entries, and returns how many still existed.
     int decide(List<LogKey> letters, Letter.State as) throws InterruptedException;
 
     /// The receivers of the configuration.
     List<Receiver> receivers();
 
-    /// How it stands with each destination.
+    /// The health and queue of each integration.
     List<Destination> destinations() throws InterruptedException;
 
     /// Sends a test message to every integration of a receiver; empty when there is no such
     /// receiver.
     Optional<List<Tested>> test(String receiver) throws InterruptedException;
 
-    /// What a test came to.
+    /// The result of a test notification.
     record Tested(Place place, Delivery delivery, Duration took) {}
 
-    /// What a template sees of a group: of one there is, or of the newest notification about one
-    /// there was.
+    /// The template data of a current group, or of a past group's last notification.
     Optional<TemplateData.Facts> facts(String groupKey) throws InterruptedException;
 
-    /// The keys of the groups that a receiver was told of, or will be.
+    /// The keys of a receiver's current and recently notified groups.
     List<String> groups(String receiver) throws InterruptedException;
 
-    /// What a template makes of a group, beside the templates of the configuration; empty when
-    /// nothing is known of the group.
+    /// Renders a template for a group, with the configured templates available; empty for an
+    /// unknown group.
     Optional<String> render(String groupKey, String template, boolean html)
             throws InterruptedException, WordingException;
 }

@@ -18,18 +18,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// How each integration of each receiver does: what this member saw of it, and what waits for it on
-/// all members.
+/// The health and backlog of each integration.
 public final class ReceiverHealth {
     private ReceiverHealth() {}
 
     /// One integration.
     ///
-    /// @param queued groups that wait here for their turn
-    /// @param pending letters of all members that will be tried again
-    /// @param dead letters of all members that were given up
-    /// @param oldest how long the oldest letter has waited
-    /// @param pausedUntil until when it asked to be left alone
+    /// @param queued groups in this member's queue
+    /// @param pending the cluster's outbox entries that will be retried
+    /// @param dead the cluster's dead letters
+    /// @param oldest the age of the oldest entry
+    /// @param pausedUntil the end of a `Retry-After` pause
     /// @param degradations the latest of each cause on this member, most serious first
     public record Line(
             Place place,
@@ -48,7 +47,7 @@ public final class ReceiverHealth {
         private Duration oldest = Duration.ZERO;
     }
 
-    /// All of them, in order of the configuration.
+    /// All integrations, in configuration order.
     public static List<Line> of(Outgoing outgoing) throws InterruptedException {
         Instant now = outgoing.now();
         Map<Place, Backlog> backlogs = new HashMap<>();

@@ -27,13 +27,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// `/api/tocsin/v1/receivers`: how each receiver does, and tests of it; and the data that templates
-/// see of a group.
+/// Receiver health, test notifications and template previews.
 @Path("/api/tocsin/v1")
 public final class ReceiversResource {
     private final Outgoing outgoing;
 
-    /// The receivers of this member.
     public ReceiversResource(Outgoing outgoing) {
         this.outgoing = outgoing;
     }
@@ -43,7 +41,7 @@ public final class ReceiversResource {
     @Path("receivers")
     public Response list() throws InterruptedException {
         List<Line> lines = ReceiverHealth.of(outgoing);
-        return OutboxPages.answer(pages -> {
+        return OutboxJson.answer(pages -> {
             pages.json().writeStartArray();
             for (Line line : lines) {
                 write(pages.json(), line);
@@ -94,42 +92,41 @@ public final class ReceiversResource {
         }
     }
 
-    /// The same for any name: the Prometheus Operator gives names with slashes, which no path
-    /// holds.
+    /// Tests a receiver whose name does not fit in a path. The Prometheus Operator uses slashes.
     @POST
     @Path("receivers/test")
     public Response testNamed(@QueryParam("name") @Nullable String name)
             throws InterruptedException {
         if (name == null) {
-            throw OutboxPages.refused(400, "name: expected the name of a receiver");
+            throw OutboxJson.refused(400, "name: expected the name of a receiver");
         }
         return test(name);
     }
 
-    /// Tells every integration of a receiver that this is a test, and what each answered.
+    /// Sends a test notification to each integration of a receiver, and returns the results.
     @POST
     @Path("receivers/{name}/test")
     public Response test(@PathParam("name") String name) throws InterruptedException {
         List<Tested> tested =
                 outgoing.test(name)
                         .orElseThrow(() ->
-                                OutboxPages.refused(404, "there is no receiver \"" + name + "\""));
-        return OutboxPages.answer(pages -> pages.tested(tested));
+                                OutboxJson.refused(404, "there is no receiver \"" + name + "\""));
+        return OutboxJson.answer(pages -> pages.tested(tested));
     }
 
-    /// What a template sees of a group, as upstream's JSON: of one there is, or was.
+    /// The template data of a current or past group, in Alertmanager's format.
     @GET
     @Path("template/data")
     @Needs(Role.EDITOR)
     public Response data(@QueryParam("group") @Nullable String group) throws InterruptedException {
         if (group == null || group.isEmpty()) {
-            throw OutboxPages.refused(400, "group: expected a group's key");
+            throw OutboxJson.refused(400, "group: expected a group's key");
         }
         Facts facts = outgoing.facts(group).orElseThrow(() -> unknown(group));
-        return OutboxPages.answer(pages -> pages.facts(facts));
+        return OutboxJson.answer(pages -> pages.facts(facts));
     }
 
-    /// What the template in the body makes of a group, beside the templates of the configuration.
+    /// Renders the template in the request body for a group.
     @POST
     @Path("template/render")
     @Consumes(MediaType.WILDCARD)
@@ -139,10 +136,10 @@ public final class ReceiversResource {
             String template)
             throws InterruptedException {
         if (group == null || group.isEmpty()) {
-            throw OutboxPages.refused(400, "group: expected a group's key");
+            throw OutboxJson.refused(400, "group: expected a group's key");
         }
         if (type != null && !type.equals("text") && !type.equals("html")) {
-            throw OutboxPages.refused(400, "type: expected text or html, got \"" + type + "\"");
+            throw OutboxJson.refused(400, "type: expected text or html, got \"" + type + "\"");
         }
         try {
             String text =
@@ -150,11 +147,11 @@ public final class ReceiversResource {
                             .orElseThrow(() -> unknown(group));
             return Response.ok(text, "text/plain; charset=utf-8").build();
         } catch (WordingException e) {
-            throw OutboxPages.refused(422, String.valueOf(e.getMessage()));
+            throw OutboxJson.refused(422, String.valueOf(e.getMessage()));
         }
     }
 
     private static WebApplicationException unknown(String group) {
-        return OutboxPages.refused(404, "nothing is known of a group \"" + group + "\"");
+        return OutboxJson.refused(404, "unknown group \"" + group + "\"");
     }
 }

@@ -30,51 +30,49 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
 
-/// `POST /api/tocsin/v1/replay` with `{"from","to","rules","file","config","compare","night",
-/// "timeZone"}`: rules and routing over what this member stores, in virtual time. Rules and
-/// configuration are the texts of files; without one, what runs now is meant. Rules take the place
-/// of one `file` that runs, or of all. `night` is hours as `22:00-06:00`. `compare` also replays
-/// what runs now. The answer names the job; `GET …/replay/{id}` says how far it is and, in the end,
-/// gives the report, which `GET …/replay/{id}/report.html` shows; `DELETE …/replay/{id}` ends it.
+/// Starts, inspects and cancels replays on this member.
 @Path("/api/tocsin/v1/replay")
 public final class ReplayResource {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LONGEST = Duration.ofDays(366);
 
-    /// Far from where milliseconds no longer fit into a `long`.
+    /// Keeps millisecond arithmetic far from overflow.
     private static final Instant LAST = Instant.parse("9999-12-31T23:59:59Z");
 
     private final Replays replays;
-    private final Making making;
+    private final ReplayFactory factory;
     private final InstantSource clock;
 
-    /// Makes what is replayed.
-    public interface Making {
-        /// A replay.
+    /// Builds replays from the running configuration.
+    public interface ReplayFactory {
+        /// Builds a replay.
         ///
-        /// @param rules empty for those that run
-        /// @param config text of an alertmanager.yml; empty for the one in force
-        /// @throws IllegalArgumentException with every problem, when a text is no such file
-        Replays.Asked of(Stretch stretch, Optional<Rules> rules, Optional<String> config);
+        /// @param rules empty for the loaded rules
+        /// @param config the text of an alertmanager.yml; empty for the loaded one
+        /// @throws IllegalArgumentException with every problem of an invalid text
+        Replays.ReplayRequest of(ReplayRange range, Optional<Rules> rules, Optional<String> config)
+                throws InterruptedException;
 
-        /// The rule files that run.
+        /// The loaded rule files.
         List<String> files();
 
-        /// The text of one of them.
+        /// The text of a rule file.
         ///
-        /// @throws IllegalArgumentException when no such file runs, or it cannot be read
+        /// @throws IllegalArgumentException if it is not loaded or cannot be read
         String text(String file);
+
+        /// The loaded file that defines an alerting rule.
+        Optional<String> fileOf(String alertName);
     }
 
-    /// What stretch of time, and whether what runs now is replayed too.
+    /// The time range of a replay.
     ///
-    /// @param night the hours that are counted apart
-    public record Stretch(Instant from, Instant to, boolean compares, Night night) {
-        /// @throws IllegalArgumentException when it is none, or too long
-        public Stretch {
+    /// @param compares whether the running configuration is replayed too
+    public record ReplayRange(Instant from, Instant to, boolean compares, Night night) {
+        /// @throws IllegalArgumentException if the range is empty or too long
+        public ReplayRange {
             if (!from.isBefore(to) || Duration.between(from, to).compareTo(LONGEST) > 0) {
-                throw new IllegalArgumentException(
-                        "from: must be before to, and not by more than a year");
+                throw new IllegalArgumentException("from: must be before to, by at most a year");
             }
             if (from.isBefore(Instant.EPOCH) || to.isAfter(LAST)) {
                 throw new IllegalArgumentException("from, to: must be from 1970 to 9999");
@@ -82,17 +80,16 @@ public final class ReplayResource {
         }
     }
 
-    /// Replays of this member.
-    public ReplayResource(Replays replays, Making making, InstantSource clock) {
+    public ReplayResource(Replays replays, ReplayFactory factory, InstantSource clock) {
         this.replays = replays;
-        this.making = making;
+        this.factory = factory;
         this.clock = clock;
     }
 
-    /// Begins a replay.
+    /// Starts a replay.
     @POST
-    public Response begin(String body) {
-        Replays.Asked asked;
+    public Response begin(String body) throws InterruptedException {
+        Replays.ReplayRequest asked;
         try {
             JsonNode wanted = JSON.readTree(body);
             Instant to = time(wanted, "to").orElseGet(clock::instant);
@@ -106,15 +103,15 @@ public final class ReplayResource {
             boolean compares = wanted.path("compare").asBoolean(false);
             Optional<Rules> rules =
                     text(wanted, "rules").map(text -> new Rules(text(wanted, "file"), text));
-            var stretch = new Stretch(from, to, compares, night);
-            asked = making.of(stretch, rules, text(wanted, "config"));
+            var range = new ReplayRange(from, to, compares, night);
+            asked = factory.of(range, rules, text(wanted, "config"));
         } catch (JsonProcessingException e) {
             return refused(400, "not JSON: " + e.getOriginalMessage());
         } catch (IllegalArgumentException e) {
             return refused(400, String.valueOf(e.getMessage()));
         }
         return replays.begin(asked)
-                .map(job -> answer(202, stand(job)))
+                .map(job -> answer(202, status(job)))
                 .orElseGet(() -> refused(429, "other replays are waiting; try later"));
     }
 
@@ -145,23 +142,23 @@ public final class ReplayResource {
                 .build();
     }
 
-    private static ObjectNode stand(Job job) {
-        ObjectNode stand = JSON.createObjectNode().put("id", job.id());
-        stand.put("progress", job.progress());
+    private static ObjectNode status(Job job) {
+        ObjectNode status = JSON.createObjectNode().put("id", job.id());
+        status.put("progress", job.progress());
         return switch (job.state()) {
-            case State.Waiting() -> stand.put("state", "waiting");
-            case State.Running() -> stand.put("state", "running");
-            case State.Failed(String why) -> stand.put("state", "failed").put("error", why);
-            case State.Done(ReplayReport _) -> stand.put("state", "done");
+            case State.Waiting() -> status.put("state", "waiting");
+            case State.Running() -> status.put("state", "running");
+            case State.Failed(String why) -> status.put("state", "failed").put("error", why);
+            case State.Done(ReplayReport _) -> status.put("state", "done");
         };
     }
 
-    /// All replays that are known.
+    /// The queued, running and recent replays.
     @GET
     public Response list() {
         ObjectNode all = JSON.createObjectNode();
         var list = all.putArray("replays");
-        replays.all().values().forEach(job -> list.add(stand(job)));
+        replays.all().values().forEach(job -> list.add(status(job)));
         return answer(200, all);
     }
 
@@ -173,11 +170,11 @@ public final class ReplayResource {
         if (job.isEmpty()) {
             return refused(404, "no replay " + id);
         }
-        ObjectNode stand = stand(job.get());
+        ObjectNode status = status(job.get());
         if (job.get().state() instanceof State.Done(ReplayReport report)) {
-            stand.set("report", JSON.readTree(ReplayJson.of(report)));
+            status.set("report", JSON.readTree(ReplayJson.of(report)));
         }
-        return answer(200, stand);
+        return answer(200, status);
     }
 
     /// The report of a replay as a page.
@@ -189,17 +186,17 @@ public final class ReplayResource {
                         job.state() instanceof State.Done(ReplayReport report)
                                 ? Response.ok(ReplayHtml.of(report), MediaType.TEXT_HTML_TYPE)
                                         .build()
-                                : answer(409, stand(job)))
+                                : answer(409, status(job)))
                 .orElseGet(() -> refused(404, "no replay " + id));
     }
 
-    /// Ends a replay.
+    /// Cancels a replay.
     @DELETE
     @Path("{id}")
     public Response cancel(@PathParam("id") String id) {
         Optional<Job> job = replays.find(id);
         job.ifPresent(Job::cancel);
-        return job.map(each -> answer(200, stand(each)))
+        return job.map(each -> answer(200, status(each)))
                 .orElseGet(() -> refused(404, "no replay " + id));
     }
 }

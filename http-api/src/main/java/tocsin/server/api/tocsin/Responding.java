@@ -8,23 +8,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// What is asked and said by those who respond to alerts. Methods block until there is an answer.
+/// Acknowledgements, as the API and pages use them. Methods block.
 public interface Responding {
-    /// An alert that fires, and who looks after it.
+    /// A firing alert and its acknowledgement.
     record Acknowledged(Alert alert, Acknowledgement by) {}
 
-    /// Somebody's word.
+    /// A request to acknowledge.
     ///
-    /// @param length how long it holds, if the alert does not end before
+    /// @param length the duration, unless the alert resolves first
     record Word(String by, String comment, Duration length) {}
 
-    /// The alerts that somebody looks after, the longest ago first.
+    /// The acknowledged alerts, oldest first.
     List<Acknowledged> acknowledged() throws InterruptedException;
 
-    /// Acknowledges an alert. Done when this returns: on disk, and at one more member when there is
-    /// one. Empty when no alert of this fingerprint fires.
+    /// Acknowledges an alert, and waits until the write is durable. Empty if the alert is not
+    /// firing.
     Optional<Acknowledged> acknowledge(Fingerprint alert, Word word) throws InterruptedException;
 
-    /// Takes an acknowledgement back; whether anybody had acknowledged it.
+    /// Removes an acknowledgement, and returns whether there was one.
     boolean unacknowledge(Fingerprint alert, String by) throws InterruptedException;
 }

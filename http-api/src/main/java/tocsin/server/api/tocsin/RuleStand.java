@@ -6,25 +6,25 @@ import tocsin.rules.RuleMemberView;
 import java.time.Instant;
 import java.util.List;
 
-/// How the rules stand, for whoever looks into them.
+/// The state of the rules, as the API and pages use it.
 public interface RuleStand {
     /// The groups in order of file and name. Blocks until the rules' loop has answered.
     List<RuleGroupView> groups() throws InterruptedException;
 
-    /// Groups that read one another, each circle by their keys.
+    /// The keys of the groups in each dependency cycle.
     List<List<String>> cycles() throws InterruptedException;
 
     /// The configuration and sample coverage of the live members.
     List<RuleMemberView> members();
 
-    /// Rule files that are not used as they are.
+    /// The rule files that failed to load.
     List<Quarantined> quarantined();
 
-    /// A rule file that has errors.
+    /// A rule file with errors.
     ///
-    /// @param since when it was first found so
-    /// @param lastGoodRuns whether the last version without errors runs on; else none does
-    /// @param reason every problem, a line each
+    /// @param since when they were first found
+    /// @param lastGoodRuns whether its last valid version is still evaluated
+    /// @param reason one line for each problem
     record Quarantined(String file, Instant since, boolean lastGoodRuns, String reason) {
         /// The same as a sentence.
         public String told() {

@@ -74,7 +74,7 @@ class AcksResourceTest {
     }
 
     @Test
-    void alertsAreAcknowledgedByFingerprintOrMatchersAndTakenBack() throws Exception {
+    void alertsAreAcknowledgedAndUnacknowledged() throws Exception {
         String first = alerting.alerts.getFirst().fingerprint().toString();
 
         String one =
@@ -92,16 +92,16 @@ class AcksResourceTest {
     }
 
     @Test
-    void whatIsWrongIsSaidByField() throws Exception {
+    void errorsNameTheirField() throws Exception {
         assertThat(ask("POST", "", "{").body()).contains("not JSON");
         assertThat(ask("POST", "", "[]").body()).contains("expected a JSON object");
-        assertThat(ask("POST", "", "{}").body()).contains("createdBy: expected the name");
+        assertThat(ask("POST", "", "{}").body()).contains("createdBy: expected the responder");
         assertThat(ask("POST", "", "{\"createdBy\":\"ann\"}").body())
                 .contains("expected a fingerprint, or matchers");
         assertThat(ask("POST", "", "{\"createdBy\":\"ann\",\"matchers\":[\"==\"]}").body())
                 .contains("matchers: ");
         assertThat(ask("POST", "", "{\"createdBy\":\"ann\",\"duration\":\"40d\"}").body())
-                .contains("duration: expected more than nothing and at most 30d");
+                .contains("duration: expected more than 0s and at most 30d");
         assertThat(ask("POST", "", "{\"createdBy\":\"ann\",\"fingerprint\":\"xyz\"}").body())
                 .contains("fingerprint: expected 16 hexadecimal digits");
         assertThat(ask("POST", "", "{\"createdBy\":\"a\",\"matchers\":[\"b=c\"]}").statusCode())

@@ -23,11 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A member with one dead and one pending letter.
+/// A member with one dead and one pending outbox entry.
 public final class FakeOutgoing implements Outgoing {
     public static final String GROUP = "{}:{alertname=\"Down\"}";
 
-    /// Beside that of the chat.
+    /// In addition to the chat receiver's.
     public final List<Destination> otherDestinations = new ArrayList<>();
 
     private final List<Letters.Entry> letters = new ArrayList<>();
@@ -151,7 +151,7 @@ public final class FakeOutgoing implements Outgoing {
                 : Optional.empty();
     }
 
-    /// What was decided, letter by letter.
+    /// The retries and discards so far.
     public List<String> decided() {
         return decided;
     }

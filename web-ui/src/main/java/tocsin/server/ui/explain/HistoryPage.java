@@ -4,118 +4,109 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.history.Event;
-import tocsin.labels.Fingerprint;
-import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.server.api.tocsin.Explaining;
+import tocsin.labels.MatcherText;
+import tocsin.server.explain.ExplainSource;
+import tocsin.server.explain.HistorySearch;
+import tocsin.server.explain.Parameters;
+import tocsin.server.ui.page.Choice;
+import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/// `/history`: what happened to all alerts, the newest first.
+/// The cluster's events, newest first.
 @Path("/history")
 public final class HistoryPage {
-    private static final int MOST = 300;
+    private static final int PAGE_SIZE = 100;
+    private static final List<String> FIELDS =
+            List.of("fingerprint", "receiver", "event", "since", "until", "timeZone");
 
-    private final Explaining explaining;
+    private final ExplainSource source;
     private final Function<String, List<Matcher>> matchers;
-    private final Supplier<Instant> clock;
     private final Rendering render;
 
     public HistoryPage(
-            Explaining explaining,
-            Function<String, List<Matcher>> matchers,
-            Supplier<Instant> clock,
-            Rendering render) {
-        this.explaining = explaining;
+            ExplainSource source, Function<String, List<Matcher>> matchers, Rendering render) {
+        this.source = source;
         this.matchers = matchers;
-        this.clock = clock;
         this.render = render;
     }
 
-    /// Something to choose.
-    record Choice(String word, boolean selected) {}
-
-    /// The page.
-    ///
-    /// @param problem why the filter cannot be read
-    /// @param older how many events are shown, when there are more
     record Model(
-            String filter,
-            String problem,
-            String receiver,
+            Map<String, String> form,
             List<Choice> kinds,
-            List<Timeline.Step> steps,
-            String older) {}
+            String problem,
+            Optional<Listing> listing) {}
 
-    /// The newest events that pass.
+    /// The links are empty where there is no such page.
+    record Listing(
+            List<Timeline.Step> steps,
+            List<String> warnings,
+            String newest,
+            String older,
+            String export) {}
+
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        MultivaluedMap<String, String> asked = uri.getQueryParameters();
-        String filter = field(asked, "filter");
-        String receiver = field(asked, "receiver");
-        String kind = field(asked, "event");
-        List<Event> events = List.of();
-        String problem = "";
+        var parameters = new Parameters(uri.getQueryParameters(), matchers, source.now());
+        List<Choice> kinds =
+                Choice.of(
+                        Stream.of(Event.Kind.values()).map(Event.Kind::type).toList(),
+                        parameters.text("event"));
+        Model model;
         try {
-            Predicate<Event> wanted =
-                    event ->
-                            (kind.isEmpty() || event.kind().word().equals(kind))
-                                    && (receiver.isEmpty()
-                                            || event.receiver().equals(receiver)
-                                            || event.receiver().startsWith(receiver + "/"));
-            events = explaining.history(wanted.and(about(filter)), MOST);
+            model = new Model(parameters.asTyped(), kinds, "", Optional.of(listing(parameters)));
         } catch (IllegalArgumentException e) {
-            problem = String.valueOf(e.getMessage());
+            model =
+                    new Model(
+                            parameters.asTyped(),
+                            kinds,
+                            String.valueOf(e.getMessage()),
+                            Optional.empty());
         }
-        var model =
-                new Model(
-                        filter,
-                        problem,
-                        receiver,
-                        kinds(kind),
-                        Timeline.ofMany(events, clock.get()),
-                        events.size() < MOST ? "" : "" + MOST);
-        return render.answer(new Page("history", "History", "History", 10, model), uri, headers);
+        return render.answer(
+                new Page(
+                        "history",
+                        "History",
+                        "History",
+                        parameters.text("cursor").isEmpty() ? 10 : 0,
+                        model),
+                uri,
+                headers);
     }
 
-    private static String field(MultivaluedMap<String, String> asked, String name) {
-        String value = asked.getFirst(name);
-        return value == null ? "" : value.strip();
+    private Listing listing(Parameters parameters) throws InterruptedException {
+        parameters.requireOrderedRange();
+        var search = new HistorySearch(source, parameters);
+        String cursor = parameters.text("cursor");
+        HistorySearch.Page page = search.page(cursor, PAGE_SIZE);
+        Link export = link("api/tocsin/v1/history/export", parameters);
+        parameters.matchers().forEach(matcher -> export.with("filter", MatcherText.of(matcher)));
+        Link self = link("history", parameters).with("filter", parameters.text("filter"));
+        String newest = cursor.isEmpty() ? "" : self.toString();
+        String older = page.next().isEmpty() ? "" : self.with("cursor", page.next()).toString();
+        return new Listing(
+                Timeline.of(page.lines(), true, parameters.now()),
+                search.warnings(),
+                newest,
+                older,
+                export.toString());
     }
 
-    private Predicate<Event> about(String filter) throws InterruptedException {
-        if (filter.isEmpty()) {
-            return event -> true;
-        }
-        List<Matcher> wanted = matchers.apply(filter);
-        Predicate<Labels> matches = labels -> Matcher.all(wanted, labels);
-        Set<Fingerprint> known = explaining.known(matches);
-        return event ->
-                event.labels().isEmpty()
-                        ? event.alerts().stream().anyMatch(known::contains)
-                        : matches.test(event.labels());
-    }
-
-    private static List<Choice> kinds(String selected) {
-        var kinds = new ArrayList<Choice>();
-        Arrays.stream(Event.Kind.values())
-                .map(Event.Kind::word)
-                .forEach(word -> kinds.add(new Choice(word, word.equals(selected))));
-        return kinds;
+    private static Link link(String path, Parameters parameters) {
+        Link link = Link.to(path);
+        FIELDS.forEach(field -> link.with(field, parameters.text(field)));
+        return link;
     }
 }

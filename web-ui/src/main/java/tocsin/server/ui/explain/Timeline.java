@@ -2,35 +2,20 @@ package tocsin.server.ui.explain;
 
 import tocsin.history.Event;
 import tocsin.labels.Fingerprint;
-import tocsin.labels.Labels;
+import tocsin.pipeline.DeliveryStatus;
+import tocsin.server.explain.EventLine;
 import tocsin.server.ui.page.Ago;
+import tocsin.server.ui.page.Phrases;
 
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
-/// Events as a list for people, the newest first, by days.
+/// Turns events into the rows of a timeline.
 final class Timeline {
-    /// Steps on the way have no colour of their own.
-    private static final Map<Event.Kind, String> STYLES =
-            Map.ofEntries(
-                    Map.entry(Event.Kind.DELIVERED, "resolved"),
-                    Map.entry(Event.Kind.TOLD_ELSEWHERE, "resolved"),
-                    Map.entry(Event.Kind.RESOLVED, "resolved"),
-                    Map.entry(Event.Kind.ACKNOWLEDGED, "resolved"),
-                    Map.entry(Event.Kind.REFUSED, "firing"),
-                    Map.entry(Event.Kind.RETRIED, "firing"),
-                    Map.entry(Event.Kind.FAILED, "firing"),
-                    Map.entry(Event.Kind.EXPIRED, "firing"),
-                    Map.entry(Event.Kind.INHIBITED, "muted"),
-                    Map.entry(Event.Kind.SILENCED, "muted"),
-                    Map.entry(Event.Kind.TIME_MUTED, "muted"));
-
     private static final DateTimeFormatter DAY =
             DateTimeFormatter.ofPattern("EEEE d MMMM uuuu", Locale.ENGLISH)
                     .withZone(ZoneOffset.UTC);
@@ -39,69 +24,58 @@ final class Timeline {
 
     private Timeline() {}
 
-    /// A step of the timeline.
-    ///
-    /// @param day the day, on the first step of it; else empty
-    /// @param kind of the event, as a style
-    /// @param alert the fingerprint of the first alert it is about, where that is not said already
-    /// @param name of that alert
+    /// @param day set on the first row of each day
+    /// @param alert the fingerprint to link to; empty on an alert's own timeline
+    /// @param aside further alerts, or repetitions
     record Step(
             String day,
             String time,
             Ago ago,
-            String word,
-            String kind,
+            String type,
+            String style,
             String alert,
-            String name,
-            String receiver,
-            String detail,
-            String others) {}
+            EventLine line,
+            String aside) {}
 
-    /// What happened to one alert.
-    static List<Step> of(List<Event> events, Instant now) {
-        return steps(events, now, Map.of());
-    }
-
-    /// What happened to many. An event speaks of alerts by fingerprint, and by labels only when it
-    /// is the first to speak of one; what none of the others knows is shown as it is.
-    static List<Step> ofMany(List<Event> events, Instant now) {
-        Map<Fingerprint, String> names = new HashMap<>();
-        for (Event event : events) {
-            event.alerts().forEach(alert -> names.putIfAbsent(alert, alert.toString()));
-        }
-        for (Event event : events) {
-            if (!event.labels().isEmpty()) {
-                names.put(event.labels().fingerprint(), event.labels().get(Labels.ALERT_NAME));
-            }
-        }
-        return steps(events, now, names);
-    }
-
-    private static List<Step> steps(
-            List<Event> events, Instant now, Map<Fingerprint, String> names) {
+    /// @param lines newest first
+    static List<Step> of(List<EventLine> lines, boolean namesAlerts, Instant now) {
         var steps = new ArrayList<Step>();
-        String day = "";
-        for (Event event : events.reversed()) {
-            String its = DAY.format(event.at());
-            steps.add(step(event, its.equals(day) ? "" : its, now, names));
-            day = its;
+        String previousDay = "";
+        for (EventLine line : lines) {
+            Event event = line.event();
+            String day = DAY.format(event.at());
+            steps.add(
+                    new Step(
+                            day.equals(previousDay) ? "" : day,
+                            CLOCK.format(event.at()),
+                            Ago.of(event.at(), now),
+                            event.kind().type(),
+                            style(event.kind()),
+                            line.alert()
+                                    .filter(_ -> namesAlerts)
+                                    .map(Fingerprint::toString)
+                                    .orElse(""),
+                            line,
+                            aside(line, namesAlerts)));
+            previousDay = day;
         }
         return steps;
     }
 
-    private static Step step(Event event, String day, Instant now, Map<Fingerprint, String> names) {
-        int others = event.alerts().size() - 1;
-        String name = event.alerts().isEmpty() ? null : names.get(event.alerts().getFirst());
-        return new Step(
-                day,
-                CLOCK.format(event.at()),
-                Ago.of(event.at(), now),
-                event.kind().word(),
-                STYLES.getOrDefault(event.kind(), "waiting"),
-                name == null ? "" : event.alerts().getFirst().toString(),
-                name == null ? "" : name,
-                event.receiver(),
-                event.detail(),
-                others > 0 ? "with " + others + " more" : "");
+    private static String aside(EventLine line, boolean namesAlerts) {
+        if (line.count() > 1) {
+            return line.count() + " times, last at " + DeliveryStatus.time(line.lastAt());
+        }
+        int others = line.event().alerts().size() - 1;
+        return namesAlerts && others > 0 ? "with " + Phrases.count(others, "other alert") : "";
+    }
+
+    private static String style(Event.Kind kind) {
+        return switch (kind) {
+            case DELIVERED, TOLD_ELSEWHERE, RESOLVED, ACKNOWLEDGED -> "resolved";
+            case REFUSED, RETRIED, FAILED, EXPIRED, EVENTS_LOST -> "firing";
+            case INHIBITED, SILENCED, TIME_MUTED, SILENCE -> "muted";
+            default -> "waiting";
+        };
     }
 }

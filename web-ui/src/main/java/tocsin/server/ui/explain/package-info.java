@@ -1,4 +1,4 @@
-/// The explain and history pages.
+/// The explain, history and noise pages.
 @NullMarked
 package tocsin.server.ui.explain;
 

@@ -8,7 +8,9 @@ final class Navigation {
             List.of(
                     new Section("Alerts", ""),
                     new Section("Silences", "silences"),
+                    new Section("Explain", "explain"),
                     new Section("History", "history"),
+                    new Section("Noise", "noise"),
                     new Section("Query", "graph"),
                     new Section("Notebooks", "notebooks"),
                     new Section("Rules", "rules"),

@@ -13,15 +13,17 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.duration.DurationText;
-import tocsin.server.api.tocsin.ReplayResource.Making;
-import tocsin.server.api.tocsin.ReplayResource.Stretch;
+import tocsin.server.api.tocsin.ReplayResource.ReplayFactory;
+import tocsin.server.api.tocsin.ReplayResource.ReplayRange;
 import tocsin.server.replay.Night;
-import tocsin.server.replay.ReplayRun.Over;
+import tocsin.server.replay.ReplayRun.Input;
 import tocsin.server.replay.Replays;
 import tocsin.server.replay.Replays.Job;
 import tocsin.server.replay.Replays.Rules;
 import tocsin.server.replay.Replays.State;
 import tocsin.server.replay.Verdict;
+import tocsin.server.ui.page.Choice;
+import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Message;
 import tocsin.server.ui.page.Rendering;
@@ -34,8 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// `/rules/replay`: what a change of a rule file, or of the routing, would have done to those who
-/// are paged.
+/// The form that replays a change to rules or routing, and its result.
 @Path("/rules/replay")
 public final class ReplayPage {
     private static final String SECTION = "Rules";
@@ -53,16 +54,17 @@ public final class ReplayPage {
         this.render = render;
     }
 
-    /// Replays, and what they are made of.
-    public record Replaying(Replays replays, Making making) {}
+    /// The replay queue and the source of its jobs.
+    public record Replaying(Replays replays, ReplayFactory factory) {}
 
-    /// What is in the form.
+    /// The form's fields.
     ///
-    /// @param config an alertmanager.yml; empty for the one in force
-    /// @param last how far back
-    record Typed(String file, String rules, String config, String last, String night, String zone) {
-        static Typed of(MultivaluedMap<String, String> fields) {
-            return new Typed(
+    /// @param config empty for the running alertmanager.yml
+    /// @param last the length of the range
+    record FormValues(
+            String file, String rules, String config, String last, String night, String zone) {
+        static FormValues of(MultivaluedMap<String, String> fields) {
+            return new FormValues(
                     field(fields, "file", ""),
                     field(fields, "rules", "").replace("\r\n", "\n"),
                     field(fields, "config", "").replace("\r\n", "\n").strip(),
@@ -71,16 +73,16 @@ public final class ReplayPage {
                     field(fields, "zone", "UTC"));
         }
 
-        static Typed of(Rules rules, Replays.Asked before) {
-            Over over = before.over();
-            Night night = over.night();
-            return new Typed(
-                    rules.file().orElse(""),
-                    rules.text(),
+        static FormValues of(Replays.ReplayRequest before) {
+            Input input = before.input();
+            Night night = input.night();
+            return new FormValues(
+                    before.rules().flatMap(Rules::file).orElse(""),
+                    before.rules().map(Rules::text).orElse(""),
                     before.routing().orElse(""),
-                    DurationText.format(Duration.between(over.from(), over.to())),
-                    night.from() + "-" + night.to(),
-                    night.zone().getId().replaceFirst("^Z$", "UTC"));
+                    DurationText.format(Duration.between(input.from(), input.to())),
+                    night.hours(),
+                    night.zoneName());
         }
 
         private static String field(
@@ -88,23 +90,21 @@ public final class ReplayPage {
             return fields.getOrDefault(name, List.of(otherwise)).getFirst();
         }
 
-        Typed with(String otherFile, String text) {
-            return new Typed(otherFile, text, config, last, night, zone);
+        FormValues with(String otherFile, String text) {
+            return new FormValues(otherFile, text, config, last, night, zone);
         }
     }
 
-    /// A file to choose.
-    record Choice(String name, boolean selected) {}
+    /// @param rule the rule to select in the editor
+    record Model(
+            boolean none,
+            List<Choice> files,
+            FormValues typed,
+            String wrong,
+            String rule,
+            boolean showsRouting) {}
 
-    /// The form.
-    ///
-    /// @param wrong why it could not be replayed; empty at first
-    record Model(boolean none, List<Choice> files, Typed typed, String wrong, String routing) {}
-
-    /// A replay.
-    ///
-    /// @param percent how far it is
-    /// @param again the way back to the form with what was typed
+    /// @param again the link to the form with this replay's input
     record Replayed(
             String id,
             String state,
@@ -115,30 +115,35 @@ public final class ReplayPage {
             String again,
             String summary) {}
 
-    /// The form, with the text of a file that runs or of an earlier replay.
+    /// The form, filled from a loaded rule file or an earlier replay.
     @GET
     public Response form(@Context UriInfo uri, @Context HttpHeaders headers) {
-        Typed typed = Typed.of(uri.getQueryParameters());
-        List<String> files = replaying.making().files();
+        FormValues typed = FormValues.of(uri.getQueryParameters());
+        List<String> files = replaying.factory().files();
         String of = uri.getQueryParameters().getOrDefault("of", List.of("")).getFirst();
-        Optional<Replays.Asked> before = replaying.replays().find(of).map(Job::asked);
-        Optional<Rules> sent = before.flatMap(Replays.Asked::rules);
+        Optional<Replays.ReplayRequest> before = replaying.replays().find(of).map(Job::asked);
+        String rule = Fields.of(uri).get("rule");
+        Optional<String> file =
+                rule.isEmpty()
+                        ? Optional.of(typed.file())
+                                .filter(name -> !name.isEmpty())
+                                .or(() -> files.stream().findFirst())
+                        : replaying.factory().fileOf(rule);
         String wrong = "";
-        if (sent.isPresent()) {
-            typed = Typed.of(sent.get(), before.orElseThrow());
-        } else if (!files.isEmpty()) {
-            String file = typed.file().isEmpty() ? files.getFirst() : typed.file();
+        if (before.isPresent()) {
+            typed = FormValues.of(before.get());
+        } else if (file.isPresent()) {
             try {
-                typed = typed.with(file, replaying.making().text(file));
+                typed = typed.with(file.get(), replaying.factory().text(file.get()));
             } catch (IllegalArgumentException e) {
                 wrong = String.valueOf(e.getMessage());
             }
         }
-        return render.answer(page(typed, wrong), uri, headers);
+        return render.answer(page(typed, rule, wrong), uri, headers);
     }
 
-    private Page page(Typed typed, String wrong) {
-        List<String> files = replaying.making().files();
+    private Page page(FormValues typed, String rule, String wrong) {
+        List<String> files = replaying.factory().files();
         var model =
                 new Model(
                         files.isEmpty(),
@@ -147,30 +152,35 @@ public final class ReplayPage {
                                 .toList(),
                         typed,
                         wrong,
-                        typed.config());
+                        rule,
+                        typed.file().isEmpty() || !typed.config().isEmpty());
         return Page.still("replay", "Replay a change", SECTION, model);
     }
 
-    /// Begins a replay.
+    /// Starts a replay.
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     public Response begin(
             MultivaluedMap<String, String> fields,
             @Context UriInfo uri,
-            @Context HttpHeaders headers) {
+            @Context HttpHeaders headers)
+            throws InterruptedException {
         origin.require(headers);
-        Typed typed = Typed.of(fields);
+        FormValues typed = FormValues.of(fields);
         try {
             Instant now = clock.get();
-            var stretch =
-                    new Stretch(
+            var range =
+                    new ReplayRange(
                             now.minus(DurationText.parse(typed.last().strip())),
                             now,
                             true,
                             Night.parse(typed.night(), typed.zone()));
-            var rules = new Rules(Optional.of(typed.file()), typed.rules());
+            Optional<Rules> rules =
+                    typed.file().isEmpty() && typed.rules().isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(new Rules(Optional.of(typed.file()), typed.rules()));
             Optional<String> config = Optional.of(typed.config()).filter(text -> !text.isEmpty());
-            Replays.Asked asked = replaying.making().of(stretch, Optional.of(rules), config);
+            Replays.ReplayRequest asked = replaying.factory().of(range, rules, config);
             Job job =
                     replaying
                             .replays()
@@ -182,11 +192,12 @@ public final class ReplayPage {
                     .header(HttpHeaders.LOCATION, Rendering.root(uri) + "rules/replay/" + job.id())
                     .build();
         } catch (IllegalArgumentException e) {
-            return render.answer(422, page(typed, String.valueOf(e.getMessage())), uri);
+            return render.answer(
+                    422, page(typed, "", String.valueOf(e.getMessage())), uri, headers);
         }
     }
 
-    /// How far a replay is, and what it comes to.
+    /// The progress or result of a replay.
     @GET
     @Path("{id}")
     public Response replay(
@@ -196,7 +207,7 @@ public final class ReplayPage {
             var message =
                     new Message(
                             "No such replay",
-                            "This member knows no replay " + id + ", or no more.");
+                            "Replay " + id + " has expired, or ran on another member.");
             return render.answer(
                     404, Page.still("message", "No such replay", SECTION, message), uri);
         }

@@ -87,16 +87,17 @@ class ReplayPageTest {
     }
 
     @Test
-    void theFormHoldsTheTextOfTheFileThatRuns() throws Exception {
+    void theFormShowsTheLoadedFile() throws Exception {
         assertThat(get("/rules/replay"))
                 .contains("vector(time()) &gt; 1767600000")
                 .contains("/etc/rules/&lt;b&gt;.yml")
                 .doesNotContain("<b>.yml");
-        assertThat(get("/rules/replay?file=other.yml")).contains("no rule file other.yml runs");
+        assertThat(get("/rules/replay?file=other.yml"))
+                .contains("no rule file other.yml is loaded");
     }
 
     @Test
-    void aChangeIsReplayedAndToldInASentence() throws Exception {
+    void theResultStartsWithAVerdict() throws Exception {
         HttpResponse<String> begun =
                 post(FakeMaking.RUNS.replace("1767600000", "1767700000"), "same-origin");
         assertThat(begun.statusCode()).as(begun.body()).isEqualTo(303);
@@ -105,9 +106,10 @@ class ReplayPageTest {
             Thread.onSpinWait();
         }
         assertThat(get("/rules/replay/r1"))
-                .contains("This change would have paged as often as before")
-                .contains("(22:00 to 06:00 Europe/Berlin)")
-                .containsPattern("<b>Always</b></td><td[^>]*>1</td><td[^>]*>0</td><td[^>]*>1 less<")
+                .contains("Different alerts, same total")
+                .contains("22:00 to 06:00 Europe/Berlin)")
+                .containsPattern(
+                        "<b>Always</b></td><td[^>]*>1</td><td[^>]*>0</td><td[^>]*>1 fewer<")
                 .contains("../../api/tocsin/v1/replay/r1/report.html");
         assertThat(get("/rules/replay?of=r1"))
                 .contains("vector(time()) &gt; 1767700000")
@@ -117,13 +119,13 @@ class ReplayPageTest {
     }
 
     @Test
-    void whatIsWrongIsToldBesideTheText() throws Exception {
+    void errorsAppearBesideTheSubmittedText() throws Exception {
         HttpResponse<String> refused = post("groups: [{rules: 3}]", "same-origin");
         assertThat(refused.statusCode()).isEqualTo(422);
         assertThat(refused.body())
                 .contains("Groupname must not be empty")
                 .contains("groups: [{rules: 3}]");
         assertThat(post(FakeMaking.RUNS, "cross-site").statusCode()).isEqualTo(403);
-        assertThat(get("/rules/replay/r9")).contains("knows no replay r9");
+        assertThat(get("/rules/replay/r9")).contains("Replay r9 has expired");
     }
 }

@@ -25,32 +25,31 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/// Writes what is on its way out as JSON. Points in time are RFC 3339, in UTC.
-final class OutboxPages {
+/// Writes outbox entries, test results and template data as JSON.
+final class OutboxJson {
     private static final int ID_BYTES = 8;
 
     private final JsonGenerator json;
 
-    private OutboxPages(JsonGenerator json) {
+    private OutboxJson(JsonGenerator json) {
         this.json = json;
     }
 
-    /// Something that is written.
+    /// The content of a response.
     @FunctionalInterface
     interface Part {
-        void write(OutboxPages pages) throws IOException;
+        void write(OutboxJson pages) throws IOException;
     }
 
     static Response answer(Part part) {
-        return JsonAnswer.of(json -> part.write(new OutboxPages(json)));
+        return JsonAnswer.of(json -> part.write(new OutboxJson(json)));
     }
 
     static WebApplicationException refused(int status, String why) {
         return JsonAnswer.refused(status, why);
     }
 
-    /// The name of a letter in addresses: the beginning of a hash of what it is about, the same on
-    /// all members.
+    /// The ID of an entry: a prefix of its key's hash, so the same on all members.
     static String id(LogKey key) {
         try {
             byte[] hash =
@@ -58,7 +57,7 @@ final class OutboxPages {
                             .digest(key.toString().getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(hash, 0, ID_BYTES);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is unavailable", e);
         }
     }
 
@@ -96,7 +95,8 @@ final class OutboxPages {
 
     void count(int done) throws IOException {
         json.writeStartObject();
-        json.writeNumberField("letters", done);
+        json.writeNumberField("entries", done);
+        json.writeNumberField("letters", done); // deprecated
         json.writeEndObject();
     }
 
@@ -162,10 +162,6 @@ final class OutboxPages {
     }
 
     void labels(String field, Labels labels) throws IOException {
-        json.writeObjectFieldStart(field);
-        for (int i = 0; i < labels.size(); i++) {
-            json.writeStringField(labels.name(i), labels.value(i));
-        }
-        json.writeEndObject();
+        JsonFields.labels(json, field, labels);
     }
 }

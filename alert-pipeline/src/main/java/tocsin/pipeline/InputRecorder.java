@@ -1,0 +1,83 @@
+package tocsin.pipeline;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.alert.Alert;
+import tocsin.history.Event;
+import tocsin.history.EventData;
+import tocsin.history.Recorder;
+import tocsin.loop.EventLoop;
+import tocsin.silence.Silence;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Records the pipeline's input in enough detail to replay it.
+final class InputRecorder {
+    private static final int MAX_COMMENT = 100;
+
+    private final EventLoop loop;
+    private final Recorder recorder;
+    private boolean fromRule;
+
+    InputRecorder(EventLoop loop, Recorder recorder) {
+        this.loop = loop;
+        this.recorder = recorder;
+    }
+
+    /// Marks the alerts that arrive during `put` as raised by rules.
+    <T> T fromRules(Supplier<T> put) {
+        fromRule = true;
+        try {
+            return put.get();
+        } finally {
+            fromRule = false;
+        }
+    }
+
+    void arrived(@Nullable Alert known, Alert posted) {
+        Instant now = loop.now();
+        boolean wasFiring = known != null && !known.isResolved(now);
+        Optional<Instant> expiredAt =
+                known != null && known.isExpired(now)
+                        ? Optional.of(known.endsAt())
+                        : Optional.empty();
+        var times = new EventData.Lifetime(posted.startsAt(), expiredAt, fromRule);
+        if (posted.isResolved(now)) {
+            if (known == null || wasFiring || expiredAt.isPresent()) {
+                recorder.add(
+                        Event.of(now, Event.Kind.RESOLVED, posted.labels(), "by its sender")
+                                .with(times));
+            }
+        } else if (!wasFiring) {
+            recorder.add(Event.of(now, Event.Kind.RECEIVED, posted.labels(), "").with(times));
+        } else if (known != null && !known.annotations().equals(posted.annotations())) {
+            recorder.add(Event.of(now, Event.Kind.UPDATED, posted.labels(), "annotations changed"));
+        }
+    }
+
+    void silence(Silence silence) {
+        var copy =
+                new EventData.SilenceCopy(
+                        silence.id(),
+                        silence.matchers(),
+                        silence.startsAt(),
+                        silence.endsAt(),
+                        silence.updatedAt());
+        recorder.add(
+                Event.of(loop.now(), Event.Kind.SILENCE, List.of(), "", "", describe(silence))
+                        .with(copy));
+    }
+
+    /// The author and the start of the comment.
+    static String describe(Silence silence) {
+        String comment = silence.comment().strip().lines().findFirst().orElse("");
+        if (comment.codePointCount(0, comment.length()) > MAX_COMMENT) {
+            comment = comment.substring(0, comment.offsetByCodePoints(0, MAX_COMMENT)) + "...";
+        }
+        String author = silence.createdBy().isBlank() ? silence.id() : silence.createdBy();
+        return comment.isEmpty() ? author : author + " (" + comment + ")";
+    }
+}

@@ -1,0 +1,37 @@
+package tocsin.server.explain;
+
+import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.pipeline.DeliveryStatus;
+import tocsin.pipeline.Explanation;
+
+import java.util.List;
+import java.util.Optional;
+
+/// What happened to one alert.
+///
+/// @param state `firing`, `resolved`, `expired`, or `forgotten` if only the history still has it
+/// @param current empty for a past time or a forgotten alert
+/// @param history its latest events, oldest first
+/// @param truncated whether it has older events
+public record AlertReport(
+        Fingerprint fingerprint,
+        Labels labels,
+        String state,
+        String verdict,
+        Optional<Explanation> current,
+        List<EventLine> history,
+        boolean truncated) {
+    public String name() {
+        return labels.isEmpty() ? fingerprint.toString() : DeliveryStatus.name(labels);
+    }
+
+    /// The history with repeated attempts folded.
+    public List<EventLine> timeline() {
+        return EventLine.fold(history);
+    }
+
+    boolean isFiring() {
+        return state.equals("firing");
+    }
+}

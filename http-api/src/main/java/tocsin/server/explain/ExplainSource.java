@@ -1,0 +1,43 @@
+package tocsin.server.explain;
+
+import tocsin.alert.Alert;
+import tocsin.history.Event;
+import tocsin.history.EventStore;
+import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.memory.MemoryPool;
+import tocsin.pipeline.Explanation;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The state of the member that answers. Methods may block.
+public interface ExplainSource {
+    Instant now();
+
+    /// This member's copy of the cluster's history.
+    EventStore history();
+
+    /// Fetches the peers' latest events, and returns a sentence for each reason that some may be
+    /// missing.
+    List<String> synchronize() throws InterruptedException;
+
+    /// The current state of an alert; empty once it has left the alert store.
+    ///
+    /// @param events its history, oldest first
+    Optional<Explanation> explain(Fingerprint alert, List<Event> events);
+
+    /// The alerts in the store, including recently resolved ones.
+    List<Alert> alerts();
+
+    /// The labels of those of these alerts that are in the store.
+    List<Labels> labels(Set<Fingerprint> alerts);
+
+    /// Whether a receiver is configured without integrations.
+    boolean discards(String receiver);
+
+    /// The memory that reports may use.
+    MemoryPool memory();
+}

@@ -1,0 +1,30 @@
+package tocsin.server.explain;
+
+import java.util.Locale;
+
+/// What an alerting rule was doing.
+///
+/// @param owner the host that evaluates it; empty if unknown, and for a past time
+public record RuleReport(
+        String name,
+        String group,
+        String file,
+        String expression,
+        String owner,
+        State state,
+        String verdict) {
+    /// The states of a rule, in the order in which they explain a missing notification.
+    public enum State {
+        FAILED,
+        LATE,
+        PENDING,
+        FIRING,
+        INACTIVE,
+        NO_DATA;
+
+        /// The name in the API.
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+}

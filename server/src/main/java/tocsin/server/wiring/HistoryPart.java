@@ -1,0 +1,157 @@
+package tocsin.server.wiring;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.history.DeliveryStats;
+import tocsin.history.DiskHistory;
+import tocsin.history.EventStore;
+import tocsin.history.HistoryReplication;
+import tocsin.history.HistorySettings;
+import tocsin.mesh.wire.Lane;
+import tocsin.notify.Destination;
+import tocsin.outbox.Health;
+import tocsin.server.flags.Options;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.lifecycle.StartException;
+import tocsin.server.ui.page.Phrases;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The alert history and its replication.
+///
+/// @param replication empty if clustering is off
+record HistoryPart(DiskHistory disk, Optional<HistoryReplication> replication, MeshPart mesh) {
+    private static final int DEFAULT_WEB_PORT = 9093;
+    private static final int HEAP_PER_INDEX_BYTE = 64;
+
+    /// How long a query waits for the peers' latest events before it answers without them.
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
+
+    static HistoryPart open(
+            Options options, MeshPart mesh, Lifecycle lifecycle, PrometheusRegistry registry)
+            throws StartException {
+        Path folder = options.storage().path().resolve("history");
+        Options.History limits = options.storage().history();
+        var settings =
+                new HistorySettings(
+                        mesh.self(),
+                        host(options),
+                        limits.bytes(),
+                        limits.retention(),
+                        Runtime.getRuntime().maxMemory() / HEAP_PER_INDEX_BYTE,
+                        InstantSource.system());
+        DiskHistory disk;
+        try {
+            disk = lifecycle.opened("history", new DiskHistory(folder, settings, registry));
+        } catch (IOException e) {
+            throw new StartException("cannot open the alert history in " + folder + ": " + e, e);
+        }
+        return new HistoryPart(
+                disk,
+                mesh.channel(HistoryReplication.CAPABILITY, Lane.HISTORY)
+                        .map(channel ->
+                                lifecycle.opened(
+                                        "history replication",
+                                        new HistoryReplication(disk, channel))),
+                mesh);
+    }
+
+    /// The port tells apart members that share a machine.
+    private static String host(Options options) {
+        int port = options.web().listen().getFirst().port();
+        return options.cluster()
+                .name()
+                .orElseGet(() ->
+                        Assembly.hostName()
+                                + (port == DEFAULT_WEB_PORT || port == 0 ? "" : ":" + port));
+    }
+
+    EventStore store() {
+        return disk.store();
+    }
+
+    /// Brings the store up to date, and returns the reasons that it may not be.
+    List<String> synchronize() throws InterruptedException {
+        var warnings = new ArrayList<String>();
+        if (!disk.flush()) {
+            warnings.add("This member has not stored its latest events yet");
+        }
+        if (replication.isEmpty()) {
+            return warnings;
+        }
+        replication
+                .get()
+                .catchUp(CATCH_UP_TIMEOUT)
+                .forEach(peer ->
+                        warnings.add(
+                                "Member "
+                                        + store().host(peer)
+                                        + " did not send its latest events in time"));
+        Set<String> sharing = replication.get().peers();
+        mesh.view().peers().stream()
+                .filter(peer -> !peer.name().equals(mesh.self()) && !sharing.contains(peer.name()))
+                .forEach(peer ->
+                        warnings.add(
+                                "The member at "
+                                        + peer.address()
+                                        + " does not share its history; it may run an older"
+                                        + " version"));
+        if (mesh.unreachablePeers() > 0) {
+            warnings.add(
+                    "The latest events of "
+                            + Phrases.count(mesh.unreachablePeers(), "unreachable member")
+                            + " may be missing");
+        }
+        return warnings;
+    }
+
+    /// Adds the results of other members' attempts to this member's view of a destination.
+    ///
+    /// @param outboxAttempts the failed attempts of its undelivered notifications
+    Destination withClusterHealth(Destination local, long outboxAttempts) {
+        return store().deliveries()
+                .of(local.place().toString())
+                .map(recorded ->
+                        new Destination(
+                                local.place(),
+                                local.terms(),
+                                merge(local.health(), recorded, outboxAttempts),
+                                local.queued(),
+                                local.pausedUntil()))
+                .orElse(local);
+    }
+
+    private static Health merge(Health local, DeliveryStats.Summary recorded, long outboxAttempts) {
+        Optional<Instant> success =
+                Stream.concat(local.lastSuccess().stream(), recorded.lastSuccess().stream())
+                        .max(Comparator.naturalOrder());
+        Optional<Health.Failure> failure =
+                Stream.concat(
+                                local.lastFailure().stream(),
+                                recorded
+                                        .lastFailure()
+                                        .map(last ->
+                                                new Health.Failure(
+                                                        last.at(), last.reason(), last.cause()))
+                                        .stream())
+                        .max(Comparator.comparing(Health.Failure::at));
+        boolean failing =
+                failure.filter(last -> last.at().isAfter(success.orElse(Instant.MIN))).isPresent();
+        return new Health(
+                success,
+                failure,
+                Math.max(local.attempts(), recorded.attempts()),
+                failing ? Math.max(local.failures(), outboxAttempts) : 0,
+                local.latency());
+    }
+}

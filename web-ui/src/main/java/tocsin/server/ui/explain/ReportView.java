@@ -1,0 +1,108 @@
+package tocsin.server.ui.explain;
+
+import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.labels.MatcherText;
+import tocsin.pipeline.Explanation;
+import tocsin.server.explain.AlertReport;
+import tocsin.server.explain.ExplainReport;
+import tocsin.server.explain.ExplainSource;
+import tocsin.server.explain.RuleReport;
+import tocsin.server.ui.alerts.AlertQuery;
+import tocsin.server.ui.alerts.AlertRow;
+import tocsin.server.ui.page.Ago;
+import tocsin.server.ui.page.Link;
+
+import java.util.List;
+
+/// An explanation, as its template needs it.
+record ReportView(
+        String verdict,
+        List<String> warnings,
+        List<Suggestion> suggestions,
+        List<RuleReport> rules,
+        List<AlertSection> alerts,
+        boolean more) {
+    record Suggestion(String name, String href) {}
+
+    /// @param ownVerdict empty if it equals the page's
+    /// @param inhibitor the fingerprint of the inhibiting alert, or empty
+    record AlertSection(
+            AlertReport report,
+            String state,
+            String ownVerdict,
+            List<AlertRow.Chip> chips,
+            boolean isStored,
+            String inhibitor,
+            List<RouteRow> routes,
+            List<Timeline.Step> steps) {}
+
+    record RouteRow(
+            String receiver,
+            String route,
+            List<AlertRow.Chip> chips,
+            String nextFlush,
+            List<IntegrationRow> integrations) {}
+
+    record IntegrationRow(String integration, String reason, String lastNotified) {}
+
+    static ReportView of(ExplainReport report, String verdict, ExplainSource source) {
+        return new ReportView(
+                verdict,
+                report.warnings(),
+                report.suggestions().stream()
+                        .map(name -> new Suggestion(name, explainLink(name)))
+                        .toList(),
+                report.rules(),
+                report.alerts().stream().map(alert -> section(alert, verdict, source)).toList(),
+                report.more());
+    }
+
+    static String explainLink(String alertName) {
+        return Link.to("explain")
+                .with("filter", MatcherText.of(Matcher.equal(Labels.ALERT_NAME, alertName)))
+                .toString();
+    }
+
+    private static AlertSection section(AlertReport alert, String verdict, ExplainSource source) {
+        return new AlertSection(
+                alert,
+                alert.state().equals("forgotten") ? "ended" : alert.state(),
+                alert.verdict().equals(verdict) ? "" : alert.verdict(),
+                AlertRow.chips(alert.labels(), AlertQuery.ALL),
+                alert.current().isPresent(),
+                alert.current()
+                        .flatMap(current ->
+                                current.alert().status().inhibitedBy().stream().findFirst())
+                        .map(Fingerprint::toString)
+                        .orElse(""),
+                alert.current().stream()
+                        .flatMap(current -> current.ways().stream())
+                        .map(route -> route(route, source))
+                        .toList(),
+                Timeline.of(alert.timeline().reversed(), false, source.now()));
+    }
+
+    private static RouteRow route(Explanation.Way route, ExplainSource source) {
+        return new RouteRow(
+                route.receiver(),
+                route.routeId(),
+                AlertRow.chips(route.groupLabels(), AlertQuery.ALL),
+                route.nextFlush().map(at -> Ago.of(at, source.now()).text()).orElse(""),
+                route.ears().stream().map(each -> integration(each, source)).toList());
+    }
+
+    private static IntegrationRow integration(Explanation.Ear integration, ExplainSource source) {
+        return new IntegrationRow(
+                integration.place(),
+                integration.why(),
+                integration
+                        .lastTold()
+                        .map(last ->
+                                Ago.of(last.at(), source.now()).text()
+                                        + " by "
+                                        + source.history().host(last.member()))
+                        .orElse(""));
+    }
+}
