@@ -31,38 +31,40 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/// `./tocsin jepsen`: breaks real clusters for a while and writes what happened.
+/// `./tocsin jepsen`: injects faults into a real cluster and checks the resulting history.
 @Command(
         name = "jepsen",
         mixinStandardHelpOptions = true,
         subcommands = {OracleCommand.class, OverloadCommand.class},
-        description = "Breaks a real cluster by seed, judges what happened, and writes a report.")
+        description =
+                "Inject seeded faults into a real cluster, check the history and write"
+                        + " a report.")
 public final class Main implements Callable<Integer> {
     @Option(
             names = "--minutes",
             defaultValue = "2",
-            description = "how long faults go on in each run")
+            description = "Duration of the faults in each run.")
     private int minutes;
 
     @Option(
             names = "--runs",
             defaultValue = "1",
-            description = "how many runs, each with the next seed")
+            description = "Number of runs, with consecutive seeds.")
     private int runs;
 
-    @Option(names = "--seed", description = "the first seed; drawn when absent")
+    @Option(names = "--seed", description = "First seed (default: random).")
     private Optional<Long> seed = Optional.empty();
 
-    @Option(names = "--members", defaultValue = "3", description = "how many members")
+    @Option(names = "--members", defaultValue = "3", description = "Number of members.")
     private int members;
 
     @Option(
             names = "--faults",
             split = ",",
-            description = "which faults; all that are possible when absent")
+            description = "Faults to inject (default: all that this machine supports).")
     private List<String> faults = new ArrayList<>();
 
-    @Option(names = "--combined", description = "some faults come two at a time")
+    @Option(names = "--combined", description = "Inject some faults in pairs.")
     private boolean combined;
 
     @Option(names = "--product", defaultValue = "tocsin", description = "tocsin or alertmanager")
@@ -72,20 +74,17 @@ public final class Main implements Callable<Integer> {
             names = "--upgrade-from",
             paramLabel = "LAUNCHER",
             description =
-                    "the `tocsin` of a built checkout, or a distribution, of an earlier version:"
-                            + " members begin with it, and rolling-upgrade changes them")
+                    "Launcher of an earlier version. Members start with it, and"
+                            + " rolling-upgrade switches versions.")
     private Optional<Path> earlier = Optional.empty();
 
-    @Option(
-            names = "--out",
-            defaultValue = "jepsen-report",
-            description = "the folder of the report")
+    @Option(names = "--out", defaultValue = "jepsen-report", description = "Directory for reports.")
     private Path out;
 
     @Option(
             names = "--judge",
             split = ",",
-            description = "breaks nothing, and judges anew what runs left in these folders")
+            description = "Check the histories in these directories again, without a new run.")
     private List<Path> judged = new ArrayList<>();
 
     private Main() {
@@ -93,8 +92,7 @@ public final class Main implements Callable<Integer> {
         this.out = Path.of("jepsen-report");
     }
 
-    /// Runs, and exits with 0 when every verdict is valid, 1 when one is not, 2 when there was
-    /// nothing to run.
+    /// Exits with 0 if all verdicts are valid, 1 if one is not, and 2 if nothing could run.
     public static void main(String[] words) {
         System.exit(new CommandLine(new Main()).execute(words));
     }
@@ -106,15 +104,15 @@ public final class Main implements Callable<Integer> {
             for (Path folder : judged) {
                 print(folder.toString());
                 History history = History.read(folder.resolve("history.jsonl"));
-                stands &= tell(folder, history, Run.verdicts(history, product()));
+                stands &= report(folder, history, Run.verdicts(history, product()));
             }
             return stands ? 0 : 1;
         }
         return breakThings();
     }
 
-    /// Prints verdicts, and writes the page of a run. Whether all are valid.
-    private boolean tell(Path folder, History history, List<Verdict> verdicts) {
+    /// Prints the verdicts, writes the report, and returns whether all are valid.
+    private boolean report(Path folder, History history, List<Verdict> verdicts) {
         print("  " + product().name() + " with " + Report.settings(history));
         verdicts.forEach(verdict -> print("  " + line(verdict)));
         Report.write(folder.resolve("report.html"), product().name(), history, verdicts);
@@ -137,14 +135,13 @@ public final class Main implements Callable<Integer> {
             Path folder = folder(product + "-" + settings.seed());
             print("run " + (i + 1) + " of " + runs + ": seed " + settings.seed() + ", " + chosen);
             Run.Result result = run(settings, folder, impossible.isEmpty());
-            valid &= tell(folder, result.history(), result.verdicts());
+            valid &= report(folder, result.history(), result.verdicts());
         }
         print("reports are in " + out.toAbsolutePath());
         return valid ? 0 : 1;
     }
 
-    /// A folder of its own: what members of an earlier run left is not to be found by those of
-    /// this.
+    /// A new directory, so that members find no data of an earlier run.
     private Path folder(String name) throws IOException {
         Path folder = out.resolve(name);
         for (int again = 2; Files.exists(folder); again++) {
@@ -185,7 +182,7 @@ public final class Main implements Callable<Integer> {
         };
     }
 
-    /// What faults can be done here; what cannot is said.
+    /// Finds the faults that this machine supports, and reports the others.
     private Set<Fault.Need> possible(Optional<String> noNetwork) {
         var possible = EnumSet.of(Fault.Need.NOTHING);
         if (!product().needsAlertsEverywhere()) {
@@ -196,23 +193,23 @@ public final class Main implements Callable<Integer> {
         }
         Optional<String> noClock = WallClock.impossible();
         if (noClock.isPresent()) {
-            print("wrong clocks are left out: " + noClock.get());
+            print("skipping clock faults: " + noClock.get());
         } else {
             possible.add(Fault.Need.CLOCK);
         }
         if (noNetwork.isPresent()) {
-            print("network faults are left out: " + noNetwork.get());
+            print("skipping network faults: " + noNetwork.get());
         } else {
             possible.add(Fault.Need.NETWORK);
             if (Commands.find("iptables").isPresent()) {
                 possible.add(Fault.Need.PACKET_FILTER);
             } else {
-                print("loss and delay are left out: iptables is not installed");
+                print("skipping loss and delay: iptables is not installed");
             }
         }
         Optional<String> noDisk = Volume.impossible();
         if (noDisk.isPresent()) {
-            print("full disks are left out: " + noDisk.get());
+            print("skipping disk faults: " + noDisk.get());
         } else {
             possible.add(Fault.Need.DISK);
         }

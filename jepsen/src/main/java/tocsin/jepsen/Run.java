@@ -38,11 +38,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
 
-/// One run: a cluster, workloads, a schedule of faults by seed, heal, rest, last reads, and the
-/// judgement.
+/// One run: starts a cluster and workloads, injects faults, heals, reads the final state and checks
+/// the history.
 ///
-/// The seed fixes the faults, their victims and what clients do; real processes on a real scheduler
-/// still interleave as they will.
+/// The seed fixes the faults and the clients' operations, but not the timing of the processes.
 final class Run {
     private static final Duration TICK = Duration.ofMillis(250);
     private static final Duration REST = Duration.ofSeconds(25);
@@ -52,22 +51,21 @@ final class Run {
     private final Path folder;
     private final History history = new History();
 
-    /// What a run is made of.
+    /// The settings of a run.
     ///
-    /// @param combined whether some faults come two at a time
+    /// @param combined whether some faults come in pairs
     record Settings(
             Product product, long seed, Duration length, List<Fault> faults, boolean combined) {
         Settings {
             faults = List.copyOf(faults);
         }
 
-        /// How many members there are only while a fault adds them.
+        /// The number of additional members that some faults start.
         int spares() {
             return faults.contains(Fault.SCALE) || faults.contains(Fault.RING) ? SPARES : 0;
         }
     }
 
-    /// What came of it.
     record Result(Settings settings, History history, List<Verdict> verdicts) {}
 
     Run(Settings settings, Path folder) {
@@ -112,7 +110,7 @@ final class Run {
         return new Result(settings, history, verdicts(history, settings.product()));
     }
 
-    /// What all checkers say of a history. Some ask for what Alertmanager never promised.
+    /// Runs the checkers that apply to the product.
     static List<Verdict> verdicts(History history, Product product) {
         var verdicts =
                 new ArrayList<>(
@@ -209,7 +207,7 @@ final class Run {
                                 alert.name().startsWith(QuietWorkload.NAME)
                                         ? QuietWorkload.NAME
                                         : PageWorkload.NAME,
-                                "told-" + alert.status(),
+                                "notified-" + alert.status(),
                                 outcome,
                                 "",
                                 alert.name(),

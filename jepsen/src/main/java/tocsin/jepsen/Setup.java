@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The files of configuration that every run's members read.
+/// The configuration files of a run.
 final class Setup {
-    /// What each group of rules records.
+    /// The metric that each rule group records.
     static final String TICK = "jepsen_tick";
 
     private static final String GROUP_WAIT = "1s";
@@ -26,7 +26,7 @@ final class Setup {
 
     private Setup() {}
 
-    /// Everything is told to one webhook, but for alerts that only wait to be counted.
+    /// Routes to one webhook, except for the alerts of the durability workload.
     static Path routes(Path folder, WebhookSink sink) {
         return write(
                 folder,
@@ -50,8 +50,8 @@ final class Setup {
                         .formatted(GROUP_WAIT, GROUP_INTERVAL, REPEAT_INTERVAL, sink.url()));
     }
 
-    /// Rules that are always true and write what they find to a storage elsewhere; answers the
-    /// flags that name them.
+    /// Writes rules that are always true and use a remote storage. Returns the flags that load
+    /// them.
     static List<String> rules(Path folder, RemoteStorage storage) {
         var rules = new StringBuilder("groups:\n");
         for (int i = 0; i < 3; i++) {

@@ -1,5 +1,4 @@
-/// The Jepsen-style harness: real members, real faults, histories judged afterwards. May use
-/// anything.
+/// The Jepsen-style harness: injects faults into real members and checks the histories.
 @NullMarked
 package tocsin.jepsen;
 

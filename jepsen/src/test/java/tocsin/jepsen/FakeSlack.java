@@ -18,8 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// As much of Slack's API as a bot that posts, updates and answers needs: messages have an id, can
-/// be changed only while they are there, and can be answered.
+/// A fake of Slack's API for posting, updating and replying to messages.
 final class FakeSlack implements AutoCloseable {
     private static final String TOKEN = "Bearer xoxb-1";
     private static final Map<String, String> CHANNELS = Map.of("#ops", "C7", "C7", "C7");
@@ -98,18 +97,18 @@ final class FakeSlack implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/api/chat.postMessage";
     }
 
-    /// What stands in the channel, the oldest first.
+    /// The channel's messages, oldest first.
     List<String> messages() {
         return List.copyOf(messages.values());
     }
 
-    /// What was answered to the newest message.
+    /// The replies to the newest message.
     List<String> answers() {
         String newest = ((ConcurrentSkipListMap<String, String>) messages).lastKey();
         return answers.getOrDefault(newest, List.of());
     }
 
-    /// Somebody deletes all messages.
+    /// Deletes all messages.
     void clear() {
         messages.clear();
     }

@@ -16,15 +16,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// What three members promise under faults, wherever they run. A short fixed schedule: the report
-/// of a failure is the history, whose folder is kept and named.
+/// The guarantees of three members under a short, fixed fault schedule. A failed test keeps its
+/// history.
 @ResourceLock("test hosts")
 public abstract class FaultsContract {
     private static final Duration LENGTH = Duration.ofSeconds(45);
 
-    /// Where a run takes place, for as long as it does.
+    /// The environment of a run.
     public interface Place extends AutoCloseable {
-        /// The hosts and what is around them.
         Site site();
 
         @Override
@@ -34,17 +33,16 @@ public abstract class FaultsContract {
     /// A place with so many hosts.
     protected abstract Place place(int hosts);
 
-    /// What runs there.
     protected abstract Product product();
 
-    /// Seed 1 deals all four, some at the same time.
+    /// Seed 1 injects all four faults, some in pairs.
     @Test
     void partitionsKillsAndPausesLoseNothing(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) {
         judge(folder, 1, List.of(Fault.KILL, Fault.ISOLATE, Fault.PAUSE, Fault.HALVES));
     }
 
-    /// Seed 1 deals all three, some at the same time.
+    /// Seed 1 injects all three faults, some in pairs.
     @Test
     void changesLatePacketsAndALostStorageLoseNothing(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) {

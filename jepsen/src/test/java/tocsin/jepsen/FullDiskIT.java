@@ -24,10 +24,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// A file system with no byte left, beneath one member of two.
+/// One of two members has a full disk.
 @Tag("namespaces")
 final class FullDiskIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
     void aMemberWhoseDiskIsFullSaysSoPagesFromMemoryRefusesSilencesAndRecovers(@TempDir Path folder)
@@ -53,7 +53,7 @@ final class FullDiskIT {
         assertThat(member.volume().fill()).isPositive();
         Waiting.until(
                 "a silence is refused",
-                PATIENCE,
+                TIMEOUT,
                 () -> {
                     Http.Answer refused = silence(member, "while full");
                     return refused.status() >= 500 && refused.body().contains("space");
@@ -61,7 +61,7 @@ final class FullDiskIT {
         fire(member, "while-full");
         Waiting.until(
                 "people are told from memory",
-                PATIENCE,
+                TIMEOUT,
                 () -> sink.told("while-full", "firing") > 0);
         assertThat(Http.get(member.uri("/-/ready")).body()).contains("not durable");
         assertThat(refusing(member)).isPositive();
@@ -73,9 +73,9 @@ final class FullDiskIT {
         member.volume().empty();
         Waiting.until(
                 "silences are taken again",
-                PATIENCE,
+                TIMEOUT,
                 () -> silence(member, "after").status() == 200);
-        Waiting.until("nothing waits for the disk", PATIENCE, () -> refusing(member) == 0);
+        Waiting.until("nothing waits for the disk", TIMEOUT, () -> refusing(member) == 0);
         List<String> said =
                 member.daemon()
                         .output()
@@ -110,7 +110,7 @@ final class FullDiskIT {
                         .formatted(now, now.plusSeconds(3_600), comment));
     }
 
-    /// It is taken, and paged from memory; but the client hears that it is on no disk.
+    /// The alert is paged from memory, but the response says that it is not durable.
     private static void fire(Member member, String name) {
         Http.Answer answer =
                 Http.post(

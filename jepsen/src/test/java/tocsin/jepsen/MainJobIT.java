@@ -30,7 +30,7 @@ import java.util.List;
 /// webhook sink that counts.
 @Order(3)
 class MainJobIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration QUIET = Duration.ofSeconds(8);
 
     private static final String ROUTING =
@@ -96,7 +96,7 @@ class MainJobIT {
 
     private void until(String what, java.util.concurrent.Callable<Boolean> condition) {
         try {
-            Waiting.until(what, PATIENCE, condition);
+            Waiting.until(what, TIMEOUT, condition);
         } catch (AssertionError e) {
             throw new AssertionError(
                     e.getMessage() + "\npages: " + sink.pages() + "\n" + cluster.logs(),
@@ -105,13 +105,13 @@ class MainJobIT {
     }
 
     @Test
-    void anAlertPostedToEveryMemberIsToldOnceFiringAndOnceResolved() {
+    void anAlertPostedToEveryMemberIsNotifiedOnceFiringAndOnceResolved() {
         cluster.members().forEach(member -> fire(member, "Disk"));
-        until("told firing", () -> sink.told("Disk", "firing") >= 1);
+        until("notified as firing", () -> sink.told("Disk", "firing") >= 1);
         Waiting.pause(QUIET);
         assertThat(sink.told("Disk", "firing")).as("pages %s", sink.pages()).isEqualTo(1);
         resolve(cluster.member(2), "Disk");
-        until("told resolved", () -> sink.told("Disk", "resolved") >= 1);
+        until("notified as resolved", () -> sink.told("Disk", "resolved") >= 1);
         Waiting.pause(QUIET);
         assertThat(sink.told("Disk", "resolved")).as("pages %s", sink.pages()).isEqualTo(1);
         assertThat(sink.told("Disk", "firing")).as("pages %s", sink.pages()).isEqualTo(1);
@@ -166,7 +166,7 @@ class MainJobIT {
         assertThat(sink.told("Quiet", "firing")).as("pages %s", sink.pages()).isZero();
 
         taker.start();
-        taker.awaitReady(PATIENCE);
+        taker.awaitReady(TIMEOUT);
         until(
                 "the silence survived on the member that took it",
                 () -> state(taker, id).equals("active"));
@@ -208,7 +208,7 @@ class MainJobIT {
     }
 
     @Test
-    void whenTheMemberAboutToSendIsKilledAnotherSendsAndNobodyIsPagedTwice() {
+    void aPeerTakesOverFromAKilledSenderWithoutADuplicate() {
         sink.answerWith(new WebhookSink.Answer(503, Duration.ZERO));
         fire(cluster.member(0), "Handover");
         until("a member tries to send", () -> !sink.pages().isEmpty());
@@ -220,7 +220,7 @@ class MainJobIT {
         assertThat(sink.told("Handover", "firing")).as("pages %s", sink.pages()).isEqualTo(1);
     }
 
-    /// The member whose own metrics say that it has sent a webhook.
+    /// The member whose metrics show a webhook request.
     private Member memberThatSends() {
         for (Member member : cluster.members()) {
             String metrics = Http.get(member.uri("/metrics")).required().body();

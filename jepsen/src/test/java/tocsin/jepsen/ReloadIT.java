@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// The real program is given one configuration after the other while alerts keep coming in: nobody
-/// is paged again for it, nobody is forgotten, and who is reached by another way now is told there.
+/// Reloads repeatedly while alerts arrive. No page is repeated or lost, and a rerouted alert
+/// reaches its new receiver.
 @Tag("long")
 class ReloadIT {
     private static final int STEADY = 100;
@@ -27,8 +27,8 @@ class ReloadIT {
 
     private @TempDir Path folder;
 
-    /// @param more a route that nothing takes, so that something changes
-    /// @param mover who is told of the team `moves`
+    /// @param more changes a route that matches nothing
+    /// @param mover the receiver of the team `moves`
     private static String config(int more, String mover) {
         return """
         route:
@@ -54,7 +54,7 @@ class ReloadIT {
     }
 
     @Test
-    void nobodyIsPagedAgainAndNothingIsLost() throws IOException, InterruptedException {
+    void noPageIsRepeatedOrLost() throws IOException, InterruptedException {
         try (var member = new Lone(folder, config(0, "before"))) {
             var steady = new ArrayList<String>();
             for (int i = 0; i < STEADY; i++) {

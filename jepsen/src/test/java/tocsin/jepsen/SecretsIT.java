@@ -36,15 +36,14 @@ import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
-/// A member with a secret in every field that takes one, whose providers all answer with everything
-/// that they were asked: no answer of any `GET`, no metric, no line of the log and no error of a
-/// reload tells one of them.
+/// Configures a secret in every field that takes one, with providers that echo their requests. No
+/// response, metric, log line or reload error may contain a secret.
 class SecretsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String ALERT =
             "[{\"labels\":{\"alertname\":\"Leak\"},\"annotations\":{\"summary\":\"s\"}}]";
 
-    /// Files that are wrong just where a secret stands.
+    /// Configurations with an error next to a secret.
     private static final List<String> WRONG =
             List.of(
                     "webhook_configs: [{url: 'ftp://host/planted'}]",
@@ -99,7 +98,7 @@ class SecretsIT {
     }
 
     @Test
-    void noneIsToldByAnything() throws Exception {
+    void noSecretIsRevealed() throws Exception {
         HttpServer provider = repeating();
         String address = "127.0.0.1:" + provider.getAddress().getPort();
         Path config = folder.resolve("alertmanager.yml");
@@ -118,7 +117,7 @@ class SecretsIT {
             Http.Answer tested = Http.post(member.uri("/api/tocsin/v1/receivers/all/test"), "");
             assertThat(tested.required().json()).hasSizeGreaterThan(25);
             check("the test of a receiver", tested.body());
-            Waiting.until("all have failed", PATIENCE, () -> haveFailed(member));
+            Waiting.until("all have failed", TIMEOUT, () -> haveFailed(member));
             List<URI> pages = pages(member);
             assertThat(pages).hasSizeGreaterThan(40);
             for (URI page : pages) {
@@ -158,7 +157,7 @@ class SecretsIT {
                 .isEmpty();
     }
 
-    /// Every `GET` that the server has, with something that is there in place of its parameters.
+    /// Every `GET` route, with valid parameters.
     private static List<URI> pages(Member member) throws Exception {
         JsonNode alert = Http.get(member.uri("/api/v2/alerts")).json().path(0);
         JsonNode letter = Http.get(member.uri("/api/tocsin/v1/outbox")).json().path(0);

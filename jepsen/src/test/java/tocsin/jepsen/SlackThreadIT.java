@@ -18,11 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// A group has one message in Slack, whoever tells: the member that posted it is killed, and
-/// another updates it and answers in its thread; when somebody has deleted it, there is a new one.
+/// A group keeps its Slack message and thread when the sender is killed. A deleted message is
+/// replaced.
 @Tag("long")
 class SlackThreadIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String CONFIG =
             """
             route: {receiver: chat, group_by: [alertname], group_wait: 1s, group_interval: 2s}
@@ -59,7 +59,7 @@ class SlackThreadIT {
     }
 
     @Test
-    void theMessageOutlivesWhoPostedIt() throws IOException {
+    void aPeerUpdatesTheMessageOfAKilledSender() throws IOException {
         try (var slack = new FakeSlack()) {
             Path config = folder.resolve("alertmanager.yml");
             Files.writeString(config, CONFIG.formatted(slack.url()));
@@ -99,7 +99,7 @@ class SlackThreadIT {
     private static void until(
             Cluster cluster, String what, java.util.concurrent.Callable<Boolean> condition) {
         try {
-            Waiting.until(what, PATIENCE, condition);
+            Waiting.until(what, TIMEOUT, condition);
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + "\n" + cluster.logs(), e);
         }

@@ -13,20 +13,17 @@ import java.time.Instant;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 
-/// What it costs two members to find and mend their differences, by entries and differences, in
-/// bytes sent both ways, from so many entries to so many, and how long a member that joins with an
-/// empty disk needs to hold them all; and how long one needs to recover a million from its log in a
-/// folder: `Costs compare 1000 1000000` and `Costs recover FOLDER`.
+/// Measures anti-entropy traffic by map size and number of differences (`Costs compare 1000
+/// 1000000`), and the recovery of a million entries from a log (`Costs recover FOLDER`).
 public final class Costs {
     private final SimLoop loop = new SimLoop();
-    private final SplittableRandom chance = new SplittableRandom(1);
-    private final SimNetwork network = new SimNetwork(loop, chance.split());
-    private final SimDisk first = new SimDisk(loop, chance.split());
-    private final SimDisk second = new SimDisk(loop, chance.split());
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final SimNetwork network = new SimNetwork(loop, random.split());
+    private final SimDisk first = new SimDisk(loop, random.split());
+    private final SimDisk second = new SimDisk(loop, random.split());
 
     private Costs() {}
 
-    /// What to measure, and how much or where.
     public static void main(String[] arguments) throws IOException, InterruptedException {
         if (arguments[0].equals("recover")) {
             recover(Path.of(arguments[1]), 1_000_000);
@@ -56,7 +53,7 @@ public final class Costs {
         b.crash();
     }
 
-    /// After how long both hold the same.
+    /// The time until both members are equal.
     private Duration untilEqual(SimMember one, SimMember other) {
         Instant begun = loop.now();
         while (!one.digest().equals(other.digest())) {
@@ -69,10 +66,10 @@ public final class Costs {
         var a = new SimMember("a", loop, network, first, Duration.ZERO);
         loop.advance(Duration.ofSeconds(5));
         long before = network.bytes();
-        var disk = new SimDisk(loop, chance.split());
+        var disk = new SimDisk(loop, random.split());
         Duration took = untilEqual(a, new SimMember("c", loop, network, disk, Duration.ZERO));
         System.out.printf(
-                "%7d all, of one that joins: %d MB, %d ms%n",
+                "%7d entries copied to an empty member: %d MB, %d ms%n",
                 entries, (network.bytes() - before) >> 20, took.toMillis());
     }
 
@@ -85,7 +82,7 @@ public final class Costs {
         loop.advance(Duration.ofSeconds(5));
         b.crash();
         for (int i = 0; i < differences; i++) {
-            String key = "key" + chance.nextInt(entries);
+            String key = "key" + random.nextInt(entries);
             a.map().put(key, new Value(loop.now().toEpochMilli() + i, "y".repeat(100)));
         }
         loop.advance(Duration.ofSeconds(5));
@@ -135,7 +132,7 @@ public final class Costs {
                         SimMember.over(
                                 map -> DurableLog.open(folder.resolve(map), writer), new SimLoop());
                 System.out.printf(
-                        "recovered: %d entries, %d ms, processors %d ms in all%n",
+                        "recovered: %d entries, %d ms, %d ms of CPU%n",
                         recovered,
                         (System.nanoTime() - begun) / 1_000_000,
                         processorMillis() - spent);
@@ -147,7 +144,7 @@ public final class Costs {
         return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toMillis();
     }
 
-    /// What a member writes to its log for as many entries.
+    /// The log records of this many entries.
     private static byte[][] records(int entries) throws IOException {
         var loop = new SimLoop();
         byte[][] records = new byte[entries][];

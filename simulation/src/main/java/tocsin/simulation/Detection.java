@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/// How long members take to find each other, to miss one that was killed or stopped, and to welcome
-/// it back; what that costs when nothing happens; and whom they wrong meanwhile.
+/// Measures the times to form a cluster, detect a failure and readmit a member, as well as idle
+/// traffic and false suspicions.
 public final class Detection {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration SETTLE = Duration.ofSeconds(20);
     private static final int SEEDS_NAMED = 3;
 
@@ -32,13 +32,12 @@ public final class Detection {
         this.names = IntStream.range(0, members).mapToObj("m%04d"::formatted).toList();
     }
 
-    /// What came of all runs of one size. Spans are of the last member that came to know, in
-    /// milliseconds and in order.
+    /// The results for one cluster size. Times are sorted milliseconds until the last member knew.
     ///
-    /// @param packets that a member sent in a second in which nothing happened
-    /// @param bytes of these
-    /// @param accusations while nothing was broken
-    /// @param falselyMissed how often a member was taken for dead that ran
+    /// @param packets sent by an idle member each second
+    /// @param bytes their size
+    /// @param accusations suspicions without a fault
+    /// @param falselyMissed how often a running member was declared dead
     record Figures(
             List<Long> formed,
             List<Long> killed,
@@ -49,7 +48,8 @@ public final class Detection {
             long accusations,
             long falselyMissed) {}
 
-    /// How many runs for each size, and the sizes; by default 50, a tenth above 30 members.
+    /// Arguments: the runs for each size (default 50, and a tenth above 30 members), then the
+    /// sizes.
     public static void main(String[] arguments) {
         int runs = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 50;
         int[] sizes =
@@ -57,8 +57,8 @@ public final class Detection {
                         ? Arrays.stream(arguments).skip(1).mapToInt(Integer::parseInt).toArray()
                         : new int[] {3, 5, 10, 30, 100};
         System.out.println(
-                "members  formed  killed p50/p99  stopped p50/p99  back p50/p99"
-                        + "  idle packets/s  idle B/s  accusations  falsely missed");
+                "members  formed  killed p50/p99  stopped p50/p99  back p50/p99  idle"
+                        + " packets/s  idle B/s  suspicions  falsely dead");
         for (int size : sizes) {
             print(size, measure(size, size > 30 ? Math.max(1, runs / 10) : runs));
         }
@@ -79,7 +79,6 @@ public final class Detection {
                 figures.falselyMissed());
     }
 
-    /// Runs as many seeds with as many members.
     static Figures measure(int members, int runs) {
         var all = new Detection(members);
         for (int run = 0; run < runs; run++) {
@@ -100,7 +99,7 @@ public final class Detection {
     private void run(int run) {
         var mesh = new SwimMesh(run, SwimTiming.defaults());
         names.forEach(name -> mesh.start(name, names.subList(0, SEEDS_NAMED)));
-        formed.add(mesh.until(PATIENCE, mesh::isAgreed).toMillis());
+        formed.add(mesh.until(TIMEOUT, mesh::isAgreed).toMillis());
         mesh.advance(SETTLE);
         mesh.witness();
         idle(mesh, Duration.ofMillis(10_000 + 37L * run));
@@ -108,13 +107,13 @@ public final class Detection {
         falselyMissed += mesh.falselyMissed();
         String victim = names.get(run % members);
         mesh.pause(victim, SETTLE);
-        Duration gone = mesh.until(PATIENCE, () -> mesh.isGone(victim));
+        Duration gone = mesh.until(TIMEOUT, () -> mesh.isGone(victim));
         stopped.add(gone.toMillis());
         mesh.advance(SETTLE.minus(gone));
-        back.add(mesh.until(PATIENCE, mesh::isAgreed).toMillis());
+        back.add(mesh.until(TIMEOUT, mesh::isAgreed).toMillis());
         mesh.advance(SETTLE);
         mesh.kill(victim);
-        killed.add(mesh.until(PATIENCE, () -> mesh.isGone(victim)).toMillis());
+        killed.add(mesh.until(TIMEOUT, () -> mesh.isGone(victim)).toMillis());
     }
 
     private void idle(SwimMesh mesh, Duration span) {

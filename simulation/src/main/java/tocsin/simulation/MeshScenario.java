@@ -14,21 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/// Members write while everything breaks; then all is healed, and it is asked: was anything lost
-/// that had been acknowledged, and do all hold the same?
+/// Members write under random faults. After healing, they must be equal and have every acknowledged
+/// write.
 ///
-/// A write counts as acknowledged when its stage completed. One disk that loses what it fsynced
-/// would break the promise, so disks here only lose what they had not.
+/// Disks lose only data that was not synced.
 public final class MeshScenario {
     private static final int KEYS = 12;
 
-    /// Below so many acknowledged writes nothing is proved: each of two members writes once when
-    /// all is healed.
+    /// A run needs this many acknowledged writes. Each member writes once after healing.
     private static final int FEWEST = 2;
 
     private static final Duration ROUND = Duration.ofMillis(700);
 
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final SimLoop loop = new SimLoop();
     private final SimNetwork network;
     private final Map<String, SimDisk> disks = new HashMap<>();
@@ -42,16 +40,16 @@ public final class MeshScenario {
     private long acknowledgements;
 
     private MeshScenario(long seed) {
-        this.chance = new SplittableRandom(seed);
-        this.network = new SimNetwork(loop, chance.split());
-        this.names = List.of("a", "b", "c", "d", "e").subList(0, 2 + chance.nextInt(4));
-        names.forEach(name -> disks.put(name, new SimDisk(loop, chance.split())));
+        this.random = new SplittableRandom(seed);
+        this.network = new SimNetwork(loop, random.split());
+        this.names = List.of("a", "b", "c", "d", "e").subList(0, 2 + random.nextInt(4));
+        names.forEach(name -> disks.put(name, new SimDisk(loop, random.split())));
         names.forEach(this::start);
     }
 
-    /// What became of a run.
+    /// The result of a run.
     ///
-    /// @param problem what was broken, or null
+    /// @param problem the violation, or null
     public record Verdict(long seed, long acknowledged, @Nullable String problem) {}
 
     /// Runs the scenario of a seed: 60 rounds of faults and writes, healing, and the check.
@@ -70,39 +68,39 @@ public final class MeshScenario {
     private void start(String name) {
         SimDisk disk = disks.get(name);
         if (disk != null && !live.containsKey(name)) {
-            Duration skew = Duration.ofMillis(chance.nextLong(-3_000, 3_000));
+            Duration skew = Duration.ofMillis(random.nextLong(-3_000, 3_000));
             live.put(name, new SimMember(name, loop, network, disk, skew));
         }
     }
 
     private String anyone() {
-        return names.get(chance.nextInt(names.size()));
+        return names.get(random.nextInt(names.size()));
     }
 
     private void breakSomething() {
-        switch (chance.nextInt(15)) {
+        switch (random.nextInt(15)) {
             case 0, 1 -> crash(anyone());
             case 2, 3, 4 -> names.forEach(this::start);
-            case 5 -> network.loss(chance.nextInt(3) * 0.15);
+            case 5 -> network.loss(random.nextInt(3) * 0.15);
             case 6 -> network.cut(anyone(), anyone());
             case 7 -> isolate(anyone());
             case 8 -> network.healAll();
-            case 9 -> disks.values().forEach(disk -> disk.refuse(chance.nextInt(3) * 0.1));
+            case 9 -> disks.values().forEach(disk -> disk.refuse(random.nextInt(3) * 0.1));
             case 10 -> fill();
             case 11 -> pause();
-            case 12 -> network.slowest(Duration.ofMillis(1 + chance.nextInt(1_500)));
+            case 12 -> network.slowest(Duration.ofMillis(1 + random.nextInt(1_500)));
             default -> jumpClock();
         }
     }
 
     private void fill() {
-        disks.values().forEach(disk -> disk.full(chance.nextInt(3) == 0));
+        disks.values().forEach(disk -> disk.full(random.nextInt(3) == 0));
     }
 
     private void pause() {
         SimMember member = live.get(anyone());
         if (member != null) {
-            member.pause(Duration.ofMillis(chance.nextLong(100, 8_000)));
+            member.pause(Duration.ofMillis(random.nextLong(100, 8_000)));
         }
     }
 
@@ -124,17 +122,17 @@ public final class MeshScenario {
     private void jumpClock() {
         SimMember member = live.get(anyone());
         if (member != null) {
-            long most = chance.nextBoolean() ? 60_000 : 6 * 3_600_000;
-            member.skew(Duration.ofMillis(chance.nextLong(-most, most)));
+            long most = random.nextBoolean() ? 60_000 : 6 * 3_600_000;
+            member.skew(Duration.ofMillis(random.nextLong(-most, most)));
         }
     }
 
     private void write() {
-        for (int i = chance.nextInt(8); i > 0; i--) {
+        for (int i = random.nextInt(8); i > 0; i--) {
             SimMember member = live.get(anyone());
             if (member != null) {
                 writes++;
-                write(member, "key" + chance.nextInt(KEYS), writes);
+                write(member, "key" + random.nextInt(KEYS), writes);
             }
         }
     }
@@ -151,7 +149,7 @@ public final class MeshScenario {
                 });
     }
 
-    /// What a member holds never goes back while it lives, whatever comes in which order.
+    /// A running member's values never decrease.
     private void look() {
         live.forEach((name, member) -> {
             for (int i = 0; i < KEYS; i++) {
@@ -179,7 +177,7 @@ public final class MeshScenario {
         loop.advance(Duration.ofSeconds(75));
         for (SimMember member : List.copyOf(live.values())) {
             writes++;
-            write(member, "key" + chance.nextInt(KEYS), writes);
+            write(member, "key" + random.nextInt(KEYS), writes);
         }
         loop.advance(Duration.ofSeconds(10));
     }
@@ -193,7 +191,7 @@ public final class MeshScenario {
         }
         SimMember first = live.get(names.getFirst());
         if (first == null) {
-            return "nobody lives";
+            return "no member is running";
         }
         for (SimMember member : live.values()) {
             if (!member.content().equals(first.content())) {

@@ -47,7 +47,6 @@ public final class PageScenario {
     public record Verdict(
             long seed, int pages, int copies, Optional<String> lost, Optional<String> unfinished) {}
 
-    /// Runs the scenario of a seed.
     public static Verdict run(long seed) {
         var scenario = new PageScenario(seed);
         scenario.cluster.advance(Duration.ofSeconds(10));
@@ -149,7 +148,7 @@ public final class PageScenario {
 
     @Override
     public String toString() {
-        return "seed %d, %d members, crashes %s, cuts %s, clocks %s, receiver away %s"
+        return "seed %d, %d members, crashes %s, partitions %s, clocks %s, receiver outages %s"
                 .formatted(seed, cluster.names().size(), crashes, cuts, clocks, receivers);
     }
 

@@ -38,7 +38,6 @@ public final class PagingScenario {
     /// @param problem the violation, or null
     public record Verdict(long seed, int pages, @Nullable String problem) {}
 
-    /// Runs the scenario of a seed.
     public static Verdict run(long seed) {
         var scenario = new PagingScenario(seed);
         scenario.advance(10_000);

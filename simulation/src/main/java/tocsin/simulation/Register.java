@@ -8,12 +8,12 @@ import tocsin.replica.Versioned;
 
 import java.time.Instant;
 
-/// The schema that scenarios write: a number that only grows, as the one-way flags of the real maps
-/// do, beside a text that the newest write sets.
+/// The scenarios' schema: a number that merges by maximum, and a text for which the newest write
+/// wins.
 final class Register implements MapSchema<String, Register.Value> {
-    /// @param highest never goes down
+    /// @param highest never decreases
     /// @param text of the newest write
-    /// @param end from when on it may be forgotten
+    /// @param end when the entry may expire
     record Value(long highest, String text, Instant end) {
         Value(long highest, String text) {
             this(highest, text, Instant.MAX);

@@ -9,29 +9,28 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 
-/// How long one write takes to reach all, and what a member sends, by the number of members: `Scale
-/// 3 10 30 100 1000`. Messages take up to five milliseconds, fsyncs up to eight; one map.
+/// Measures replication delay and traffic by cluster size: `Scale 3 10 30 100 1000`. Messages take
+/// up to 5 ms, and fsyncs up to 8 ms.
 public final class Scale {
     private static final Duration SETTLE = Duration.ofSeconds(12);
     private static final Duration STEP = Duration.ofMillis(1);
     private static final int WRITES = 20;
 
     private final SimLoop loop = new SimLoop();
-    private final SplittableRandom chance = new SplittableRandom(1);
-    private final SimNetwork network = new SimNetwork(loop, chance.split());
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final SimNetwork network = new SimNetwork(loop, random.split());
     private final List<SimMember> members = new ArrayList<>();
 
     private Scale(int count, Duration slowest) {
         network.slowest(slowest);
         for (int i = 0; i < count; i++) {
-            var disk = new SimDisk(loop, chance.split());
+            var disk = new SimDisk(loop, random.split());
             String name = String.format(Locale.ROOT, "m%04d", i);
             members.add(new SimMember(name, loop, network, disk, Duration.ZERO));
         }
         loop.advance(SETTLE);
     }
 
-    /// The numbers of members to try.
     public static void main(String[] counts) {
         System.out.println("members  p50 ms  p99 ms  idle B/s  B/s at 100 changes/s");
         for (String count : counts) {
@@ -47,12 +46,12 @@ public final class Scale {
         }
     }
 
-    /// After how many milliseconds each member had each write, in order.
+    /// The sorted delays of all writes at all members, in milliseconds.
     private List<Long> spread() {
         var spread = new ArrayList<Long>();
         for (int i = 1; i <= WRITES; i++) {
             String key = "silence" + i;
-            int writer = chance.nextInt(members.size());
+            int writer = random.nextInt(members.size());
             members.get(writer).map().put(key, new Value(i, "x".repeat(250)));
             List<SimMember> without = new ArrayList<>(members);
             for (long millis = 0; !without.isEmpty() && millis < 30_000; millis++) {
@@ -71,14 +70,14 @@ public final class Scale {
         return spread;
     }
 
-    /// What a member sends in a second while so many changes are made in it.
+    /// The bytes that a member sends each second at this write rate.
     private long bytes(int changesPerSecond) {
         int seconds = 10;
         long before = network.bytes();
         for (int i = 0; i < seconds * 10; i++) {
             for (int j = 0; j < changesPerSecond / 10; j++) {
-                SimMember writer = members.get(chance.nextInt(members.size()));
-                writer.map().put("key" + chance.nextInt(1_000), new Value(i, "x".repeat(250)));
+                SimMember writer = members.get(random.nextInt(members.size()));
+                writer.map().put("key" + random.nextInt(1_000), new Value(i, "x".repeat(250)));
             }
             loop.advance(Duration.ofMillis(100));
         }

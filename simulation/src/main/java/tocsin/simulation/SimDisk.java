@@ -17,11 +17,10 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// A member's disk, which outlives it. What was not fsynced when the member dies is lost from some
-/// point on; now and then a write is refused.
+/// A simulated disk. A crash loses a suffix of the unsynced records, and writes sometimes fail.
 final class SimDisk implements LogStores {
     private final SimLoop loop;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final Map<String, List<byte[]>> safe = new HashMap<>();
     private final List<Log> open = new ArrayList<>();
     private final Set<String> touched = new TreeSet<>();
@@ -29,16 +28,16 @@ final class SimDisk implements LogStores {
     private boolean full;
     private long diedAt;
 
-    SimDisk(SimLoop loop, RandomGenerator chance) {
+    SimDisk(SimLoop loop, RandomGenerator random) {
         this.loop = loop;
-        this.chance = chance;
+        this.random = random;
     }
 
     void refuse(double share) {
         refusals = share;
     }
 
-    /// Takes nothing until there is space again.
+    /// Makes all writes fail, or succeed again.
     void full(boolean now) {
         full = now;
     }
@@ -55,14 +54,14 @@ final class SimDisk implements LogStores {
         return log;
     }
 
-    /// The maps that were written to since this was asked last.
+    /// The maps that were written since the last call.
     Set<String> touched() {
         var maps = new TreeSet<>(touched);
         touched.clear();
         return maps;
     }
 
-    /// The member dies: a prefix of what waited may have reached the platter.
+    /// Keeps a random prefix of the unsynced records.
     void crash() {
         diedAt = loop.now().toEpochMilli();
         open.forEach(Log::crash);
@@ -111,7 +110,7 @@ final class SimDisk implements LogStores {
         private void start() {
             if (!busy && !dead) {
                 busy = true;
-                loop.after(Duration.ofNanos(1 + chance.nextLong(8_000_000)), this::flush);
+                loop.after(Duration.ofNanos(1 + random.nextLong(8_000_000)), this::flush);
             }
         }
 
@@ -124,7 +123,7 @@ final class SimDisk implements LogStores {
             while (!jobs.isEmpty()) {
                 switch (jobs.remove()) {
                     case Append(var record, var completion) -> {
-                        if (full || chance.nextDouble() < refusals) {
+                        if (full || random.nextDouble() < refusals) {
                             done.add(() -> completion.done(new IOException("no space left")));
                         } else {
                             records.add(record);
@@ -145,7 +144,7 @@ final class SimDisk implements LogStores {
 
         private void crash() {
             dead = true;
-            int kept = jobs.isEmpty() ? 0 : chance.nextInt(jobs.size() + 1);
+            int kept = jobs.isEmpty() ? 0 : random.nextInt(jobs.size() + 1);
             for (int i = 0; i < kept; i++) {
                 switch (jobs.remove()) {
                     case Append(var record, var _) -> records.add(record);

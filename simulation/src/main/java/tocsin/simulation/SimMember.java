@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// One life of a member: from its start to its crash.
+/// A member's process, from its start to its crash.
 final class SimMember {
     private final String name;
     private final Skewed loop;
@@ -36,7 +36,7 @@ final class SimMember {
         this.map = mesh.open(new Register(), loop);
     }
 
-    /// Opens a map over these logs, alone. How many entries it has.
+    /// Recovers a map from these logs, and returns its size.
     static int over(LogStores logs, SimLoop loop) {
         var network = new SimNetwork(loop, new SplittableRandom(1));
         var mesh =

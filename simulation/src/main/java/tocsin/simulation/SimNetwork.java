@@ -14,12 +14,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// A network that delays, reorders, doubles and loses, and whose members notice late who is gone.
+/// A network that delays, reorders, duplicates and drops messages, and reports membership changes
+/// late.
 final class SimNetwork {
     private static final Duration NOTICE_AFTER = Duration.ofSeconds(2);
 
     private final SimLoop loop;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final Map<String, Port> ports = new TreeMap<>();
     private final Set<String> cuts = new HashSet<>();
     private boolean noticing;
@@ -28,12 +29,11 @@ final class SimNetwork {
     private double loss;
     private Duration slowest = Duration.ofMillis(40);
 
-    SimNetwork(SimLoop loop, RandomGenerator chance) {
+    SimNetwork(SimLoop loop, RandomGenerator random) {
         this.loop = loop;
-        this.chance = chance;
+        this.random = random;
     }
 
-    /// What was sent so far.
     long bytes() {
         return bytes;
     }
@@ -46,7 +46,7 @@ final class SimNetwork {
         slowest = delay;
     }
 
-    /// From now on members notice at different times who came and went.
+    /// Reports membership changes to each member at a different time.
     void noticeUnevenly() {
         uneven = true;
     }
@@ -80,13 +80,13 @@ final class SimNetwork {
 
     private void notice(Port port) {
         if (uneven) {
-            loop.after(Duration.ofMillis(chance.nextLong(1_000)), port::notice);
+            loop.after(Duration.ofMillis(random.nextLong(1_000)), port::notice);
         } else {
             port.notice();
         }
     }
 
-    /// A member's links; the former ones of that name are dead.
+    /// Connects a member, replacing any earlier one of that name.
     Port plug(String name, EventLoop owner) {
         var port = new Port(name, owner);
         ports.put(name, port);
@@ -158,10 +158,10 @@ final class SimNetwork {
         @Override
         public void send(String to, byte[] frame) {
             bytes += frame.length;
-            int copies = chance.nextInt(50) == 0 ? 2 : 1;
+            int copies = random.nextInt(50) == 0 ? 2 : 1;
             for (int i = 0; i < copies && !dead; i++) {
-                if (chance.nextDouble() >= loss) {
-                    long nanos = 1 + chance.nextLong(slowest.toNanos());
+                if (random.nextDouble() >= loss) {
+                    long nanos = 1 + random.nextLong(slowest.toNanos());
                     loop.after(Duration.ofNanos(nanos), () -> deliver(to, frame.clone()));
                 }
             }

@@ -22,10 +22,10 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/// Members that know of each other by nothing but SWIM, on a network that delays and loses.
+/// A simulated cluster that runs only SWIM, on a network with delay and loss.
 public final class SwimMesh {
     private final SimLoop loop = new SimLoop();
-    private final Random chance;
+    private final Random random;
     private final SwimTiming timing;
     private final Map<String, Life> lives = new TreeMap<>();
     private final Set<String> cuts = new HashSet<>();
@@ -38,19 +38,18 @@ public final class SwimMesh {
     private long packets;
     private long bytes;
 
-    /// Nobody yet.
     public SwimMesh(long seed, SwimTiming timing) {
-        this.chance = new Random(seed);
+        this.random = new Random(seed);
         this.timing = timing;
     }
 
-    /// That one had no answer from another, in one incarnation of it.
+    /// One member suspected an incarnation of another.
     record Accusation(String by, String of, long incarnation) {}
 
-    /// That one took another for dead that was not killed.
+    /// One member declared a running member dead.
     record Miss(String by, String of) {}
 
-    /// One life of a member, from its start to its end.
+    /// A member's process.
     private final class Life implements Network, Observer {
         private final String name;
         private final Skewed clock = new Skewed(loop, Duration.ZERO);
@@ -67,7 +66,7 @@ public final class SwimMesh {
                             timing,
                             clock,
                             this,
-                            new Swim.Ears(this, new Random(chance.nextLong())));
+                            new Swim.Ears(this, new Random(random.nextLong())));
             swim.seeds(seeds);
         }
 
@@ -80,17 +79,17 @@ public final class SwimMesh {
             bytes += packet.length;
             witness();
             String to = address.substring(0, address.indexOf(':'));
-            if (cuts.contains(name + ">" + to) || chance.nextDouble() < loss) {
+            if (cuts.contains(name + ">" + to) || random.nextDouble() < loss) {
                 return;
             }
             Duration delay =
-                    Duration.ofNanos(1 + chance.nextLong(slowest.toNanos()))
+                    Duration.ofNanos(1 + random.nextLong(slowest.toNanos()))
                             .plus(slowLinks.getOrDefault(name, Duration.ZERO))
                             .plus(slowLinks.getOrDefault(to, Duration.ZERO));
             loop.after(delay, () -> arrive(to, address, packet));
         }
 
-        /// Whoever accuses says so at once.
+        /// Records new suspicions.
         private void witness() {
             if (!witnessed) {
                 return;
@@ -118,7 +117,7 @@ public final class SwimMesh {
 
         @Override
         public void hangUp(String address) {
-            // Nor do they cost anything.
+            // There are no connections to close.
         }
 
         @Override
@@ -143,7 +142,7 @@ public final class SwimMesh {
         }
     }
 
-    /// Starts a member that is told where these are.
+    /// Starts a member with these seed peers.
     public void start(String name, List<String> known) {
         var seeds = new TreeSet<String>();
         known.forEach(each -> seeds.add(each + ":9094"));
@@ -152,7 +151,7 @@ public final class SwimMesh {
         life.clock.execute(life.swim::start);
     }
 
-    /// Kill -9: from now on nobody listens.
+    /// Kills a member.
     public void kill(String name) {
         Life life = lives.remove(name);
         if (life != null) {
@@ -161,7 +160,7 @@ public final class SwimMesh {
         }
     }
 
-    /// An orderly end.
+    /// Shuts a member down gracefully.
     public void leave(String name) {
         Life life = lives.get(name);
         if (life != null) {
@@ -183,29 +182,28 @@ public final class SwimMesh {
         cuts.add(from + ">" + to);
     }
 
-    /// One member's link is slow: what it sends and what is sent to it takes so much longer.
+    /// Adds a delay to a member's packets in both directions.
     public void slow(String name, Duration more) {
         slowLinks.put(name, more);
     }
 
-    /// From now on it is kept who accuses whom.
+    /// Starts recording suspicions.
     void witness() {
         witnessed = true;
         accusations.clear();
         misses.clear();
     }
 
-    /// How often those members accused another of being silent.
+    /// The number of suspicions that the matching members raised.
     long accusationsBy(Predicate<String> accuser) {
         return accusations.stream().filter(each -> accuser.test(each.by())).count();
     }
 
-    /// How often a member took one for dead that ran.
+    /// How often a running member was declared dead.
     int falselyMissed() {
         return misses.size();
     }
 
-    /// Mends all cuts.
     public void heal() {
         cuts.clear();
         loss = 0;
@@ -221,13 +219,11 @@ public final class SwimMesh {
         slowest = most;
     }
 
-    /// Lets time pass.
     public void advance(Duration span) {
         loop.advance(span);
     }
 
-    /// Lets time pass in small steps until somebody's view is as wanted. How much it took, or
-    /// `most`.
+    /// Advances time until a condition holds or `most` has passed, and returns the elapsed time.
     public Duration until(Duration most, BooleanSupplier wanted) {
         Duration step = Duration.ofMillis(10);
         Duration passed = Duration.ZERO;
@@ -238,18 +234,17 @@ public final class SwimMesh {
         return passed;
     }
 
-    /// Whom a member takes for members, itself left out.
+    /// A member's live peers.
     public List<String> view(String name) {
         Life life = lives.get(name);
         return life == null ? List.of() : life.swim.members().stream().map(Claim::name).toList();
     }
 
-    /// Who runs.
     public Set<String> living() {
         return Set.copyOf(lives.keySet());
     }
 
-    /// Whether each that runs takes all others that run, and nobody else, for members.
+    /// Whether every running member sees exactly the running members.
     public boolean isAgreed() {
         var agreed = new ArrayList<>(lives.keySet());
         for (String name : lives.keySet()) {
@@ -262,14 +257,14 @@ public final class SwimMesh {
         return true;
     }
 
-    /// Whether nobody that runs takes a member for alive.
+    /// Whether no running member considers this one alive.
     public boolean isGone(String name) {
         return lives.keySet().stream()
                 .filter(each -> !each.equals(name))
                 .noneMatch(each -> view(each).contains(name));
     }
 
-    /// How unwell a member thinks it is.
+    /// A member's local health score.
     public int unwell(String name) {
         Life life = lives.get(name);
         return life == null ? 0 : life.swim.health().score();

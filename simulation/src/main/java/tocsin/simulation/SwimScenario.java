@@ -9,24 +9,24 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/// Members come, go, are killed, stopped and cut off under a seed; then all is healed, and it is
-/// asked whether each takes exactly those that run for members, and stays with that.
+/// Members join, leave, crash, pause and are partitioned at random. After healing, they must agree
+/// on the membership and keep agreeing.
 public final class SwimScenario {
     private static final Duration ROUND = Duration.ofMillis(900);
     private static final Duration AGREE_WITHIN = Duration.ofSeconds(20);
 
-    private final Random chance;
+    private final Random random;
     private final SwimMesh mesh;
     private final List<String> names;
 
     private SwimScenario(long seed) {
-        chance = new Random(seed);
-        mesh = new SwimMesh(chance.nextLong(), SwimTiming.defaults());
-        int count = 2 + chance.nextInt(7);
+        random = new Random(seed);
+        mesh = new SwimMesh(random.nextLong(), SwimTiming.defaults());
+        int count = 2 + random.nextInt(7);
         names = IntStream.range(0, count).mapToObj(i -> "m" + i).toList();
     }
 
-    /// Runs a seed. What was wrong in the end, or null.
+    /// Runs a seed, and returns the violation or null.
     public static @Nullable String run(long seed) {
         var scenario = new SwimScenario(seed);
         scenario.names.forEach(scenario::start);
@@ -44,20 +44,20 @@ public final class SwimScenario {
     }
 
     private String anyone() {
-        return names.get(chance.nextInt(names.size()));
+        return names.get(random.nextInt(names.size()));
     }
 
     private void breakSomething() {
-        switch (chance.nextInt(11)) {
+        switch (random.nextInt(11)) {
             case 0, 1 -> mesh.kill(anyone());
             case 2, 3 -> names.forEach(this::start);
             case 4 -> mesh.leave(anyone());
-            case 5 -> mesh.pause(anyone(), Duration.ofMillis(chance.nextInt(12_000)));
+            case 5 -> mesh.pause(anyone(), Duration.ofMillis(random.nextInt(12_000)));
             case 6 -> mesh.cut(anyone(), anyone());
             case 7 -> isolate(anyone());
             case 8 -> mesh.heal();
-            case 9 -> mesh.lose(chance.nextInt(4) * 0.1);
-            default -> mesh.slowest(Duration.ofMillis(1 + chance.nextInt(400)));
+            case 9 -> mesh.lose(random.nextInt(4) * 0.1);
+            default -> mesh.slowest(Duration.ofMillis(1 + random.nextInt(400)));
         }
     }
 
@@ -80,7 +80,7 @@ public final class SwimScenario {
         for (int i = 0; i < 100; i++) {
             mesh.advance(Duration.ofMillis(200));
             if (!mesh.isAgreed()) {
-                return "agreed, and then not: " + views();
+                return "agreement was lost: " + views();
             }
         }
         return null;

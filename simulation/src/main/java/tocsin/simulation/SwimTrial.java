@@ -9,27 +9,26 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.stream.LongStream;
 
-/// What members that are well are accused of while one of them is starved of its processor, has a
-/// slow link or hears nothing, or packets are lost; and how long all take to miss one that is
-/// killed meanwhile. Each trial does one thing to a mesh under a seed.
+/// Counts false suspicions under one kind of fault, and measures how long detecting a crash takes
+/// meanwhile.
 public enum SwimTrial {
-    /// `a` gets its processor for moments only, and falls asleep while others' answers are under
-    /// way. It sleeps no longer than the others wait for it.
+    /// `a` is paused repeatedly while responses are in flight, each time for less than the
+    /// suspicion timeout.
     STARVED(5) {
         @Override
-        void trouble(SwimMesh mesh, Random chance) {
+        void trouble(SwimMesh mesh, Random random) {
             mesh.slowest(Duration.ofMillis(120));
             for (int i = 0; i < 60; i++) {
-                mesh.pause("a", Duration.ofMillis(600 + chance.nextInt(600)));
-                mesh.advance(Duration.ofMillis(1_210 + chance.nextInt(200)));
+                mesh.pause("a", Duration.ofMillis(600 + random.nextInt(600)));
+                mesh.advance(Duration.ofMillis(1_210 + random.nextInt(200)));
             }
         }
     },
-    /// What `a` says and hears comes late.
+    /// The packets of `a` are delayed.
     SLOW_LINK(5) {
         @Override
-        void trouble(SwimMesh mesh, Random chance) {
-            mesh.slow("a", Duration.ofMillis(260 + chance.nextInt(80)));
+        void trouble(SwimMesh mesh, Random random) {
+            mesh.slow("a", Duration.ofMillis(260 + random.nextInt(80)));
             mesh.advance(Duration.ofMinutes(2));
             mesh.slow("a", Duration.ZERO);
         }
@@ -37,17 +36,17 @@ public enum SwimTrial {
     /// `a` and `b` cannot reach each other.
     DIVIDED(4) {
         @Override
-        void trouble(SwimMesh mesh, Random chance) {
+        void trouble(SwimMesh mesh, Random random) {
             mesh.cut("a", "b");
             mesh.cut("b", "a");
             mesh.advance(Duration.ofMinutes(1));
             mesh.heal();
         }
     },
-    /// `c` hears nothing for so long that it hears of the suspicion at the last moment.
+    /// `c` receives nothing until just before its suspicion would expire.
     DEAF(3) {
         @Override
-        void trouble(SwimMesh mesh, Random chance) {
+        void trouble(SwimMesh mesh, Random random) {
             mesh.cut("a", "c");
             mesh.cut("b", "c");
             mesh.advance(Duration.ofMillis(1_300));
@@ -58,13 +57,13 @@ public enum SwimTrial {
     /// A quarter of all packets is lost.
     LOSS(5) {
         @Override
-        void trouble(SwimMesh mesh, Random chance) {
+        void trouble(SwimMesh mesh, Random random) {
             mesh.lose(0.25);
             mesh.advance(Duration.ofMinutes(3));
         }
     };
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final int members;
 
@@ -72,14 +71,14 @@ public enum SwimTrial {
         this.members = members;
     }
 
-    abstract void trouble(SwimMesh mesh, Random chance);
+    abstract void trouble(SwimMesh mesh, Random random);
 
-    /// What came of the runs of a set of seeds.
+    /// The results of several seeds.
     ///
-    /// @param byTroubled how often `a`, whom the trouble is with, accused another
-    /// @param byOthers how often another accused anybody
-    /// @param falselyMissed how often a member was taken for dead that ran
-    /// @param detectedMillis how long all took to miss the killed one, in order
+    /// @param byTroubled suspicions raised by the faulty member
+    /// @param byOthers suspicions raised by the others
+    /// @param falselyMissed how often a running member was declared dead
+    /// @param detectedMillis the sorted times to detect the crash
     record Outcome(long byTroubled, long byOthers, long falselyMissed, List<Long> detectedMillis) {
 
         long detected(double share) {
@@ -90,8 +89,8 @@ public enum SwimTrial {
         public String toString() {
             return String.format(
                     Locale.ROOT,
-                    "accusations by a %d, by others %d, falsely missed %d, detected p50 %d ms, last"
-                            + " %d ms",
+                    "suspicions by a %d, by others %d, falsely dead %d, detected p50 %d ms,"
+                            + " last %d ms",
                     byTroubled,
                     byOthers,
                     falselyMissed,
@@ -113,23 +112,23 @@ public enum SwimTrial {
     }
 
     private Outcome runSeed(long seed) {
-        var chance = new Random(seed);
-        var mesh = new SwimMesh(chance.nextLong(), SwimTiming.defaults());
+        var random = new Random(seed);
+        var mesh = new SwimMesh(random.nextLong(), SwimTiming.defaults());
         List<String> names = List.of("a", "b", "c", "d", "e").subList(0, members);
         names.forEach(name -> mesh.start(name, names));
-        mesh.advance(Duration.ofMillis(5_000 + chance.nextInt(500)));
+        mesh.advance(Duration.ofMillis(5_000 + random.nextInt(500)));
         mesh.witness();
-        trouble(mesh, chance);
+        trouble(mesh, random);
         long byTroubled = mesh.accusationsBy("a"::equals);
         long byOthers = mesh.accusationsBy(name -> !name.equals("a"));
         int falselyMissed = mesh.falselyMissed();
         String victim = names.getLast();
         mesh.kill(victim);
-        long detected = mesh.until(PATIENCE, () -> mesh.isGone(victim)).toMillis();
+        long detected = mesh.until(TIMEOUT, () -> mesh.isGone(victim)).toMillis();
         return new Outcome(byTroubled, byOthers, falselyMissed, List.of(detected));
     }
 
-    /// Prints what comes of each trial: `SwimTrial SEEDS`.
+    /// Prints the results of all trials: `SwimTrial SEEDS`.
     public static void main(String[] arguments) {
         long seeds = arguments.length > 0 ? Long.parseLong(arguments[0]) : 50;
         for (SwimTrial trial : values()) {

@@ -1,5 +1,5 @@
-/// Whole meshes in virtual time under a seed: loss, delay, reordering, partitions, crashes with
-/// torn writes, disks that refuse, clocks that jump. A seed that fails once fails always.
+/// Deterministic simulations of whole clusters in virtual time, with faults of the network,
+/// processes, disks and clocks.
 @NullMarked
 package tocsin.simulation;
 

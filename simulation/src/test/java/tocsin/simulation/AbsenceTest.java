@@ -13,16 +13,16 @@ import java.util.SplittableRandom;
 
 final class AbsenceTest {
     private final SimLoop loop = new SimLoop();
-    private final SplittableRandom chance = new SplittableRandom(1);
-    private final SimNetwork network = new SimNetwork(loop, chance.split());
-    private final SimDisk diskA = new SimDisk(loop, chance.split());
-    private final SimDisk diskB = new SimDisk(loop, chance.split());
-    private final SimDisk diskC = new SimDisk(loop, chance.split());
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final SimNetwork network = new SimNetwork(loop, random.split());
+    private final SimDisk diskA = new SimDisk(loop, random.split());
+    private final SimDisk diskB = new SimDisk(loop, random.split());
+    private final SimDisk diskC = new SimDisk(loop, random.split());
     private final SimMember a = member("a", diskA);
     private final SimMember b = member("b", diskB);
 
     @Test
-    void whoWasAwayTooLongBringsNothingBackToLife() {
+    void aLongAbsentMemberRevivesNoDeletedEntry() {
         SimMember c = member("c", diskC);
         loop.advance(Duration.ofSeconds(10));
         a.map().put("kept", new Value(1, "lives"));
@@ -63,7 +63,7 @@ final class AbsenceTest {
     }
 
     @Test
-    void aClockThatJumpsAheadForgetsNothingThatLivesAndFindsWhatItWrites() {
+    void aClockJumpExpiresNoLiveEntry() {
         loop.advance(Duration.ofSeconds(10));
         Instant end = loop.now().plus(Duration.ofHours(2));
         a.map().put("ends", new Value(1, "in two hours", end));

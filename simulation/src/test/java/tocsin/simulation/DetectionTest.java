@@ -11,7 +11,7 @@ import tocsin.simulation.Detection.Figures;
 
 final class DetectionTest {
     @Test
-    void tenAndSixtyMembersSayAboutTheSameAndMissTheDeadInTime() {
+    void trafficAndDetectionTimeAreSimilarForTenAndSixtyMembers() {
         Figures ten = Detection.measure(10, 3);
         assertFair(ten);
         assertThat(ten.killed().getLast()).isLessThan(3_000);
@@ -24,7 +24,7 @@ final class DetectionTest {
     @ParameterizedTest
     @ValueSource(ints = {300, 1_000})
     @Tag("soak")
-    void inALargeMeshEachSaysAsMuchAsInASmallOne(int members) {
+    void trafficPerMemberDoesNotGrowWithTheCluster(int members) {
         Figures large = Detection.measure(members, 1);
         assertFair(large);
         assertThat(large.killed().getLast()).isLessThan(8_000);

@@ -14,22 +14,22 @@ import tocsin.testkit.SimLoop;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
-/// Who leaves must know that all have heard its last words, and not only the first to answer.
+/// A member that shuts down must wait until all peers have its last writes.
 final class HeardTest {
     private final SimLoop loop = new SimLoop();
-    private final SplittableRandom chance = new SplittableRandom(1);
-    private final SimNetwork network = new SimNetwork(loop, chance.split());
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final SimNetwork network = new SimNetwork(loop, random.split());
 
     private Mesh member(String name) {
         return new Mesh(
                 network.plug(name, loop),
-                new SimDisk(loop, chance.split()),
+                new SimDisk(loop, random.split()),
                 MeshTiming.defaults(),
                 new PrometheusRegistry());
     }
 
     @Test
-    void aWordIsHeardWhenTheLastHasHeardIt() {
+    void aWriteIsReplicatedOnceTheLastPeerHasIt() {
         Mesh leaving = member("a");
         ReplicatedMap<String, Register.Value> map = leaving.open(new Register(), loop);
         member("b").open(new Register(), loop);

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 final class MeshScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.seeds", 150);
 
-    /// Seeds that once told nothing, as hardly a write was acknowledged in them.
+    /// Seeds in which almost no write is acknowledged during the faults.
     private static final long[] ONCE_UNKNOWN = {200_722, 203_052, 203_517, 208_679, 208_936};
 
     @Test
@@ -38,7 +38,7 @@ final class MeshScenarioTest {
     }
 
     @Test
-    void aSeedTellsTheSameStoryTwice() {
+    void aSeedIsDeterministic() {
         assertThat(MeshScenario.run(7)).isEqualTo(MeshScenario.run(7));
     }
 }

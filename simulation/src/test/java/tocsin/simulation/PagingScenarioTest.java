@@ -12,7 +12,7 @@ final class PagingScenarioTest {
 
     @Test
     @Tag("long")
-    void whoMeetAgainTellNothingThatTheOthersToldOrSilenced() {
+    void aHealedPartitionRepeatsNoSentOrSilencedAlert() {
         var verdicts = LongStream.range(0, SEEDS).parallel().mapToObj(PagingScenario::run).toList();
         assertThat(verdicts.stream().filter(verdict -> verdict.problem() != null)).isEmpty();
         assertThat(verdicts.stream().mapToLong(PagingScenario.Verdict::pages).sum())

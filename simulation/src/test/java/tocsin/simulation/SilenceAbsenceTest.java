@@ -28,11 +28,10 @@ final class SilenceAbsenceTest {
     private static final Labels DOWN = Labels.of("alertname", "Down");
 
     private final SimLoop loop = new SimLoop();
-    private final SplittableRandom chance = new SplittableRandom(1);
+    private final SplittableRandom random = new SplittableRandom(1);
     private int ids;
-    private final SimNetwork network = new SimNetwork(loop, chance.split());
+    private final SimNetwork network = new SimNetwork(loop, random.split());
 
-    /// A member that shares silences.
     private final class Member {
         private final String name;
         private final SimDisk disk;
@@ -82,9 +81,9 @@ final class SilenceAbsenceTest {
     }
 
     @Test
-    void whoWasAwayDoesNotBringBackASilenceThatWasEndedEarlyHoweverShortTheRetention() {
-        var disk = new SimDisk(loop, chance.split());
-        var here = new Member("a", new SimDisk(loop, chance.split()));
+    void aReturningMemberDoesNotReviveAnExpiredSilence() {
+        var disk = new SimDisk(loop, random.split());
+        var here = new Member("a", new SimDisk(loop, random.split()));
         var away = new Member("b", disk);
         loop.advance(Duration.ofSeconds(10));
         here.silence(DOWN, Duration.ofDays(7));
@@ -103,18 +102,18 @@ final class SilenceAbsenceTest {
         assertThat(here.mutes()).isFalse();
     }
 
-    /// Six days in which nobody writes a silence are no absence of six days.
+    /// Six days without a write must not count as an absence of six days.
     @Test
     void aLongSilenceOutlivesAShortAbsenceAndAPeerThatLostItsDisk() {
-        var disk = new SimDisk(loop, chance.split());
+        var disk = new SimDisk(loop, random.split());
         var first = new Member("a", disk);
-        var other = new Member("b", new SimDisk(loop, chance.split()));
+        var other = new Member("b", new SimDisk(loop, random.split()));
         loop.advance(Duration.ofSeconds(10));
         first.silence(DOWN, Duration.ofDays(90));
         loop.advance(Duration.ofDays(6));
         first.crash();
         other.crash();
-        var empty = new Member("b", new SimDisk(loop, chance.split()));
+        var empty = new Member("b", new SimDisk(loop, random.split()));
         loop.advance(Duration.ofHours(2));
         var returned = new Member("a", disk);
         loop.advance(Duration.ofMinutes(2));
@@ -123,9 +122,9 @@ final class SilenceAbsenceTest {
     }
 
     @Test
-    void whoseDiskIsFullGoesOnHearingWhatIsSilenced() {
-        var disk = new SimDisk(loop, chance.split());
-        var here = new Member("a", new SimDisk(loop, chance.split()));
+    void aMemberWithAFullDiskStillReceivesSilences() {
+        var disk = new SimDisk(loop, random.split());
+        var here = new Member("a", new SimDisk(loop, random.split()));
         var filled = new Member("b", disk);
         loop.advance(Duration.ofSeconds(10));
         disk.full(true);

@@ -33,7 +33,7 @@ final class SwimMeshTest {
     }
 
     @Test
-    void eachThatComesIsKnownToAllAtOnce() {
+    void aJoinIsKnownToAllAtOnce() {
         for (String name : THREE) {
             mesh.start(name, THREE);
             mesh.advance(Duration.ofMillis(300));
@@ -43,7 +43,7 @@ final class SwimMeshTest {
     }
 
     @Test
-    void whoStartsLongBeforeTheOthersIsFoundByThem() {
+    void anEarlyMemberIsFoundByLaterOnes() {
         mesh.start("a", THREE);
         mesh.advance(Duration.ofMinutes(3));
         mesh.start("b", List.of("a"));
@@ -52,7 +52,7 @@ final class SwimMeshTest {
     }
 
     @Test
-    void aStoppedMemberIsMissedByAllInTimeAndWelcomedBack() {
+    void aPausedMemberIsDetectedAndReadmitted() {
         for (long seed = 0; seed < 20; seed++) {
             mesh = new SwimMesh(seed, SwimTiming.defaults());
             formed(THREE);
@@ -67,7 +67,7 @@ final class SwimMeshTest {
     }
 
     @Test
-    void whoSleptAccusesNobody() {
+    void aPausedMemberSuspectsNoPeer() {
         formed(THREE);
         mesh.pause("c", Duration.ofSeconds(30));
         mesh.advance(Duration.ofMillis(29_500));
@@ -78,7 +78,7 @@ final class SwimMeshTest {
     }
 
     @Test
-    void twoOfThreeKilledAtOnceAreMissedInTime() {
+    void twoSimultaneousCrashesAreDetected() {
         formed(THREE);
         mesh.kill("a");
         mesh.kill("b");
@@ -87,7 +87,7 @@ final class SwimMeshTest {
     }
 
     @Test
-    void whoLeavesIsGoneAtOnceAndMayComeBack() {
+    void aLeavingMemberIsRemovedAtOnceAndMayRejoin() {
         formed(THREE);
         mesh.leave("b");
         mesh.advance(Duration.ofMillis(20));
@@ -98,7 +98,7 @@ final class SwimMeshTest {
     }
 
     @Test
-    void whoLeftAndKnowsNobodyWhenItIsBackIsFoundByTheOthers() {
+    void aRestartedMemberWithoutSeedsIsFound() {
         mesh.start("a", List.of());
         mesh.start("b", List.of("a"));
         mesh.advance(Duration.ofSeconds(5));
@@ -110,18 +110,18 @@ final class SwimMeshTest {
     }
 
     @Test
-    void aMemberThatIsStarvedOfItsProcessorNeitherFallsNorBringsOthersDown() {
+    void cpuStarvationCausesNoFalseDeaths() {
         formed(List.of("a", "b", "c", "d", "e"));
-        var chance = new Random(5);
+        var random = new Random(5);
         for (int i = 0; i < 1_800; i++) {
-            mesh.pause("a", Duration.ofMillis(chance.nextInt(1_400)));
+            mesh.pause("a", Duration.ofMillis(random.nextInt(1_400)));
             mesh.advance(Duration.ofSeconds(2));
             assertThat(mesh.isAgreed()).as("after %d s", 2 * i).isTrue();
         }
     }
 
     @Test
-    void nobodyIsMissedInAnHourOfLoss() {
+    void anHourOfPacketLossCausesNoFalseDeaths() {
         formed(List.of("a", "b", "c", "d", "e"));
         mesh.lose(0.05);
         for (int i = 0; i < 3_600; i++) {
@@ -131,7 +131,7 @@ final class SwimMeshTest {
     }
 
     @Test
-    void oneWhomOnlySomeCanReachStaysAMember() {
+    void aPartlyReachableMemberStaysAlive() {
         formed(THREE);
         mesh.cut("a", "b");
         mesh.cut("b", "a");
@@ -160,7 +160,7 @@ final class SwimMeshTest {
     }
 
     @Test
-    void afterAnyMixOfFaultsAllAgreeOnWhoIsThere() {
+    void membershipConvergesAfterRandomFaults() {
         List<String> problems =
                 LongStream.range(0, SEEDS)
                         .parallel()

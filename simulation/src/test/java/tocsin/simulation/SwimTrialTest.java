@@ -9,15 +9,15 @@ import tocsin.simulation.SwimTrial.Outcome;
 
 import java.util.List;
 
-/// Each mechanism that keeps members from wronging each other has a trial here that fails without
-/// it. The bounds were set from 600 seeds, and from the outcomes with each mechanism taken out.
+/// Each defence against false suspicion has a trial that fails without it. The bounds come from 600
+/// seeds with and without the defence.
 @Tag("long")
 final class SwimTrialTest {
     private static final long SEEDS = Long.getLong("tocsin.trial.seeds", 30);
 
-    /// Time that a member slept through does not count as lived: it accuses nobody on waking.
+    /// A local pause does not count against peers.
     @Test
-    void whoIsStarvedAccusesNobodyAndDoesNotFall() {
+    void aStarvedMemberSuspectsNoPeerAndStaysAlive() {
         Outcome outcome = run(SwimTrial.STARVED);
         assertThat(outcome.byOthers()).as("%s: the trial hurts", outcome).isPositive();
         assertThat(outcome.byTroubled()).as("%s", outcome).isZero();
@@ -25,37 +25,37 @@ final class SwimTrialTest {
         assertDetected(outcome, 2_600, 4_500);
     }
 
-    /// Self-distrust: about 50 accusations in two minutes with it, 300 without.
+    /// Local health awareness reduces about 300 suspicions in two minutes to 50.
     @Test
-    void whoseLinkIsSlowDistrustsItselfFirst() {
+    void aMemberWithASlowLinkRaisesFewSuspicions() {
         Outcome outcome = run(SwimTrial.SLOW_LINK);
         assertThat(outcome.byTroubled()).as("%s", outcome).isPositive().isLessThan(120 * SEEDS);
         assertThat(outcome.falselyMissed()).as("%s", outcome).isZero();
         assertDetected(outcome, 2_400, 3_500);
     }
 
-    /// Others are asked to ask: about 80 accusations in each run when they are not.
+    /// Without indirect probes, each run has about 80 suspicions.
     @Test
-    void whoCannotBeReachedByOneIsReachedByOthersAndNotAccused() {
+    void indirectProbesPreventSuspicion() {
         Outcome outcome = run(SwimTrial.DIVIDED);
         assertThat(outcome.byTroubled() + outcome.byOthers()).as("%s", outcome).isZero();
         assertThat(outcome.falselyMissed()).as("%s", outcome).isZero();
         assertDetected(outcome, 2_400, 3_000);
     }
 
-    /// The accused is told first, in whatever is said to it: when rumours have run out it learns of
-    /// the accusation in no other way, and is missed in four runs of five.
+    /// Every message to a suspect carries the suspicion. Without that, it is declared dead in four
+    /// runs of five.
     @Test
-    void whoWasDeafIsToldOfTheAccusationInTimeToDenyIt() {
+    void aSuspectLearnsOfTheSuspicionInTimeToRefuteIt() {
         Outcome outcome = run(SwimTrial.DEAF);
         assertThat(outcome.byOthers()).as("%s: the trial hurts", outcome).isGreaterThan(SEEDS);
         assertThat(outcome.falselyMissed()).as("%s", outcome).isZero();
         assertDetected(outcome, 2_400, 3_000);
     }
 
-    /// Suspicions give the suspect time: hundreds are missed in each run when they end at once.
+    /// Without a suspicion period, each run has hundreds of false deaths.
     @Test
-    void nobodyIsMissedWhenAQuarterOfAllPacketsIsLost() {
+    void heavyPacketLossCausesNoFalseDeaths() {
         Outcome outcome = run(SwimTrial.LOSS);
         assertThat(outcome.byOthers()).as("%s: the trial hurts", outcome).isGreaterThan(SEEDS);
         assertThat(outcome.falselyMissed()).as("%s", outcome).isZero();

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 final class WrongClockTest {
-    /// Who flushes a group says when it is looked at next, and everybody believes him.
+    /// The member that flushes a group sets its next flush time for all members.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void aClockThatWasAheadForAMomentHoldsUpNobody(int members) {
+    void aBrieflyFastClockDelaysNoFlush(int members) {
         var cluster = new PipelineCluster(3, members);
         cluster.advance(Duration.ofSeconds(10));
         Episode episode = cluster.begin("Down", "1");

@@ -7,13 +7,12 @@ import tocsin.jepsen.history.History;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 
-/// Once all is healed and at rest, all members hold the same within ten seconds.
+/// Checks that members converge within ten seconds after the last fault and write.
 public final class ConvergenceChecker {
     private static final long WITHIN_MILLIS = 10_000;
 
     private ConvergenceChecker() {}
 
-    /// Judges a history.
     public static Verdict check(History history) {
         var findings = new ArrayList<String>();
         var measures = new LinkedHashMap<String, Long>();
@@ -21,13 +20,13 @@ public final class ConvergenceChecker {
         for (Event event : history.of("convergence")) {
             if (event.outcome() == Outcome.FAILED) {
                 asked++;
-                findings.add("the members never came to hold the same: " + event.detail());
+                findings.add("the members did not converge: " + event.detail());
             } else if (event.outcome() == Outcome.OK) {
                 asked++;
                 long millis = Long.parseLong(event.detail());
                 measures.merge("worst ms", millis, Math::max);
                 if (millis > WITHIN_MILLIS) {
-                    findings.add("it took " + millis + " ms until all members held the same");
+                    findings.add("it took " + millis + " ms to converge");
                 }
             }
         }

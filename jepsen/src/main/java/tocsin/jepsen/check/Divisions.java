@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// When the members could not all talk to one another, and when none of them ran.
+/// The partitions, crashes and total outages of a history.
 final class Divisions {
-    /// What a fault has divided may still be told twice for a short while after it.
-    private static final long AFTERWARDS = 10;
+    /// The seconds after a partition in which it still explains a duplicate.
+    private static final long GRACE_SECONDS = 10;
 
-    /// Faults that kill members, and say first which.
+    /// Faults that kill members. Their detail starts with the victims.
     private static final Set<String> DEADLY =
             Set.of("kill", "kill-some", "kill-all", "torn-tail", "corrupt-tail");
 
@@ -33,7 +33,7 @@ final class Divisions {
     private final List<Instant> crashes = new ArrayList<>();
 
     private record Span(Instant from, Instant to) {
-        /// What two have in common; it ends before it begins when that is nothing.
+        /// The intersection, which ends before it starts if it is empty.
         Span and(Span other) {
             return new Span(
                     from.isAfter(other.from) ? from : other.from,
@@ -45,13 +45,13 @@ final class Divisions {
         }
 
         boolean overlaps(Instant start, Instant end) {
-            return from.isBefore(end) && to.plusSeconds(AFTERWARDS).isAfter(start);
+            return from.isBefore(end) && to.plusSeconds(GRACE_SECONDS).isAfter(start);
         }
     }
 
     /// Members that did not run.
     private record Absence(Span span, Set<String> members) {
-        /// The time in which neither those ran nor others.
+        /// The overlap of two absences, if together they cover all members.
         Optional<Span> with(Absence other, Set<String> all) {
             var gone = new HashSet<>(members);
             gone.addAll(other.members);
@@ -60,7 +60,7 @@ final class Divisions {
         }
     }
 
-    /// Those of a history. Faults may overlap, but no fault itself.
+    /// Different faults may overlap.
     Divisions(History history) {
         Map<String, Instant> open = new HashMap<>();
         var absences = new ArrayList<Absence>();
@@ -88,7 +88,7 @@ final class Divisions {
         }
         alone.sort(Comparator.comparing(Span::from));
         for (Span each : alone) {
-            // Time that two of them have in common counts once.
+            // Overlapping outages count once.
             Instant counted = outages.isEmpty() ? Instant.MIN : outages.getLast().to();
             Instant from = each.from().isAfter(counted) ? each.from() : counted;
             if (from.isBefore(each.to())) {
@@ -97,7 +97,7 @@ final class Divisions {
         }
     }
 
-    /// Those that clients spoke to before the first fault: later there may be more for a while.
+    /// The initial members. Some faults add more temporarily.
     private static Set<String> members(History history) {
         return history.events().stream()
                 .takeWhile(event -> !event.workload().equals("faults"))
@@ -106,15 +106,14 @@ final class Divisions {
                 .collect(Collectors.toSet());
     }
 
-    /// How long it was from one moment to another, but for the time in which no member ran: nobody
-    /// can be held to a bound then.
+    /// The time between two instants during which at least one member ran.
     long livedMillis(Instant start, Instant end) {
         var asked = new Span(start, end);
         long away = outages.stream().mapToLong(span -> span.and(asked).millis()).sum();
         return Duration.between(start, end).toMillis() - away;
     }
 
-    /// How many there were in a stretch of time.
+    /// The number of partitions in a time range.
     long during(Instant start, Instant end) {
         return spans.stream().filter(span -> span.overlaps(start, end)).count();
     }

@@ -10,19 +10,17 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Things that were acknowledged are there at the end: alerts on every member, for they are shared;
-/// samples on the member that took them.
+/// Checks that acknowledged writes survive: alerts on every member, and samples on the member that
+/// accepted them.
 public final class KeptChecker {
     private static final long ENOUGH = 10;
 
     private KeptChecker() {}
 
-    /// Judges the alerts of a history.
     public static Verdict alerts(History history) {
         return check(history, "alerts", "take", true);
     }
 
-    /// Judges the samples of a history.
     public static Verdict samples(History history) {
         return check(history, "samples", "write", false);
     }

@@ -14,18 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// Pages: every acknowledged episode is told; each told firing is followed by its resolve; the
-/// order never flips; and it is told once, plus at most once for each fault that divided the
-/// cluster meanwhile.
+/// Checks that each accepted alert is notified as firing and then as resolved. One duplicate is
+/// allowed for each partition, and for each crash during its delivery.
 ///
-/// Time in which no member ran does not count. A page counts only if the sink said 2xx to it, for
-/// otherwise nobody was told.
+/// Only requests that the receiver accepted count. Delays exclude the time in which no member ran.
 public final class PageChecker {
     private static final long ENOUGH = 5;
 
-    /// Members tell in turn, five seconds apart, and who has just started waits as long for the
-    /// others. Of an alert that is over before all had their turn nobody need have been told.
-    private static final Duration TURNS = Duration.ofSeconds(15);
+    /// An alert that resolves sooner need not be notified, because members may still be waiting for
+    /// their peers.
+    private static final Duration MIN_LIFETIME = Duration.ofSeconds(15);
 
     private static final Duration BOUND = Duration.ofSeconds(30);
 
@@ -34,11 +32,10 @@ public final class PageChecker {
     private static final class Episode {
         private @Nullable Instant acknowledged;
         private @Nullable Instant resolved;
-        private final List<Instant> toldFiring = new ArrayList<>();
-        private final List<Instant> toldResolved = new ArrayList<>();
+        private final List<Instant> firingPages = new ArrayList<>();
+        private final List<Instant> resolvedPages = new ArrayList<>();
     }
 
-    /// Judges a history.
     public static Verdict check(History history) {
         Map<String, Episode> episodes = episodes(history);
         var divisions = new Divisions(history);
@@ -86,45 +83,47 @@ public final class PageChecker {
         }
         Instant fired = episode.acknowledged;
         Instant resolved = episode.resolved == null ? Instant.MAX : episode.resolved;
-        if (episode.toldFiring.isEmpty()
+        if (episode.firingPages.isEmpty()
                 && episode.resolved != null
-                && divisions.livedMillis(fired, resolved) < TURNS.toMillis()) {
+                && divisions.livedMillis(fired, resolved) < MIN_LIFETIME.toMillis()) {
             return;
         }
         tally.add("episodes", 1);
-        if (episode.toldFiring.isEmpty()) {
-            tally.found("missed", name + " was acknowledged at " + fired + " and nobody was told");
+        if (episode.firingPages.isEmpty()) {
+            tally.found("missed", name + " was acknowledged at " + fired + " and never notified");
             return;
         }
-        long delayMillis = divisions.livedMillis(fired, episode.toldFiring.getFirst());
+        long delayMillis = divisions.livedMillis(fired, episode.firingPages.getFirst());
         tally.measures.merge("worst delay ms", delayMillis, Math::max);
         if (delayMillis > BOUND.toMillis()) {
             tally.found(
-                    "late", name + " was told " + delayMillis + " ms after its acknowledgement");
+                    "late",
+                    name + " was notified " + delayMillis + " ms after its acknowledgement");
         }
-        Instant last = episode.toldFiring.getLast();
+        Instant last = episode.firingPages.getLast();
         long allowed =
                 divisions.during(fired, last)
                         + divisions.crashesDuring(
-                                episode.toldFiring.subList(0, episode.toldFiring.size() - 1));
-        long extra = episode.toldFiring.size() - 1L;
+                                episode.firingPages.subList(0, episode.firingPages.size() - 1));
+        long extra = episode.firingPages.size() - 1L;
         tally.add("duplicates", extra);
         if (extra > allowed) {
             tally.found(
                     "duplicates not explained",
-                    name + " was told " + (extra + 1) + " times, at " + episode.toldFiring);
+                    name + " was notified " + (extra + 1) + " times, at " + episode.firingPages);
         }
-        judgeEnd(name, episode, resolved, tally);
+        checkResolution(name, episode, resolved, tally);
     }
 
-    private static void judgeEnd(String name, Episode episode, Instant resolved, Tally tally) {
+    private static void checkResolution(
+            String name, Episode episode, Instant resolved, Tally tally) {
         if (resolved.equals(Instant.MAX)) {
             return;
         }
-        if (episode.toldResolved.isEmpty()) {
-            tally.found("resolves missed", name + " was told firing, and never that it is over");
-        } else if (episode.toldFiring.getLast().isAfter(episode.toldResolved.getFirst())) {
-            tally.found("flips", name + " was told firing after it was told over");
+        if (episode.resolvedPages.isEmpty()) {
+            tally.found("resolves missed", name + " was notified as firing but never as resolved");
+        } else if (episode.firingPages.getLast().isAfter(episode.resolvedPages.getFirst())) {
+            tally.found("flips", name + " was notified as firing after its resolution");
         }
     }
 
@@ -138,8 +137,8 @@ public final class PageChecker {
             switch (event.kind()) {
                 case "fire" -> episode.acknowledged = first(episode.acknowledged, event.at());
                 case "resolve" -> episode.resolved = first(episode.resolved, event.at());
-                case "told-firing" -> episode.toldFiring.add(event.at());
-                case "told-resolved" -> episode.toldResolved.add(event.at());
+                case "notified-firing" -> episode.firingPages.add(event.at());
+                case "notified-resolved" -> episode.resolvedPages.add(event.at());
                 default ->
                         throw new IllegalArgumentException("a page event of kind " + event.kind());
             }

@@ -10,14 +10,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Silences are respected: nobody is told of an alert that began to fire five seconds after its
-/// silence was acknowledged, unless the members were divided in between.
+/// Checks that a silence mutes alerts that start five seconds after its acknowledgement, unless
+/// there was a partition.
 public final class QuietChecker {
     private static final long ENOUGH = 3;
 
     private QuietChecker() {}
 
-    /// Judges a history.
     public static Verdict check(History history) {
         var divisions = new Divisions(history);
         Map<String, Instant> silenced = new HashMap<>();
@@ -29,7 +28,7 @@ public final class QuietChecker {
             }
             if (event.kind().equals("silence")) {
                 silenced.put(event.key(), event.at());
-            } else if (event.kind().equals("told-firing")) {
+            } else if (event.kind().equals("notified-firing")) {
                 told++;
                 Instant since = silenced.get(event.key());
                 if (since != null && divisions.during(since, event.at()) == 0) {
@@ -37,15 +36,15 @@ public final class QuietChecker {
                             event.key()
                                     + " was silenced at "
                                     + since
-                                    + ", and told at "
+                                    + ", and notified at "
                                     + event.at());
                 }
             }
         }
         var measures = new LinkedHashMap<String, Long>();
         measures.put("silenced", (long) silenced.size());
-        measures.put("told", told);
-        measures.put("told and not explained", (long) findings.size());
+        measures.put("notified", told);
+        measures.put("notified without a partition", (long) findings.size());
         return Verdict.of("quiet", silenced.size(), ENOUGH, findings, measures);
     }
 }

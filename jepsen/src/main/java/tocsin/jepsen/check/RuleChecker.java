@@ -14,18 +14,17 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Rules, by what they wrote elsewhere: no group is without an evaluation for longer than its
-/// bound, whoever dies; and a `for` that has begun never begins anew.
+/// Checks from their recorded series that rule groups keep being evaluated, and that no `for` timer
+/// resets.
 public final class RuleChecker {
     private static final long ENOUGH = 10;
     private static final long BOUND_MILLIS = 30_000;
 
-    /// An evaluation is written down to the second in which the alert became active.
+    /// `ALERTS_FOR_STATE` has a resolution of one second.
     private static final double SAME = 1.5;
 
     private RuleChecker() {}
 
-    /// Judges a history.
     public static Verdict check(History history) {
         List<Event> events = history.of("rules");
         Map<String, TreeSet<Long>> ticks = new LinkedHashMap<>();
@@ -63,14 +62,18 @@ public final class RuleChecker {
         for (Map.Entry<String, TreeSet<Double>> group : since.entrySet()) {
             if (wasReset(group.getValue(), initial.getOrDefault(group.getKey(), Set.of()))) {
                 restarts++;
-                findings.add("a for of group " + group.getKey() + " began at " + group.getValue());
+                findings.add(
+                        "the for timer of group "
+                                + group.getKey()
+                                + " began at "
+                                + group.getValue());
             }
         }
         var measures = new LinkedHashMap<String, Long>();
         measures.put("groups", (long) ticks.size());
         measures.put("evaluations", seen);
         measures.put("longest gap ms", worst);
-        measures.put("fors begun anew", restarts);
+        measures.put("for timers reset", restarts);
         return Verdict.of("rules", since.isEmpty() ? 0 : seen, ENOUGH, findings, measures);
     }
 

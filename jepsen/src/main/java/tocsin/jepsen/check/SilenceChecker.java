@@ -13,15 +13,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Silences as a set: every acknowledged one is on every member at the end, active unless an expiry
-/// was tried, with the last acknowledged change, expired wherever an expiry was acknowledged; and
-/// all members say the same.
+/// Checks that all members end with the same silences, and that every acknowledged creation, update
+/// and expiry took effect.
 public final class SilenceChecker {
     private static final long ENOUGH = 10;
 
     private SilenceChecker() {}
 
-    /// Judges a history.
     public static Verdict check(History history) {
         List<Event> events = history.of("silences");
         Set<String> created = keys(events, "create", Outcome.OK);
@@ -67,7 +65,7 @@ public final class SilenceChecker {
                 "silences", reads.isEmpty() ? 0 : created.size(), ENOUGH, findings, measures);
     }
 
-    /// One that a member with a clock ahead has taken begins when that clock said so.
+    /// A silence is pending if the member that created it had a fast clock.
     private static boolean isThere(String state) {
         return state.equals("active") || state.equals("pending");
     }
@@ -82,7 +80,7 @@ public final class SilenceChecker {
         return keys;
     }
 
-    /// Acknowledged changes that a member does not have in the end.
+    /// Acknowledged updates that a member lacks at the end.
     private static List<String> undone(
             List<Event> events, Map<String, Integer> changes, Set<String> expiryTried) {
         return events.stream()

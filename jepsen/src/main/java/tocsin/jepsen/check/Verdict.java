@@ -3,19 +3,19 @@ package tocsin.jepsen.check;
 import java.util.List;
 import java.util.SequencedMap;
 
-/// What a checker found.
+/// The result of a checker.
 ///
-/// @param findings each violation in a sentence
-/// @param measures what was counted, by name, for the report
+/// @param findings the violations
+/// @param measures counts for the report
 public record Verdict(
         String checker, Result result, List<String> findings, SequencedMap<String, Long> measures) {
-    /// A judgement.
+    /// Whether the history is valid.
     public enum Result {
-        /// Enough was seen, and it was right.
+        /// There were enough operations, and no violation.
         VALID,
-        /// Something was wrong.
+        /// There was a violation.
         INVALID,
-        /// Too little was seen to say. Not a success.
+        /// There were too few operations. This is not a success.
         UNKNOWN
     }
 

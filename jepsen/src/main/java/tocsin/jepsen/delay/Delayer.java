@@ -4,8 +4,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/// Lets each packet of a queue go a while after it came: `QUEUE MILLISECONDS JITTER SEED`. With
-/// jitter, packets overtake one another.
+/// Delays the packets of a netfilter queue: `QUEUE MILLISECONDS JITTER SEED`. Jitter reorders them.
 public final class Delayer {
     private Delayer() {}
 

@@ -9,8 +9,8 @@ import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/// A queue of the kernel's packet filter (NFQUEUE), spoken to by netlink: it names packets, and
-/// each waits until it is let go. No native code of ours: the C library's own calls.
+/// A netfilter queue (NFQUEUE), accessed by netlink through the C library. Each packet waits until
+/// it is accepted.
 final class PacketQueue {
     private static final int NETLINK = 16;
     private static final int RAW = 3;
@@ -36,7 +36,7 @@ final class PacketQueue {
     private final int number;
     private final MemorySegment in = Arena.global().allocate(BUFFER, 8);
 
-    /// Is told of each packet that waits.
+    /// Receives the id of each queued packet.
     @FunctionalInterface
     interface Reader {
         void waits(int packet);
@@ -56,18 +56,18 @@ final class PacketQueue {
             MemorySegment self = Arena.global().allocate(12, 4);
             self.set(ValueLayout.JAVA_SHORT, 0, (short) NETLINK);
             if (socket < 0 || (int) bind.invokeExact(socket, self, 12) != 0) {
-                throw new IllegalStateException("no netlink socket of the packet filter");
+                throw new IllegalStateException("cannot open a netfilter socket");
             }
         } catch (Throwable e) {
-            throw new IllegalStateException("the packet filter cannot be spoken to", e);
+            throw new IllegalStateException("cannot connect to netfilter", e);
         }
-        // Bind the queue for IPv4; no bytes of packets are wanted but their names; room for many.
+        // Bind to IPv4, copy only metadata, and enlarge the queue.
         send(CONFIG, COMMAND, new byte[] {1, 0, 0, 2});
         send(CONFIG, COPY, new byte[] {0, 0, 0, 0, 1});
         send(CONFIG, LENGTH, new byte[] {0, 0, (byte) (WAITING >> 8), 0});
     }
 
-    /// The C library's functions are called as the manual has them.
+    /// The signatures follow the manual pages.
     @SuppressWarnings("restricted")
     private static MethodHandle call(String name, FunctionDescriptor descriptor) {
         Linker linker = Linker.nativeLinker();
@@ -88,8 +88,7 @@ final class PacketQueue {
             while (at + 16 <= length) {
                 int size = messages.getInt(at);
                 if ((messages.getShort(at + 4) & 0xffff) == PACKET) {
-                    // The packet's header is the first attribute, and its name the first word
-                    // there.
+                    // The first attribute is the packet header, which starts with the id.
                     reader.waits(Integer.reverseBytes(messages.getInt(at + 24)));
                 }
                 at += Math.max(16, (size + 3) & ~3);
@@ -97,7 +96,7 @@ final class PacketQueue {
         }
     }
 
-    /// Lets a packet go.
+    /// Releases a packet.
     void accept(int packet) {
         var body = ByteBuffer.allocate(8).putInt(ACCEPT).putInt(packet);
         send(VERDICT, VERDICT_HEADER, body.array());

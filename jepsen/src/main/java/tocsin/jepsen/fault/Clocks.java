@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/// Sets members' clocks wrong, at once or little by little, and right again.
+/// Makes members' clocks jump or drift, and resets them.
 final class Clocks implements AutoCloseable {
     private static final Duration STEP = Duration.ofMillis(50);
 
@@ -17,7 +17,7 @@ final class Clocks implements AutoCloseable {
     private final ScheduledExecutorService drift =
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
 
-    /// What drifts, by how much in each step; `drifting` belongs to the executor's thread.
+    /// Confined to the executor's thread.
     private record Drift(WallClock clock, Duration each) {}
 
     private volatile boolean drifting;
@@ -35,7 +35,7 @@ final class Clocks implements AutoCloseable {
         of(victim).set(by);
     }
 
-    /// Lets a clock gain a tenth, or lose it.
+    /// Makes a clock run 10% fast or slow.
     void drift(Member victim, boolean fast) {
         drifting = true;
         var one = new Drift(of(victim), fast ? STEP.dividedBy(10) : STEP.dividedBy(-10));
@@ -55,7 +55,7 @@ final class Clocks implements AutoCloseable {
 
     void heal() {
         drifting = false;
-        // On the thread that drifts, so that no step comes after it.
+        // Run on the drift thread, so that no step follows the reset.
         try {
             drift.submit(() ->
                             cluster.members()
@@ -64,7 +64,7 @@ final class Clocks implements AutoCloseable {
                                                     .ifPresent(clock -> clock.set(Duration.ZERO))))
                     .get(10, TimeUnit.SECONDS);
         } catch (Exception e) {
-            throw new IllegalStateException("clocks were not set right", e);
+            throw new IllegalStateException("resetting the clocks failed", e);
         }
     }
 

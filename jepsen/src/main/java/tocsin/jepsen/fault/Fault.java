@@ -3,7 +3,7 @@ package tocsin.jepsen.fault;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// What can be done to a cluster.
+/// A fault to inject.
 public enum Fault {
     /// One member is killed with no chance to clean up, and started again.
     KILL("kill", Need.NOTHING, false),
@@ -11,9 +11,9 @@ public enum Fault {
     KILL_SOME("kill-some", Need.NOTHING, false),
     /// All members are killed at once, and started again.
     KILL_ALL("kill-all", Need.NOTHING, false),
-    /// One member stops in the middle of whatever it does, and goes on.
+    /// One member is paused with SIGSTOP, and resumed.
     PAUSE("pause", Need.NOTHING, true),
-    /// Each member in turn is asked to end and started again.
+    /// Each member in turn is shut down and restarted.
     ROLLING_RESTART("rolling-restart", Need.NOTHING, false),
     /// The receiver answers 503.
     RECEIVER_DOWN("receiver-down", Need.NOTHING, false),
@@ -21,30 +21,29 @@ public enum Fault {
     RECEIVER_BUSY("receiver-busy", Need.NOTHING, false),
     /// The receiver takes three seconds for each answer.
     RECEIVER_SLOW("receiver-slow", Need.NOTHING, false),
-    /// The receiver takes requests and answers none, and breaks them off once it is back.
+    /// The receiver accepts requests without responding, and closes them when it recovers.
     RECEIVER_HANGS("receiver-hangs", Need.NOTHING, false),
     /// One member is killed, its newest log file loses its last bytes, and it is started again.
     TORN_TAIL("torn-tail", Need.NOTHING, false),
-    /// One member is killed, a byte near the end of its newest log file is another one, and it is
-    /// started again.
+    /// One member is killed, a byte near the end of its newest log is changed, and it is restarted.
     CORRUPT_TAIL("corrupt-tail", Need.NOTHING, false),
     /// The disk of one member is full to the last byte.
     DISK_FULL("disk-full", Need.DISK, false),
     /// One member cannot talk to the others; clients still reach it.
     ISOLATE("isolate", Need.NETWORK, true),
-    /// The members fall into two sides.
+    /// The cluster is partitioned into two sides.
     HALVES("halves", Need.NETWORK, true),
-    /// The members fall into two sides, and one member is on both.
+    /// The cluster is partitioned, but one member reaches both sides.
     BRIDGE("bridge", Need.NETWORK, true),
     /// Two members more, and each can talk to two neighbours only.
     RING("ring", Need.NETWORK, true),
-    /// One member hears nothing from the others, but they hear it.
+    /// One member can send to its peers, but receives nothing from them.
     ONE_WAY("one-way", Need.NETWORK, true),
     /// One member sends no more than 64 kbit/s, to peers, clients and receivers.
     NARROW("narrow", Need.NETWORK, true),
     /// A third of all packets between members is lost.
     LOSS("loss", Need.PACKET_FILTER, true),
-    /// What members say to one another arrives 150 ms late, 100 more or less, and in another order.
+    /// Packets between members are delayed by 50 to 250 ms, and reordered.
     DELAY("delay", Need.PACKET_FILTER, true),
     /// The clock of one member jumps by up to two minutes, and back.
     CLOCK_JUMP("clock-jump", Need.CLOCK, true),
@@ -54,21 +53,20 @@ public enum Fault {
     STORAGE_DOWN("storage-down", Need.STORAGE, false),
     /// That storage takes two seconds for each answer.
     STORAGE_SLOW("storage-slow", Need.STORAGE, false),
-    /// Names lead to addresses where nobody is any more, while one member is killed and comes back.
+    /// DNS returns stale addresses while one member is killed and restarted.
     STALE_NAMES("stale-names", Need.NETWORK, true),
     /// Two members more, which leave again.
     SCALE("scale", Need.NETWORK, false),
-    /// Each member in turn is started anew with another configuration.
+    /// Each member in turn is restarted with another configuration.
     ROLLING_CHANGE("rolling-change", Need.NOTHING, false),
-    /// Each member in turn is started anew with the other version, and the next time with the
-    /// first.
+    /// Each member in turn is restarted with the other version.
     ROLLING_UPGRADE("rolling-upgrade", Need.OTHER_VERSION, false);
 
     private final String word;
     private final Need need;
     private final boolean divides;
 
-    /// What a fault cannot be done without.
+    /// The prerequisite of a fault.
     public enum Need {
         /// Processes are enough.
         NOTHING,
@@ -97,19 +95,16 @@ public enum Fault {
         return word;
     }
 
-    /// What it cannot be done without.
     public Need need() {
         return need;
     }
 
-    /// Whether the fault divides the cluster, by the network or by what time it is, so that each
-    /// side may tell once.
+    /// Whether the fault partitions the cluster or skews its clocks, which allows a duplicate.
     public boolean divides() {
         return divides;
     }
 
-    /// Whether another fault may be dealt at the same time. Those that wait for members while they
-    /// begin cannot share.
+    /// Whether another fault may be active too. Faults that wait for members cannot be combined.
     public boolean combines() {
         return switch (this) {
             case ROLLING_RESTART, ROLLING_CHANGE, ROLLING_UPGRADE, SCALE, RING, STALE_NAMES ->
@@ -140,7 +135,6 @@ public enum Fault {
         };
     }
 
-    /// The fault of a name.
     public static Optional<Fault> of(String word) {
         return Arrays.stream(values()).filter(fault -> fault.word.equals(word)).findFirst();
     }

@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Does faults to a cluster and undoes them, the same wherever the members run.
+/// Injects and heals faults, in processes and containers alike.
 public final class Faults implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final Cluster cluster;
     private final Sinks sinks;
@@ -31,7 +31,7 @@ public final class Faults implements AutoCloseable {
     private final Clocks clocks;
     private int interval = 5;
 
-    /// What stands outside the cluster and can answer badly.
+    /// The external services that can be made to fail.
     public record Sinks(WebhookSink pages, RemoteStorage storage) {}
 
     /// Faults for a cluster, with victims drawn from `random`.
@@ -43,7 +43,7 @@ public final class Faults implements AutoCloseable {
         this.clocks = new Clocks(cluster);
     }
 
-    /// Begins a fault; answers what was done, for the history.
+    /// Starts a fault, and returns its description for the history.
     public String begin(Fault fault) {
         Member victim = cluster.anyone(random);
         return switch (fault) {
@@ -69,7 +69,7 @@ public final class Faults implements AutoCloseable {
             case HALVES -> divided(half());
             case BRIDGE -> bridged(victim);
             case RING -> ringed();
-            case ONE_WAY -> done(victim, () -> wires.deafen(victim)) + " hears nothing";
+            case ONE_WAY -> done(victim, () -> wires.deafen(victim)) + " receives nothing";
             case NARROW -> done(victim, () -> wires.narrow(victim)) + " sends 64 kbit/s";
             case LOSS -> lost("0.33");
             case DELAY -> late();
@@ -100,7 +100,7 @@ public final class Faults implements AutoCloseable {
 
     private static void awaitReady(Member member) {
         try {
-            member.awaitReady(PATIENCE);
+            member.awaitReady(TIMEOUT);
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + "\n" + member.daemon().tail(), e);
         }
@@ -147,15 +147,14 @@ public final class Faults implements AutoCloseable {
         return cluster.members().size() + " members";
     }
 
-    /// A killed member comes back into a world whose names lead nowhere: those that know it from
-    /// before must find it.
+    /// Restarts a member with stale DNS records, so that its former peers must find it.
     private String misled(Member victim) {
         String address = victim.place().host().address();
         String net = address.substring(0, address.lastIndexOf('.') + 1);
         cluster.name(List.of(net + "201", net + "202", net + "203"));
         victim.daemon().killHard();
         victim.start();
-        return victim.name() + " was started with names of three that are gone";
+        return victim.name() + " was restarted with stale DNS records";
     }
 
     private static String killed(Member victim) {
@@ -288,7 +287,7 @@ public final class Faults implements AutoCloseable {
         int was = file.read();
         file.seek(at);
         file.write(was ^ 1 << random.nextInt(8));
-        return " has another byte at " + at;
+        return " has a corrupt byte at " + at;
     }
 
     private static Optional<Path> newestLog(Path folder) {

@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Which faults come when, drawn from a seed before the run begins, so that the same seed deals the
-/// same faults.
+/// The faults of a run and their times, generated from its seed.
 public record Schedule(List<Step> steps) {
-    /// Faults that begin one after the other and last together, and the calm after them.
+    /// Concurrent faults, and the pause after them.
     public record Step(List<Fault> faults, Duration lasts, Duration calm) {
         /// Copies the faults.
         public Step {
@@ -21,8 +20,8 @@ public record Schedule(List<Step> steps) {
         steps = List.copyOf(steps);
     }
 
-    /// Faults that fill `length`: each lasts four to nine seconds, and four to eight seconds of
-    /// calm follow. When they may be combined, every other comes with a second one.
+    /// Fills `length` with faults of four to nine seconds, and pauses of four to eight. If they may
+    /// be combined, every second step has two.
     public static Schedule draw(
             RandomGenerator random, List<Fault> faults, Duration length, boolean combined) {
         var steps = new ArrayList<Step>();

@@ -11,12 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Breaks what is between members: routes into nothing, rules of iptables and late packets, inside
-/// the members' networks. But for a narrow link they concern only what members say to one another,
-/// so that clients and sinks stay outside of all faults.
+/// Injects network faults with routes, iptables and packet queues inside the members' namespaces.
+/// Except for the bandwidth limit, they affect only traffic between members.
 final class Wires {
     private static final String QUEUE = "7";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Cluster cluster;
     private final List<Daemon> delayers = new ArrayList<>();
@@ -69,8 +68,7 @@ final class Wires {
         }
     }
 
-    /// What each member sends to others waits in a queue of its network, and a process there lets
-    /// it go later.
+    /// Queues the packets between members, for a process that releases them later.
     void delay(Duration by, Duration jitter, long seed) {
         for (Member at : cluster.members()) {
             Daemon delayer = delayer(at, by, jitter, seed);
@@ -80,7 +78,7 @@ final class Wires {
         delayers.forEach(each ->
                 Waiting.until(
                         each.name() + " is ready",
-                        PATIENCE,
+                        TIMEOUT,
                         () -> each.output().endsWith("ready\n")));
         for (Member at : cluster.members()) {
             for (Member to : others(at)) {
@@ -116,8 +114,8 @@ final class Wires {
                 at.place().host().command(line));
     }
 
-    /// Undoes everything. A process that let packets go and is gone by itself is a fault that was
-    /// not done, and is told.
+    /// Removes all faults. Fails if a delaying process exited early, because its fault was then not
+    /// injected.
     void heal() {
         for (Member member : cluster.members()) {
             inside(member, "ip", "route", "flush", "type", "blackhole");
@@ -132,7 +130,7 @@ final class Wires {
         delayers.forEach(Daemon::killHard);
         delayers.clear();
         if (!gone.isEmpty()) {
-            throw new AssertionError("packets were not late: " + gone);
+            throw new AssertionError("packets were not delayed: " + gone);
         }
     }
 

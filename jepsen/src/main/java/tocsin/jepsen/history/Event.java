@@ -2,16 +2,13 @@ package tocsin.jepsen.history;
 
 import java.time.Instant;
 
-/// One thing that happened.
+/// An entry of the history.
 ///
-/// @param at when, by the harness's clock
-/// @param workload whose it is: `silences`, `pages`, `faults`
-/// @param kind what was tried or seen: `create`, `expire`, `read`, `fire`, `resolve`, `page`,
-///   `fault`
-/// @param outcome how it went
-/// @param member the member it happened to, empty for none or all
-/// @param key the silence or the alert it is about
-/// @param detail what else there is to say
+/// @param at the time on the harness's clock
+/// @param workload such as `silences`, `pages` or `faults`
+/// @param kind the operation or observation, such as `create`, `fire` or `read`
+/// @param member the member concerned; empty for none or all
+/// @param key the silence or alert
 public record Event(
         Instant at,
         String workload,
@@ -21,7 +18,7 @@ public record Event(
         String key,
         String detail) {
 
-    /// How an operation went. What is not known to have failed may have happened.
+    /// The result of an operation.
     public enum Outcome {
         /// It is about to be tried, or a fault begins.
         INVOKED,
@@ -29,7 +26,7 @@ public record Event(
         OK,
         /// It certainly did not happen.
         FAILED,
-        /// Nobody can tell whether it happened.
+        /// It may or may not have happened.
         UNKNOWN
     }
 }

@@ -17,8 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// Events in order of time. Many threads add; a file keeps one JSON object a line, so that checkers
-/// can run again.
+/// The events of a run, stored as JSON lines so that they can be checked again. Thread-safe.
 public final class History {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -12,20 +12,20 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Several real members that know one another. Some more may stand by, to be added and taken away.
+/// A cluster of real members, with optional spares that faults can add.
 public final class Cluster implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int PORT = 9094;
 
     private final Plan plan;
     private final List<Member> all;
     private volatile List<Member> members;
 
-    /// What a cluster is made of.
+    /// The settings of a cluster.
     ///
-    /// @param spares how many of the site's hosts are for members that come later
+    /// @param spares the number of hosts for members that are added later
     /// @param clocks whether the members' clocks can be set
-    /// @param names whether members find one another by a name, and not by addresses
+    /// @param names whether members discover each other by DNS
     public record Plan(
             Product product,
             Site site,
@@ -46,7 +46,6 @@ public final class Cluster implements AutoCloseable {
         this.members = all.subList(0, first.size());
     }
 
-    /// Members on these hosts, named `a`, `b`, `c` and so on; none is started yet.
     public static Cluster on(List<Host> hosts, Product product, Path folder, Path config) {
         var site = Site.of(hosts, "127.0.0.1");
         return of(new Plan(product, site, folder, config, 0, false, false));
@@ -63,17 +62,17 @@ public final class Cluster implements AutoCloseable {
 
     private static Product.Place place(Plan plan, String name, int index) {
         Host host = plan.site().hosts().get(index);
-        // What one name stands for must listen at one port.
+        // Members behind one name need the same port.
         int port = plan.names() ? PORT : FreePort.find();
         return new Product.Place(name, host, FreePort.find(), port, plan.names());
     }
 
-    /// From now on the members' name stands for the members.
+    /// Resolves the cluster's name to all members.
     public void nameAll() {
         name(all.stream().map(member -> member.place().host().address()).toList());
     }
 
-    /// From now on the members' name stands for these addresses, wherever it is looked up.
+    /// Resolves the cluster's name to these addresses.
     public void name(List<String> addresses) {
         String lines =
                 addresses.stream()
@@ -131,11 +130,11 @@ public final class Cluster implements AutoCloseable {
     public void awaitWhole() {
         List<Member> here = members;
         try {
-            here.forEach(member -> member.awaitReady(PATIENCE));
+            here.forEach(member -> member.awaitReady(TIMEOUT));
             for (Member member : here) {
                 Waiting.until(
                         member.name() + " sees " + here.size() + " members",
-                        PATIENCE,
+                        TIMEOUT,
                         () -> member.peersSeen() == here.size());
             }
         } catch (AssertionError e) {
@@ -148,7 +147,6 @@ public final class Cluster implements AutoCloseable {
         return members;
     }
 
-    /// The member at a position.
     public Member member(int index) {
         return members.get(index);
     }

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Command lines run to their end.
+/// Runs external commands.
 public final class Commands {
     private Commands() {}
 
-    /// How a command ended, what it answered, and what it said beside that.
+    /// A command's exit status, standard output and standard error.
     public record Outcome(int status, String output, String complaints) {
         /// The output of a command that must have succeeded.
         public String required() {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// A process that is started, broken and started again. Its output is kept in a file.
+/// A restartable process whose output goes to a file.
 public final class Daemon implements Running {
     private final String name;
     private final Path log;
@@ -23,7 +23,7 @@ public final class Daemon implements Running {
         this(name, log, command, Map.of());
     }
 
-    /// A process with more in its environment than this one has.
+    /// A process with additional environment variables.
     public Daemon(String name, Path log, List<String> command, Map<String, String> environment) {
         this.name = name;
         this.log = log;

@@ -13,7 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
-/// HTTP as a client of the product would speak it.
+/// A minimal HTTP client.
 public final class Http {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient CLIENT =
@@ -24,14 +24,14 @@ public final class Http {
 
     private Http() {}
 
-    /// An answer.
+    /// A response.
     public record Answer(int status, String body) {
         /// The body as JSON.
         public JsonNode json() {
             return parse(body);
         }
 
-        /// This answer, which must be a success.
+        /// Returns this response, or fails unless it is a success.
         public Answer required() {
             if (status / 100 != 2) {
                 throw new AssertionError("HTTP " + status + ": " + body);

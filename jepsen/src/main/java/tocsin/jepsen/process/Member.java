@@ -15,12 +15,12 @@ public final class Member implements AutoCloseable {
     private final Path folder;
     private final Optional<WallClock> clock;
 
-    /// One for each version there is, of which the first runs.
+    /// One for each version. The first is the current one.
     private final Deque<Running> daemons = new ArrayDeque<>();
 
     private Volume volume;
 
-    /// A member that is not yet started; `known` are the members that it is told of.
+    /// Creates a stopped member whose seed peers are `known`.
     Member(Cluster.Plan plan, Product.Place place, List<Product.Place> known) {
         this.place = place;
         this.folder = plan.folder().resolve(place.name());
@@ -43,7 +43,6 @@ public final class Member implements AutoCloseable {
                         clock.map(WallClock::environment).orElse(Map.of()));
     }
 
-    /// The name.
     public String name() {
         return place.name();
     }
@@ -58,7 +57,6 @@ public final class Member implements AutoCloseable {
         return folder;
     }
 
-    /// Where its state is kept.
     public Volume volume() {
         return volume;
     }
@@ -68,12 +66,11 @@ public final class Member implements AutoCloseable {
         volume = Volume.mounted(folder);
     }
 
-    /// The process.
     public Running daemon() {
         return daemons.getFirst();
     }
 
-    /// Takes the other version for its next start; it must not run.
+    /// Switches a stopped member to the other version.
     public void changeVersion() {
         daemons.addLast(daemons.removeFirst());
     }
@@ -83,7 +80,6 @@ public final class Member implements AutoCloseable {
         return clock;
     }
 
-    /// A page of it.
     public URI uri(String path) {
         return URI.create("http://" + place.webAddress() + path);
     }
@@ -93,7 +89,7 @@ public final class Member implements AutoCloseable {
         daemon().start();
     }
 
-    /// Waits until it says that it is ready.
+    /// Waits until it is ready.
     public void awaitReady(Duration deadline) {
         Waiting.until(
                 name() + " is ready",

@@ -51,7 +51,7 @@ public final class Namespaces implements AutoCloseable {
                         Optional.of(names(name))));
     }
 
-    /// `ip netns exec` puts the files of this folder in the place of those in `/etc`.
+    /// `ip netns exec` mounts the files of this directory over those in `/etc`.
     private static Path names(String name) {
         try {
             Path folder = Files.createDirectories(CONFIGURATION.resolve(name));
@@ -81,7 +81,7 @@ public final class Namespaces implements AutoCloseable {
         Commands.run(line).required();
     }
 
-    /// Why there can be no namespaces here; empty when there can.
+    /// The reason why namespaces are unavailable, if they are.
     public static Optional<String> impossible() {
         for (String program : List.of("ip", "iptables")) {
             if (Commands.find(program).isEmpty()) {
@@ -96,7 +96,7 @@ public final class Namespaces implements AutoCloseable {
         return Optional.empty();
     }
 
-    /// The hosts, and the address of the bridge outside of all namespaces, where sinks stand.
+    /// The hosts, and the bridge address on which receivers listen.
     public Site site() {
         return Site.of(hosts, net + ".1");
     }

@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What is put to the test. The same workloads and checkers run against Tocsin and against the real
-/// Alertmanager, so that what is published stands side by side.
+/// The program under test. Tocsin and Alertmanager get the same workloads and checkers.
 public sealed interface Product {
-    /// The name that stands for all members, where they find one another by name.
+    /// The DNS name of all members.
     String NAME = "members.test";
 
     /// The only timing flag of a fault run, and the same for both products. Alertmanager needs
@@ -18,16 +17,16 @@ public sealed interface Product {
     /// The name in reports.
     String name();
 
-    /// Whether a client must send its alerts to every member, for members do not share them.
+    /// Whether clients must send alerts to every member.
     boolean needsAlertsEverywhere();
 
     /// The command line of one member.
     List<String> command(Place self, List<Place> all, Path data, Path config);
 
-    /// This product with more flags, if they mean anything to it.
+    /// Returns a copy with more flags, if the product takes them.
     Product with(List<String> more);
 
-    /// The version that members can be changed to and back from, if there is another.
+    /// The other version of a rolling upgrade.
     default Optional<Product> other() {
         return Optional.empty();
     }
@@ -41,7 +40,7 @@ public sealed interface Product {
             return host.address() + ":" + clusterPort;
         }
 
-        /// The address of its HTTP door.
+        /// Its HTTP address.
         public String webAddress() {
             return host.address() + ":" + webPort;
         }
@@ -80,9 +79,9 @@ public sealed interface Product {
         }
     }
 
-    /// Tocsin as another checkout's, or a distribution's, own launcher starts it.
+    /// Tocsin from another checkout or distribution.
     ///
-    /// @param flags flags beside those of addresses and folders
+    /// @param flags additional flags
     record Launched(Path launcher, List<String> flags) implements Product {
         /// Copies the flags.
         public Launched {
@@ -141,9 +140,9 @@ public sealed interface Product {
         }
     }
 
-    /// Tocsin in its image, whose entry point gets flags only.
+    /// Tocsin in its container image.
     ///
-    /// @param flags flags beside those of addresses and folders
+    /// @param flags additional flags
     record Packaged(List<String> flags) implements Product {
         /// Copies the flags.
         public Packaged {

@@ -79,12 +79,10 @@ public final class Prometheus implements AutoCloseable {
         return this;
     }
 
-    /// A page of it.
     public URI uri(String path) {
         return URI.create("http://127.0.0.1:" + port + path);
     }
 
-    /// The process.
     public Daemon daemon() {
         return daemon;
     }

@@ -22,16 +22,16 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 
-/// A storage elsewhere, to which rules write. It keeps what it took, evaluates every query to one,
-/// and can be slow or away.
+/// A fake remote storage. It records writes, returns 1 for every query, and can be made slow or
+/// unavailable.
 public final class RemoteStorage implements AutoCloseable {
     private final HttpServer server;
     private final List<Sample> samples = new CopyOnWriteArrayList<>();
     private volatile Answer answer = new Answer(200, Duration.ZERO);
 
-    /// One sample as it was written.
+    /// A written sample.
     ///
-    /// @param arrivedMillis when it came, by this clock, for the writer's may be wrong
+    /// @param arrivedMillis by the harness's clock, because the writer's may be skewed
     public record Sample(Map<String, String> labels, long arrivedMillis, double value) {
         /// Copies the labels.
         public Sample {
@@ -57,7 +57,6 @@ public final class RemoteStorage implements AutoCloseable {
         server.start();
     }
 
-    /// Where it is.
     public String url() {
         return "http://"
                 + server.getAddress().getHostString()
@@ -65,12 +64,12 @@ public final class RemoteStorage implements AutoCloseable {
                 + server.getAddress().getPort();
     }
 
-    /// From now on answers so.
+    /// Sets the response to later requests.
     public void answerWith(Answer next) {
         answer = next;
     }
 
-    /// Everything that was taken.
+    /// All accepted samples.
     public List<Sample> samples() {
         return List.copyOf(samples);
     }

@@ -2,19 +2,16 @@ package tocsin.jepsen.process;
 
 import java.util.List;
 
-/// A process that is started, broken and started again, wherever it runs: on this machine, or in a
-/// container. It is broken from here, by its id.
+/// A restartable process, on the host or in a container. Signals are sent from the host.
 public interface Running extends AutoCloseable {
-    /// What it is called in messages.
     String name();
 
-    /// Starts it.
     void start();
 
     /// Whether it runs; a paused one does.
     boolean isAlive();
 
-    /// Its id, as this machine counts.
+    /// Its process id on the host.
     long pid();
 
     /// Waits until it is gone, and kills it after fifteen seconds.
@@ -42,12 +39,12 @@ public interface Running extends AutoCloseable {
         awaitEnd();
     }
 
-    /// Stops it in the middle of whatever it does; its connections stay open.
+    /// Sends SIGSTOP. Its connections stay open.
     default void pause() {
         signal("STOP");
     }
 
-    /// Lets a paused one go on.
+    /// Sends SIGCONT.
     default void resume() {
         signal("CONT");
     }

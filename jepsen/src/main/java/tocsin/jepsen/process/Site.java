@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/// Where a run takes place: hosts for members, an address outside of all faults that they reach,
-/// and how a member's process comes to be there.
+/// The environment of a run: the members' hosts, an address that faults do not affect, and a way to
+/// start processes.
 public record Site(List<Host> hosts, String outside, Starter starter) {
     /// Copies the hosts.
     public Site {
@@ -16,7 +16,7 @@ public record Site(List<Host> hosts, String outside, Starter starter) {
     /// Makes the process of a member, not yet started.
     @FunctionalInterface
     public interface Starter {
-        /// A process of this name on a host, out of the product's command line.
+        /// Creates a process for a command line.
         Running make(Product.Place place, Path log, List<String> line, Map<String, String> env);
     }
 

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Which processes this harness has started and not yet seen end, a file each, so that `.ci/leaks`
-/// can end by their ids those that outlive it, and need not look at anybody else's.
+/// Records each running child process in a file, so that `.ci/leaks` can end exactly those that
+/// outlive the harness.
 final class Started {
     private static final Path FOLDER =
             Path.of("/tmp", "tocsin-harness-" + System.getProperty("user.name"));
@@ -18,7 +18,7 @@ final class Started {
         return FOLDER.resolve(ProcessHandle.current().pid() + "-" + pid);
     }
 
-    /// Notes a process, with the moment it began: ids are given again.
+    /// The start time is included, because process ids are reused.
     static void note(long pid) {
         Optional<String> began = began(pid);
         if (began.isEmpty()) {
@@ -37,7 +37,7 @@ final class Started {
             String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
             return Optional.of(stat.replaceAll(".*\\) ", "").split(" ", -1)[19]);
         } catch (IOException e) {
-            // It has ended already, or this system tells nothing of processes.
+            // The process has exited, or there is no /proc.
             return Optional.empty();
         }
     }

@@ -39,7 +39,7 @@ public final class Volume implements AutoCloseable {
         return new Volume(folder, true);
     }
 
-    /// Why nothing can be mounted here; empty when it can.
+    /// The reason why mounting is unavailable, if it is.
     public static Optional<String> impossible() {
         Path probe;
         try {
@@ -63,10 +63,10 @@ public final class Volume implements AutoCloseable {
         return folder.resolve("filler");
     }
 
-    /// Fills it to the last byte. How much that took; a plain folder cannot be filled.
+    /// Fills a mounted volume, and returns the bytes written.
     public long fill() {
         if (!mounted) {
-            throw new IllegalStateException(folder + " is no file system of its own");
+            throw new IllegalStateException(folder + " is not a separate file system");
         }
         long written = 0;
         byte[] piece = new byte[PIECE];

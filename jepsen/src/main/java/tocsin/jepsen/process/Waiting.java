@@ -3,15 +3,14 @@ package tocsin.jepsen.process;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/// Waits for something to become true, with a deadline. What is waited for is named, so that a
-/// failure says what never came; how long it took is never asserted.
+/// Waits for named conditions, with a deadline.
 public final class Waiting {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private Waiting() {}
 
-    /// Waits until `condition` holds. An exception, or an assertion that fails, counts as "not
-    /// yet"; the last one is told at the deadline.
+    /// Retries until `condition` holds. Exceptions and failed assertions count as false, and the
+    /// last one is reported at the deadline.
     public static void until(String what, Duration deadline, Callable<Boolean> condition) {
         long end = System.nanoTime() + deadline.toNanos();
         Throwable last = null;
@@ -29,7 +28,7 @@ public final class Waiting {
         throw new AssertionError("after " + deadline + " still not: " + what, last);
     }
 
-    /// Lets time pass, where the point is that nothing happens meanwhile.
+    /// Sleeps, for tests that expect nothing to happen.
     public static void pause(Duration span) {
         try {
             Thread.sleep(span);

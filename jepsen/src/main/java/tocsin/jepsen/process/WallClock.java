@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The wall clock of one member, which can be set while it runs. A small library, compiled here
-/// with gcc and loaded before all others, adds what a file says.
+/// A member's adjustable wall clock. A preloaded library, compiled with gcc, adds the offset stored
+/// in a file.
 public final class WallClock {
     private static final String LIBRARY = "clock.so";
 
     private final Path library;
     private final Path file;
 
-    /// The clock of a member, right at first. Both files lie in `folder`.
+    /// Creates a clock without an offset, with its files in `folder`.
     public WallClock(Path folder, String member) {
         library = folder.resolve(LIBRARY);
         file = folder.resolve(member + ".clock");
@@ -32,7 +32,7 @@ public final class WallClock {
         set(Duration.ZERO);
     }
 
-    /// Why clocks cannot be set here; empty when they can.
+    /// The reason why clocks cannot be set, if any.
     public static Optional<String> impossible() {
         return Commands.find("gcc").isPresent()
                 ? Optional.empty()
@@ -58,12 +58,12 @@ public final class WallClock {
                 .required();
     }
 
-    /// What a process must have in its environment to follow this clock.
+    /// The environment that makes a process use this clock.
     public Map<String, String> environment() {
         return Map.of("LD_PRELOAD", library.toString(), "TOCSIN_CLOCK", file.toString());
     }
 
-    /// Sets the clock so far ahead of the true time, or behind it.
+    /// Sets the offset from the true time.
     public void set(Duration ahead) {
         var value = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder());
         value.putLong(ahead.toNanos()).flip();

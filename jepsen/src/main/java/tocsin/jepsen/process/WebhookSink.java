@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 
-/// Receives webhooks and notes each arrival by its own clock. It stands outside every fault, so
-/// that what it has seen is the truth about what people would have seen.
+/// A webhook receiver that records each request. Network and clock faults do not affect it.
 public final class WebhookSink implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(100);
 
@@ -24,17 +23,15 @@ public final class WebhookSink implements AutoCloseable {
     private final List<Page> pages = new CopyOnWriteArrayList<>();
     private volatile Answer answer = new Answer(200, Duration.ZERO);
 
-    /// How the sink answers.
-    ///
-    /// @param delay how long it thinks before
+    /// The status and delay of responses.
     public record Answer(int status, Duration delay) {
-        /// None. Who asks waits until the sink answers otherwise, and then loses the connection.
+        /// No response. The connection is closed when another response is set.
         public static final Answer NONE = new Answer(0, Duration.ZERO);
     }
 
-    /// One notification as it arrived.
+    /// A received notification.
     ///
-    /// @param answered what the sink said; only a page answered with 2xx was told
+    /// @param answered the response status; only 2xx counts as delivered
     public record Page(
             Instant at,
             String receiver,
@@ -98,7 +95,7 @@ public final class WebhookSink implements AutoCloseable {
                 answered);
     }
 
-    /// From now on answers so.
+    /// Sets the response to later requests.
     public void answerWith(Answer next) {
         answer = next;
     }
@@ -117,7 +114,7 @@ public final class WebhookSink implements AutoCloseable {
         return List.copyOf(pages);
     }
 
-    /// How often people were told that an alert of this name has this status.
+    /// The number of deliveries of an alert with this status.
     public long told(String alertname, String status) {
         return pages.stream()
                 .filter(page -> page.answered() / 100 == 2)

@@ -1,6 +1,4 @@
-/// Real processes under test: members of Tocsin, the peers beside them, and the sink that counts
-/// pages. Waits on the wall clock, with deadlines, for that is where real processes live. May use
-/// anything.
+/// The processes under test, their peers and the receivers. Everything here uses real time.
 @NullMarked
 package tocsin.jepsen.process;
 

@@ -16,8 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Writes one page: a row of time for each episode and each member, faults as bands over all of
-/// them.
+/// Writes an HTML timeline with a row for each alert and member, and a band for each fault.
 public final class Report {
     /// The history entry that holds the settings of a run.
     public static final String SETTINGS = "settings";
@@ -125,8 +124,8 @@ public final class Report {
         switch (event.kind()) {
             case "fire" -> mark(event, ok ? "#f4a582" : "#ddd", 2);
             case "resolve" -> mark(event, ok ? "#a6dba0" : "#ddd", 2);
-            case "told-firing" -> mark(event, ok ? "#b2182b" : "#fff", 5);
-            case "told-resolved" -> mark(event, ok ? "#1b7837" : "#fff", 5);
+            case "notified-firing" -> mark(event, ok ? "#b2182b" : "#fff", 5);
+            case "notified-resolved" -> mark(event, ok ? "#1b7837" : "#fff", 5);
             case "create", "expire" -> mark(event, ok ? "#4393c3" : "#999", 2);
             default -> {}
         }

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.random.RandomGenerator;
 
-/// Alerts that are sent once, to one member, and never again. Whoever took one has promised to keep
-/// it. Not for products whose clients must send again and again.
+/// Posts each alert once, to one member, to check that it is kept. It does not apply to
+/// Alertmanager.
 public final class AlertWorkload implements Workload {
     /// The name in histories, and what the alerts' names begin with.
     public static final String NAME = "alerts";
@@ -24,7 +24,6 @@ public final class AlertWorkload implements Workload {
     private final Recorder recorder;
     private int made;
 
-    /// Alerts on a cluster.
     public AlertWorkload(Cluster cluster, RandomGenerator random, History history) {
         this.cluster = cluster;
         this.random = random;
@@ -44,7 +43,7 @@ public final class AlertWorkload implements Workload {
 
     @Override
     public void finish() {
-        // They are to stay.
+        // The alerts must keep firing.
     }
 
     @Override

@@ -16,33 +16,31 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// When all is healed and nobody writes any more: how long until all members hold the same. Asks
-/// Tocsin's digests where there are any, and else compares the silences themselves.
+/// Measures how long members take to converge after the last write. It compares Tocsin's digests,
+/// or Alertmanager's silences.
 public final class Convergence {
     /// The name in histories.
     public static final String NAME = "convergence";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    /// Leases come and go, and evaluations note their slots, without anybody writing. What alerts
-    /// have come to by evaluations does rest.
+    /// Maps that change without any client writing.
     private static final Set<String> RESTLESS = Set.of("claims", "rule-groups");
 
     private final Cluster cluster;
     private final Recorder recorder;
 
-    /// Of a cluster.
     public Convergence(Cluster cluster, History history) {
         this.cluster = cluster;
         this.recorder = new Recorder(history, NAME);
     }
 
-    /// Waits for it, and notes how many milliseconds it took, or that it never came.
+    /// Waits for convergence, and records the time or the failure.
     public void await() {
         long begun = System.nanoTime();
         recorder.note("equal", Outcome.INVOKED, "", "", "");
         try {
-            Waiting.until("all members hold the same", PATIENCE, () -> views().size() == 1);
+            Waiting.until("the members converge", TIMEOUT, () -> views().size() == 1);
             long millis = (System.nanoTime() - begun) / 1_000_000;
             recorder.note("equal", Outcome.OK, "", "", Long.toString(millis));
         } catch (AssertionError e) {

@@ -13,9 +13,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Episodes: an alert fires, is sent again every few seconds as Prometheus does, and is resolved
-/// after a while. A product whose members share alerts gets each through one member, drawn anew
-/// each time, as a load balancer would choose; one whose members do not gets each through all.
+/// Fires alerts, resends them as Prometheus does, and resolves them. Each request goes to a random
+/// Tocsin member, or to all Alertmanagers.
 public final class PageWorkload implements Workload {
     /// The name in histories.
     public static final String NAME = "pages";
@@ -111,6 +110,6 @@ public final class PageWorkload implements Workload {
 
     @Override
     public void read() {
-        // What was told is read from the sink.
+        // Notifications are read from the receiver.
     }
 }

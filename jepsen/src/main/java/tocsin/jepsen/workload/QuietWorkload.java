@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Alerts that fire under a silence that was acknowledged before: nobody may be told of them.
+/// Fires alerts under acknowledged silences. None may be notified.
 public final class QuietWorkload implements Workload {
     /// The name in histories, and what the alerts' names begin with.
     public static final String NAME = "quiet";
@@ -68,7 +68,7 @@ public final class QuietWorkload implements Workload {
 
     private void silence(String name, Instant now) {
         Member member = cluster.anyone(random);
-        // It has begun a while ago, whatever a member's clock says.
+        // It starts in the past, so that it is active despite clock skew.
         String body =
                 """
                 {"matchers":[{"name":"alertname","value":"%s","isRegex":false,"isEqual":true}],
@@ -108,6 +108,6 @@ public final class QuietWorkload implements Workload {
 
     @Override
     public void read() {
-        // What was told is read from the sink.
+        // Notifications are read from the receiver.
     }
 }

@@ -12,8 +12,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Notes operations of one workload. An answer of 2xx is an acknowledgement; one of 4xx or a
-/// refused connection means that nothing happened; anything else leaves it open.
+/// Records a workload's operations. A 2xx is an acknowledgement, a 4xx or refused connection a
+/// failure, and anything else unknown.
 final class Recorder {
     private final History history;
     private final String workload;
@@ -23,7 +23,7 @@ final class Recorder {
         this.workload = workload;
     }
 
-    /// Does one operation; answers the body when it was acknowledged.
+    /// Runs an operation, and returns the body if it was acknowledged.
     Optional<String> operate(
             String kind, Member member, String key, Supplier<Http.Answer> operation) {
         note(kind, Outcome.INVOKED, member.name(), key, "");

@@ -18,8 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Samples by remote write, to one member at a time, each member with a series of its own. What a
-/// member acknowledged it must have at the end.
+/// Writes one series to each member, to check that acknowledged samples are kept.
 public final class SampleWorkload implements Workload {
     /// The name in histories.
     public static final String NAME = "samples";
@@ -65,7 +64,7 @@ public final class SampleWorkload implements Workload {
 
     @Override
     public void finish() {
-        // Nothing was begun that needs an end.
+        // Nothing to finish.
     }
 
     @Override

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// Silences as a set: created, changed and expired anywhere, all read everywhere at the end. The
-/// comment of a silence is its name and, once it was changed, how often.
+/// Creates, updates and expires silences on random members. Each comment holds the silence's name
+/// and update count.
 public final class SilenceWorkload implements Workload {
     /// The name in histories.
     public static final String NAME = "silences";
@@ -30,12 +30,11 @@ public final class SilenceWorkload implements Workload {
     private final List<Known> known = new ArrayList<>();
     private int made;
 
-    /// A silence that a member acknowledged.
+    /// An acknowledged silence.
     ///
-    /// @param changes that were tried
+    /// @param changes the number of attempted updates
     private record Known(String name, String id, int changes) {}
 
-    /// Silences on a cluster.
     public SilenceWorkload(Cluster cluster, RandomGenerator random, History history) {
         this.cluster = cluster;
         this.random = random;
@@ -78,7 +77,7 @@ public final class SilenceWorkload implements Workload {
                 });
     }
 
-    /// As `amtool silence update` does: asks for it, and posts it with another comment.
+    /// Reads the silence and posts it with another comment, like `amtool silence update`.
     private void change(int at) {
         Known before = known.get(at);
         Member member = anyone();
@@ -107,14 +106,14 @@ public final class SilenceWorkload implements Workload {
     private void expire(Known silence) {
         Member member = anyone();
         URI uri = member.uri("/api/v2/silence/" + silence.id());
-        // A member that has not heard of the silence yet says 404 and has done nothing: the client
-        // tries again.
+        // A member that does not have the silence yet responds with 404, and the client
+        // retries.
         recorder.operate("expire", member, silence.name(), () -> Http.delete(uri));
     }
 
     @Override
     public void finish() {
-        // Nothing was begun that needs an end.
+        // Nothing to finish.
     }
 
     @Override
@@ -134,7 +133,7 @@ public final class SilenceWorkload implements Workload {
         for (JsonNode silence : silences) {
             String state = silence.path("status").path("state").asText();
             String[] comment = silence.path("comment").asText().split(" ", 2);
-            // A change may have put a new one in the place of an old.
+            // An update may have replaced the silence with a new one.
             if (!state.equals("expired") || !states.containsKey(comment[0])) {
                 states.put(comment[0], state);
                 changes.put(comment[0], comment.length > 1 ? comment[1] : "0");

@@ -1,13 +1,13 @@
 package tocsin.jepsen.workload;
 
-/// A client's doing, called about every quarter of a second from one thread.
+/// A client of the cluster. One thread calls it about four times a second.
 public interface Workload {
-    /// Does the next operation or two, and notes how they went.
+    /// Runs and records the next operations.
     void step();
 
-    /// Called once when all faults are undone: brings to an end what was begun.
+    /// Completes open operations, after all faults are healed.
     void finish();
 
-    /// Called last, when the cluster had time to come to rest: reads what must be true now.
+    /// Reads the final state, after the cluster has settled.
     void read();
 }

@@ -38,11 +38,11 @@ import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Alerts of the same rules, sent to Alertmanagers by the same `alerting` block: two members of
-/// Tocsin together must send what one real Prometheus sends, byte for byte but for the times.
+/// With the same rules and `alerting` section, two members send exactly what one Prometheus sends,
+/// except for timestamps.
 @Tag("peers")
 class AlertmanagersBesideIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration RESEND = Duration.ofSeconds(5);
     private static final String RULES =
             """
@@ -88,14 +88,14 @@ class AlertmanagersBesideIT {
 
     @TempDir Path folder;
 
-    /// Takes what Alertmanagers are sent.
-    private static final class Door implements AutoCloseable {
+    /// A fake Alertmanager.
+    private static final class FakeAlertmanager implements AutoCloseable {
         private final HttpServer server;
         private final List<Post> posts = new CopyOnWriteArrayList<>();
 
         record Post(String line, String body) {}
 
-        Door() throws IOException {
+        FakeAlertmanager() throws IOException {
             server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 64);
             server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
             server.createContext(
@@ -144,8 +144,8 @@ class AlertmanagersBesideIT {
                 .replaceAll("http://[^/\"]*/", "http://here/");
     }
 
-    /// From the start to the end that is told first: how long a receiver believes a firing alert.
-    private static Duration told(String alert) {
+    /// How long the alert is valid.
+    private static Duration validity(String alert) {
         JsonNode json = Http.parse(alert);
         return Duration.between(
                 Instant.parse(json.path("startsAt").asText()),
@@ -204,7 +204,7 @@ class AlertmanagersBesideIT {
         return names;
     }
 
-    /// All that runs, the newest first.
+    /// The running processes, newest first.
     private final ArrayDeque<AutoCloseable> running = new ArrayDeque<>();
 
     private <T extends AutoCloseable> T opened(T part) {
@@ -235,10 +235,10 @@ class AlertmanagersBesideIT {
         Files.writeString(rules, "groups: []");
         int port = FreePort.find();
         var sink = opened(new WebhookSink("127.0.0.1"));
-        var theirs = opened(new Door());
-        var ours = opened(new Door());
-        String door = theirs.address();
-        opened(prometheus(program, port, rules, ALERTING.formatted("", door, door)));
+        var theirs = opened(new FakeAlertmanager());
+        var ours = opened(new FakeAlertmanager());
+        String target = theirs.address();
+        opened(prometheus(program, port, rules, ALERTING.formatted("", target, target)));
         String alerting =
                 ALERTING.formatted(
                         "  own_pipeline: false", ours.address(), real.place().webAddress());
@@ -246,11 +246,11 @@ class AlertmanagersBesideIT {
         URI prometheus = URI.create("http://127.0.0.1:" + port);
         Stream<URI> own = members.stream().map(member -> member.uri(""));
         List<URI> all = Stream.concat(Stream.of(prometheus), own).toList();
-        Waiting.until("all know whom to tell", PATIENCE, () -> all.stream().allMatch(this::knows));
+        Waiting.until("all know whom to tell", TIMEOUT, () -> all.stream().allMatch(this::knows));
         use(RULES.formatted(0), rules, all);
-        until("told firing", theirs, ours, each -> !each.alerts("Passing").isEmpty());
+        until("notified as firing", theirs, ours, each -> !each.alerts("Passing").isEmpty());
         use(RULES.formatted(1), rules, all);
-        until("told resolved", theirs, ours, AlertmanagersBesideIT::ended);
+        until("notified as resolved", theirs, ours, AlertmanagersBesideIT::ended);
         compare(ours, theirs);
         compareViews(members.getFirst(), port, ours, theirs, real);
         assertThat(instruments(members.getFirst().uri("/metrics")))
@@ -272,47 +272,54 @@ class AlertmanagersBesideIT {
         all.forEach(server -> Http.post(server.resolve("/-/reload"), "").required());
     }
 
-    private static void until(String what, Door theirs, Door ours, Predicate<Door> condition) {
+    private static void until(
+            String what,
+            FakeAlertmanager theirs,
+            FakeAlertmanager ours,
+            Predicate<FakeAlertmanager> condition) {
         try {
-            Waiting.until(what, PATIENCE, () -> condition.test(theirs) && condition.test(ours));
+            Waiting.until(what, TIMEOUT, () -> condition.test(theirs) && condition.test(ours));
         } catch (AssertionError e) {
             throw new AssertionError("theirs: " + theirs.posts + "\nours: " + ours.posts, e);
         }
     }
 
-    /// Only what has ended has a link to the expression that never holds.
-    private static boolean ended(Door door) {
-        return door.alerts("Passing").stream().anyMatch(alert -> alert.contains("%3E+1\\u0026"));
+    /// Only the resolved alert links to the expression that is never true.
+    private static boolean ended(FakeAlertmanager target) {
+        return target.alerts("Passing").stream().anyMatch(alert -> alert.contains("%3E+1\\u0026"));
     }
 
-    private static void compare(Door ours, Door theirs) {
+    private static void compare(FakeAlertmanager ours, FakeAlertmanager theirs) {
         assertThat(ours.posts.getFirst().line())
                 .isEqualTo("POST /am/api/v2/alerts application/json");
-        assertThat(theirs.posts.stream().map(Door.Post::line))
+        assertThat(theirs.posts.stream().map(FakeAlertmanager.Post::line))
                 .contains(ours.posts.getFirst().line());
         for (String name : List.of("Passing", "Bare")) {
             String mine = ours.alerts(name).getFirst();
             String its = theirs.alerts(name).getFirst();
             assertThat(withoutTimes(mine)).isEqualTo(withoutTimes(its));
-            // Theirs loses what it tells in the first seconds after a reload, and tells it again.
-            assertThat(told(mine)).isEqualTo(RESEND.multipliedBy(4)).isLessThanOrEqualTo(told(its));
+            // Prometheus drops alerts just after a reload, and resends them.
+            assertThat(validity(mine))
+                    .isEqualTo(RESEND.multipliedBy(4))
+                    .isLessThanOrEqualTo(validity(its));
         }
         assertThat(ours.alerts("Quiet")).isEmpty();
-        // One of two members sends: nothing that two would tell of one evaluation is there twice.
+        // Only one member sends each evaluation's alerts.
         assertThat(ours.alerts("Passing"))
                 .filteredOn(alert -> alert.contains("%3E+0\\u0026"))
                 .doesNotHaveDuplicates();
     }
 
-    private static void compareViews(Member member, int port, Door ours, Door theirs, Member real) {
+    private static void compareViews(
+            Member member, int port, FakeAlertmanager ours, FakeAlertmanager theirs, Member real) {
         URI its = URI.create("http://127.0.0.1:" + port + "/api/v1/alertmanagers");
         String mine = Http.get(member.uri("/api/v1/alertmanagers")).required().body();
         assertThat(mine)
                 .contains("http://" + ours.address() + "/am/api/v2/alerts")
                 .contains("http://" + real.place().webAddress() + "/api/v2/alerts");
-        String told = Http.get(its).required().body();
-        assertThat(told).contains("http://" + theirs.address() + "/am/api/v2/alerts");
+        String validity = Http.get(its).required().body();
+        assertThat(validity).contains("http://" + theirs.address() + "/am/api/v2/alerts");
         assertThat(Http.parse(mine).path("data").path("droppedAlertmanagers"))
-                .isEqualTo(Http.parse(told).path("data").path("droppedAlertmanagers"));
+                .isEqualTo(Http.parse(validity).path("data").path("droppedAlertmanagers"));
     }
 }

@@ -13,8 +13,8 @@ import tocsin.jepsen.process.Http;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The same requests to the real Alertmanager and to Tocsin: the same status and, but for ids,
-/// times and what 0.34 words otherwise than Debian's Alertmanager, the same body.
+/// Compares API responses with Alertmanager's, except for ids, times and messages that changed
+/// after Debian's version.
 @Tag("peers")
 class ApiBesideIT {
     private static final String CONFIG =
@@ -137,7 +137,7 @@ class ApiBesideIT {
     private @TempDir Path folder;
 
     @Test
-    void bothAnswerTheSame() {
+    void responsesAreEqual() {
         try (var pair = new Pair(folder, CONFIG)) {
             ALERT_BODIES.forEach(body -> same(pair, "/api/v2/alerts", body));
             SILENCE_BODIES.forEach(body -> same(pair, "/api/v2/silences", body));
@@ -149,8 +149,8 @@ class ApiBesideIT {
         }
     }
 
-    /// karma looks for the version among the metrics, and then asks for these three; Grafana's data
-    /// source takes a 200 below `/alertmanager` for a Mimir, which it would speak to otherwise.
+    /// karma reads the version from the metrics and then calls these endpoints. Grafana assumes
+    /// Mimir if `/alertmanager` responds with 200.
     @Test
     void karmaAndGrafanaFindWhatTheyLookFor() {
         try (var pair = new Pair(folder, CONFIG)) {

@@ -16,9 +16,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `config.original` of `/api/v2/status`: line by line what the real Alertmanager prints of the
-/// same file, in the same order. Debian's is older than the one that Tocsin follows, so that ours
-/// may have lines besides: those of fields that the older one does not know, and of no others.
+/// Compares `config.original` with Alertmanager's, line by line. Tocsin may add only fields that
+/// are newer than Debian's version.
 @Tag("peers")
 class ConfigDumpBesideIT {
     /// Fields that are newer than Debian's Alertmanager 0.25.

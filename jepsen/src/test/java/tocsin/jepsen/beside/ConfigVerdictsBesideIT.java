@@ -13,12 +13,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The corpus of configurations, put to the real `amtool check-config`: the names that the unit
-/// test of `config` goes by must say what upstream says.
+/// Confirms the expected verdicts of the configuration corpus with `amtool check-config`.
 @Tag("peers")
 class ConfigVerdictsBesideIT {
     @Test
-    void amtoolSaysOfEachFileWhatItsNameSays() throws IOException {
+    void amtoolAgreesWithEachFileName() throws IOException {
         Path amtool = Commands.require("amtool");
         Path corpus =
                 Path.of(System.getProperty("tocsin.root"), "config/src/test/resources/corpus");

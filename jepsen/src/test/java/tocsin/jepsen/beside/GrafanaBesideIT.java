@@ -39,11 +39,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.StreamSupport;
 import java.util.zip.GZIPInputStream;
 
-/// What Grafana's data source for Prometheus asks, as it asks it, of a Prometheus and of the Tocsin
-/// that it writes to: "save and test", exploring, suggestions while people type, exemplars.
+/// Sends the requests of Grafana's Prometheus data source to Prometheus and Tocsin, and compares
+/// the responses.
 @Tag("peers")
 class GrafanaBesideIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final String ALL = "match[]={__name__!=\"\"}";
 
@@ -53,9 +53,9 @@ class GrafanaBesideIT {
     private final AtomicInteger scrapes = new AtomicInteger();
     private @TempDir Path folder;
 
-    /// One question.
+    /// A request.
     ///
-    /// @param form parameters as people would write them, `&` between them
+    /// @param form unencoded parameters, separated by `&`
     private record Question(String method, String path, String form) {
         static Question post(String path, String form) {
             return new Question("POST", path, form);
@@ -90,9 +90,8 @@ class GrafanaBesideIT {
             ready(ours);
             b.start();
             ready(theirs);
-            // What is scraped first comes before the queue of remote write is there: no window may
-            // reach it.
-            Waiting.until("some scrapes", PATIENCE, () -> scrapes.get() > 20);
+            // The first scrapes precede the remote write queue, so no query may cover them.
+            Waiting.until("some scrapes", TIMEOUT, () -> scrapes.get() > 20);
             long now = Instant.now().getEpochSecond();
             for (Question each : questions(now - 8, now - 2)) {
                 alike(each);
@@ -103,7 +102,7 @@ class GrafanaBesideIT {
         }
     }
 
-    /// The times as its backend writes them, and the limit of its suggestions.
+    /// Uses Grafana's time format and completion limit.
     private static List<Question> questions(long start, long end) {
         String range = "start=" + start + "&end=" + end;
         String most = "&limit=40000&" + range;
@@ -132,7 +131,7 @@ class GrafanaBesideIT {
                 Question.get("alerts", "limit=1"));
     }
 
-    /// Remote write takes a moment, and metadata another.
+    /// Retries, because samples and metadata arrive with a delay.
     private void alike(Question question) {
         var last = new String[] {"", ""};
         try {
@@ -152,9 +151,9 @@ class GrafanaBesideIT {
 
     private static String shown(HttpResponse<byte[]> answer) {
         JsonNode json = Http.parse(new String(answer.body(), StandardCharsets.UTF_8));
-        // Where a query is wrong is told in the words of another version.
-        JsonNode told = answer.statusCode() == 200 ? json.path("data") : json.path("errorType");
-        return answer.statusCode() + " " + json.path("status") + " " + sorted(told);
+        // Error messages differ between versions.
+        JsonNode compared = answer.statusCode() == 200 ? json.path("data") : json.path("errorType");
+        return answer.statusCode() + " " + json.path("status") + " " + sorted(compared);
     }
 
     /// Versions write the fields of metadata in different orders.
@@ -189,7 +188,7 @@ class GrafanaBesideIT {
         return client.send(request.build(), BodyHandlers.ofByteArray());
     }
 
-    /// What it wants to know beyond the numbers: whose flavour, and answers in gzip.
+    /// Grafana also detects the server type, and requests gzip.
     private void saveAndTest(long now) throws Exception {
         JsonNode build =
                 Http.get(URI.create("http://127.0.0.1:" + ours + "/api/v1/status/buildinfo"))
@@ -211,7 +210,7 @@ class GrafanaBesideIT {
     private static void ready(int port) {
         Waiting.until(
                 port + " is ready",
-                PATIENCE,
+                TIMEOUT,
                 () ->
                         Http.get(URI.create("http://127.0.0.1:" + port + "/-/ready")).status()
                                 == 200);

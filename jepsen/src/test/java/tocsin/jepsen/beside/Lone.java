@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// One member of the real program, on its own, with a sink.
+/// A single real member with a webhook receiver.
 public final class Lone implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final NoteSink sink = new NoteSink();
     private final Path config;
@@ -38,32 +38,30 @@ public final class Lone implements AutoCloseable {
         line.add("--cluster.listen-address=");
         daemon = new Daemon("tocsin", folder.resolve("log"), line);
         daemon.start();
-        Waiting.until("it is ready", PATIENCE, () -> Http.get(uri("/-/ready")).status() == 200);
+        Waiting.until("it is ready", TIMEOUT, () -> Http.get(uri("/-/ready")).status() == 200);
     }
 
     private void write(String text) throws IOException {
         Files.writeString(config, text.replace("SINK", sink.url()));
     }
 
-    /// Gives it another configuration.
     public void reload(String text) throws IOException {
         write(text);
         Http.post(uri("/-/reload"), "").required();
     }
 
-    /// Where it answers.
     public URI uri(String path) {
         return URI.create("http://127.0.0.1:" + port + path);
     }
 
-    /// What it was told, by receiver and group.
+    /// The notifications, by receiver and group.
     public Map<String, List<String>> told() {
         return sink.byGroup();
     }
 
-    /// Waits for what is told.
+    /// Waits for a condition on the notifications.
     public void until(String what, Predicate<Map<String, List<String>>> told) {
-        Waiting.until(what, PATIENCE, () -> told.test(told()));
+        Waiting.until(what, TIMEOUT, () -> told.test(told()));
     }
 
     @Override

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 
-/// Takes webhooks and keeps of each what two programs must agree on: everything but times.
+/// A webhook receiver that records notifications without their times, for comparisons.
 final class NoteSink implements AutoCloseable {
     private final HttpServer server;
     private final List<Note> notes = new CopyOnWriteArrayList<>();

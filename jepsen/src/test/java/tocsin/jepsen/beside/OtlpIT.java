@@ -29,8 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
-/// OpenTelemetry's metrics from outside: what an exporter posts can be queried a moment later, and
-/// what is refused is told to the exporter.
+/// Posts OpenTelemetry metrics to a real member, and checks queries and partial success responses.
 class OtlpIT {
     private static final long NOW = System.currentTimeMillis();
     private static final String PATH = "/api/v1/otlp/v1/metrics";
@@ -124,9 +123,9 @@ class OtlpIT {
     }
 
     @Test
-    void whatAnExporterPostsCanBeQueried() throws Exception {
+    void postedMetricsCanBeQueried() throws Exception {
         try (var _ = start("--web.enable-otlp-receiver")) {
-            // Own metrics are newer by then, and must not refuse the backlog of an exporter.
+            // The member's own, newer samples must not cause an exporter's backlog to be rejected.
             Waiting.until(
                     "own metrics are stored",
                     Duration.ofSeconds(60),
@@ -173,7 +172,7 @@ class OtlpIT {
     }
 
     @Test
-    void withoutTheFlagItIsNotThere() throws Exception {
+    void theEndpointNeedsItsFlag() throws Exception {
         try (var _ = start()) {
             assertThat(text(post(request(), PROTOBUF, "")))
                     .isEqualTo(

@@ -16,10 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The real Alertmanager and one Tocsin member beside each other, with the same configuration and a
-/// sink each.
+/// Alertmanager and one Tocsin member, with the same configuration and a receiver each.
 final class Pair implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Side alertmanager;
     private final Side tocsin;
@@ -50,7 +49,7 @@ final class Pair implements AutoCloseable {
         for (Side side : both()) {
             Waiting.until(
                     side.name() + " is ready",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> Http.get(side.uri("/-/ready")).status() == 200);
         }
     }

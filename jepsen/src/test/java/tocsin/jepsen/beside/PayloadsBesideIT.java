@@ -16,9 +16,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/// What people's providers are told is what the real Alertmanager tells them, field by field: every
-/// integration that Debian's Alertmanager knows, with its defaults and with all of its fields,
-/// while two alerts fire, when one has ended, and when both have.
+/// Compares provider requests with Alertmanager's, for every integration of Debian's version. It
+/// covers default and full settings, and firing, partly resolved and resolved groups.
 @Tag("peers")
 class PayloadsBesideIT {
     /// Fields that are newer than Debian's Alertmanager.
@@ -35,7 +34,7 @@ class PayloadsBesideIT {
     }
 
     @Test
-    void everyProviderIsToldTheSame() throws Exception {
+    void providerRequestsAreEqual() throws Exception {
         try (var providers = new Providers(folder);
                 var pair =
                         new Pair(
@@ -43,8 +42,8 @@ class PayloadsBesideIT {
                                 config(providers),
                                 List.of("--web.external-url=http://am.example"))) {
             pair.awaitReady();
-            // Alertmanager does not wait for the rest of a group whose first alert is older than
-            // group_wait: these two begin now, so that both are told together.
+            // Alertmanager skips group_wait for an older alert. These start now, so that both are
+            // in the first notification.
             Instant starts = Instant.now().truncatedTo(ChronoUnit.MILLIS);
             compare(pair, providers, alert("a", starts, "") + "," + alert("b<&>", starts, ""));
             String ends = "\"endsAt\":\"" + starts.plusMillis(1) + "\",";
@@ -64,7 +63,7 @@ class PayloadsBesideIT {
                 .containsExactlyElementsOf(told(providers, false));
     }
 
-    /// @param ends the field for the end, or nothing
+    /// @param ends the `endsAt` field, or empty
     private static String alert(String instance, Instant starts, String ends) {
         return """
         {"labels":{"alertname":"High CPU","instance":"%s","job":"node","severity":"critical"},
@@ -74,7 +73,7 @@ class PayloadsBesideIT {
                 .formatted(instance, instance, starts, ends);
     }
 
-    /// Until both have told something, and nobody anything more for a while.
+    /// Waits until both programs have sent requests and then stopped.
     private static void awaitSilence(Providers providers) {
         Waiting.until(
                 "both have told",

@@ -30,9 +30,8 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/// All providers at one address: answers each as it wants to be answered, and keeps what it was
-/// told. It is also a proxy behind which every host is itself, with a certificate of its own, for
-/// those integrations whose address cannot be set.
+/// A fake of all providers that records requests. It is also a TLS proxy for any host, for
+/// integrations with a fixed URL.
 final class Providers implements AutoCloseable {
     private static final ObjectMapper JSON =
             new ObjectMapper()

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/// A valid configuration by chance, as JSON, which is YAML too. Only what Debian's Alertmanager
-/// does as 0.34 does: a route that groups by nothing inherits there, and is left out.
+/// Generates a valid configuration. It avoids an empty `group_by`, which Debian's Alertmanager
+/// treats differently from 0.34.
 final class RandomConfig {
     private static final String REST =
             """
@@ -18,10 +18,10 @@ final class RandomConfig {
               {"name":"never","time_intervals":[{"years":["1999"]}]}]
             """;
 
-    private final Random chance;
+    private final Random random;
 
-    RandomConfig(Random chance) {
-        this.chance = chance;
+    RandomConfig(Random random) {
+        this.random = random;
     }
 
     String text() {
@@ -41,7 +41,7 @@ final class RandomConfig {
 
     private String below(int depth) {
         var routes = new ArrayList<String>();
-        for (int left = depth == 0 ? 0 : chance.nextInt(3); left > 0; left--) {
+        for (int left = depth == 0 ? 0 : random.nextInt(3); left > 0; left--) {
             routes.add(route(depth - 1));
         }
         return routes.isEmpty() ? "" : ",\"routes\":[" + String.join(",", routes) + "]";
@@ -50,7 +50,7 @@ final class RandomConfig {
     private String route(int depth) {
         var fields = new ArrayList<String>();
         var matchers = new ArrayList<String>();
-        for (int left = chance.nextInt(3); left > 0; left--) {
+        for (int left = random.nextInt(3); left > 0; left--) {
             matchers.add(
                     "'%s%s\"%s\"'"
                             .formatted(
@@ -59,7 +59,7 @@ final class RandomConfig {
                                     one("a", "b", "a|b", "1", "", ".+")));
         }
         fields.add("\"matchers\":[" + String.join(",", matchers) + "]");
-        sometimes(7, fields, "\"receiver\":\"r" + chance.nextInt(3) + "\"");
+        sometimes(7, fields, "\"receiver\":\"r" + random.nextInt(3) + "\"");
         sometimes(4, fields, "\"continue\":true");
         sometimes(
                 4, fields, "\"group_by\":" + one("[alertname]", "['...']", "[team]", "[sev,team]"));
@@ -72,7 +72,7 @@ final class RandomConfig {
 
     private String inhibitRules() {
         var rules = new ArrayList<String>();
-        for (int left = chance.nextInt(3); left > 0; left--) {
+        for (int left = random.nextInt(3); left > 0; left--) {
             rules.add(
                     """
                     {"source_matchers":['sev="a"'],"target_matchers":['sev="b"'],"equal":%s}\
@@ -83,12 +83,12 @@ final class RandomConfig {
     }
 
     private void sometimes(int tenths, List<String> fields, String field) {
-        if (chance.nextInt(10) < tenths) {
+        if (random.nextInt(10) < tenths) {
             fields.add(field);
         }
     }
 
     private String one(String... of) {
-        return of[chance.nextInt(of.length)];
+        return of[random.nextInt(of.length)];
     }
 }

@@ -27,18 +27,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A Prometheus and a Tocsin without any state begin over the same blocks, in which
-/// `ALERTS_FOR_STATE` ended ten minutes ago: both must take up each `for` at the same moment.
+/// Prometheus and an empty Tocsin start on the same blocks, and must restore the same `for` timers
+/// from `ALERTS_FOR_STATE`.
 @Tag("peers")
 class RestorationBesideIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration OUTAGE = Duration.ofMinutes(10);
     private static final Duration PENDING = Duration.ofMinutes(30);
 
-    /// They do not start in the same second; what is not restored is off by minutes.
+    /// The programs start seconds apart, whereas a missed restoration is off by minutes.
     private static final Duration TOLERANCE = Duration.ofSeconds(30);
 
-    /// Rules by name, with a `for` that makes each take another way through the restoration.
+    /// Each `for` takes a different branch of the restoration.
     private static final Map<String, String> FOR =
             new TreeMap<>(
                     Map.of(
@@ -53,7 +53,7 @@ class RestorationBesideIT {
     private @TempDir Path folder;
 
     @Test
-    void bothTakeUpEachForAtTheSameMoment() throws Exception {
+    void bothRestoreTheSameTimers() throws Exception {
         Path prometheus = Commands.require("prometheus");
         Path promtool = Commands.require("promtool");
         Path rules = Files.writeString(folder.resolve("rules.yml"), rules());
@@ -102,7 +102,7 @@ class RestorationBesideIT {
         return Instant.ofEpochSecond(now.minus(OUTAGE).minus(PENDING).getEpochSecond());
     }
 
-    /// What a Prometheus wrote before both were lost.
+    /// The series that Prometheus wrote before the outage.
     private static String past(Instant now) {
         var text = new StringBuilder("# TYPE ALERTS_FOR_STATE gauge\n");
         Instant end = now.minus(OUTAGE);
@@ -156,13 +156,12 @@ class RestorationBesideIT {
         return line;
     }
 
-    /// Since when each alert is active, once its series are written again: the restoration is over
-    /// by then.
+    /// The alerts' start times, after the restoration.
     private static Map<String, Instant> activeSince(int port) {
         String server = "http://127.0.0.1:" + port;
         Waiting.until(
                 server + " writes the series of all alerts",
-                PATIENCE,
+                TIMEOUT,
                 () ->
                         Http.get(URI.create(server + "/api/v1/query?query=count(ALERTS)"))
                                 .required()

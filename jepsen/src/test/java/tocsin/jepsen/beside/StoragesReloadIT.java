@@ -21,10 +21,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Two members that know nothing of each other: one takes the other for a storage elsewhere, says
-/// so in its `tocsin.yml` while it runs, and takes it back.
+/// One member starts and stops using another as its remote storage, by reloads.
 class StoragesReloadIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String QUIET = "self_scrape: {interval: 0s}\n";
     private static final String OWN =
             """
@@ -66,7 +65,7 @@ class StoragesReloadIT {
 
             reload("", 200);
             assertThat(value(here, "marked")).isEmpty();
-            // Written here again: nothing was while results went elsewhere.
+            // Results are stored locally again.
             awaitValue(here, "sum(count_over_time(of[2s])) > bool 0", "1");
         }
     }
@@ -83,7 +82,7 @@ class StoragesReloadIT {
         try (var b = member("here", here, rules("here", alerts))) {
             b.start();
             Waiting.until(
-                    "it is ready", PATIENCE, () -> Http.get(at(here, "/-/ready")).status() == 200);
+                    "it is ready", TIMEOUT, () -> Http.get(at(here, "/-/ready")).status() == 200);
             String fast = "evaluation: {interval: 1s}\nself_scrape: {interval: 1s}\n";
             configure(fast + "external_labels: {home: x}\n");
             awaitValue(here, "count(ALERTS{home='x'})", "1");
@@ -119,7 +118,7 @@ class StoragesReloadIT {
     private static void awaitValue(int port, String query, String expected) {
         Waiting.until(
                 query + " of " + port + " is " + expected,
-                PATIENCE,
+                TIMEOUT,
                 () -> value(port, query).equals(expected));
     }
 

@@ -20,16 +20,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 
-/// Random trees, inhibition, silences and alert timelines, compressed to seconds, given to the real
-/// Alertmanager and to Tocsin at once: both must tell the same, group by group, in the same order.
+/// Compares notifications with Alertmanager's for random routes, inhibition, silences and alert
+/// timelines.
 ///
-/// What happens, happens on whole seconds, and groups are flushed half a second away from those, so
-/// that neither program's delay of some tens of milliseconds decides what a flush sees. Alerts that
-/// begin come before alerts that end: Debian's Alertmanager keeps an emptied group and its timer
-/// for half a minute, which 0.34 and Tocsin do not. On a machine that stands still for longer than
-/// half a second they may differ all the same, so a seed fails when it differs twice.
+/// Events fall on whole seconds and flushes between them, so small delays do not matter. A seed
+/// fails only if it differs twice. New alerts precede resolutions, because Debian's Alertmanager
+/// keeps an empty group's timer and 0.34 does not.
 ///
-/// `-Dtimelines=N` runs more seeds, `-Dtimelines.seed=S` begins elsewhere.
+/// `-Dtimelines=N` runs more seeds, and `-Dtimelines.seed=S` sets the first.
 @Tag("peers")
 class TimelinesBesideIT {
     private static final int FIRING_SECONDS = 9;
@@ -44,7 +42,7 @@ class TimelinesBesideIT {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void bothTellTheSame(long seed) throws IOException {
+    void notificationsAreEqual(long seed) throws IOException {
         String before = difference(seed);
         if (!before.isEmpty()) {
             assertThat(difference(seed))
@@ -53,13 +51,13 @@ class TimelinesBesideIT {
         }
     }
 
-    /// What differs in a run of a seed, or nothing.
+    /// The differences for one seed; empty if there are none.
     private String difference(long seed) throws IOException {
-        var chance = new Random(seed);
-        String config = new RandomConfig(chance).text();
+        var random = new Random(seed);
+        String config = new RandomConfig(random).text();
         Path run = Files.createTempDirectory(folder, "run");
         try (var pair = new Pair(run, config)) {
-            run(pair, timeline(chance));
+            run(pair, timeline(random));
             Waiting.pause(Duration.ofSeconds(5));
             var ours = pair.tocsin().sink().byGroup();
             var theirs = pair.alertmanager().sink().byGroup();
@@ -77,19 +75,19 @@ class TimelinesBesideIT {
         String at(Instant now);
     }
 
-    private static List<Step> timeline(Random chance) {
+    private static List<Step> timeline(Random random) {
         var steps = new ArrayList<Step>();
         var known = new ArrayList<String>();
         for (int second = 0; second < FIRING_SECONDS; second++) {
-            double what = chance.nextDouble();
+            double what = random.nextDouble();
             if (what < 0.6 || known.isEmpty()) {
-                steps.add(new Step(second, "/api/v2/alerts", fire(chance, second, known)));
+                steps.add(new Step(second, "/api/v2/alerts", fire(random, second, known)));
             } else if (what < 0.8) {
-                steps.add(new Step(second, "/api/v2/silences", silence(chance)));
+                steps.add(new Step(second, "/api/v2/silences", silence(random)));
             }
         }
         for (int second = FIRING_SECONDS; second < FIRING_SECONDS + ENDING_SECONDS; second++) {
-            String labels = known.get(chance.nextInt(known.size()));
+            String labels = known.get(random.nextInt(known.size()));
             steps.add(
                     new Step(
                             second,
@@ -101,16 +99,16 @@ class TimelinesBesideIT {
         return steps;
     }
 
-    private static Body fire(Random chance, int second, List<String> known) {
+    private static Body fire(Random random, int second, List<String> known) {
         var alerts = new ArrayList<String>();
-        int count = 1 + chance.nextInt(3);
+        int count = 1 + random.nextInt(3);
         for (int i = 0; i < count; i++) {
-            String labels = labels(chance);
+            String labels = labels(random);
             known.add(labels);
             alerts.add(
                     "{\"labels\":" + labels + ",\"annotations\":{\"second\":\"" + second + "\"}");
         }
-        boolean ends = chance.nextInt(4) == 0;
+        boolean ends = random.nextInt(4) == 0;
         int after = FIRING_SECONDS - second + 1;
         return now -> {
             String end = ends ? ",\"endsAt\":\"" + now.plusSeconds(after) + "\"}" : "}";
@@ -118,20 +116,20 @@ class TimelinesBesideIT {
         };
     }
 
-    private static String labels(Random chance) {
-        var text = new StringBuilder("{\"alertname\":\"").append("XY".charAt(chance.nextInt(2)));
-        text.append("\",\"instance\":\"").append(chance.nextInt(3)).append('"');
+    private static String labels(Random random) {
+        var text = new StringBuilder("{\"alertname\":\"").append("XY".charAt(random.nextInt(2)));
+        text.append("\",\"instance\":\"").append(random.nextInt(3)).append('"');
         for (String name : List.of("job", "sev", "team")) {
-            if (chance.nextInt(10) < 6) {
-                text.append(",\"%s\":\"%s\"".formatted(name, "abc".charAt(chance.nextInt(3))));
+            if (random.nextInt(10) < 6) {
+                text.append(",\"%s\":\"%s\"".formatted(name, "abc".charAt(random.nextInt(3))));
             }
         }
         return text.append('}').toString();
     }
 
-    private static Body silence(Random chance) {
-        String value = Integer.toString(chance.nextInt(3));
-        int length = chance.nextBoolean() ? 3 : 60;
+    private static Body silence(Random random) {
+        String value = Integer.toString(random.nextInt(3));
+        int length = random.nextBoolean() ? 3 : 60;
         return now ->
                 """
                 {"matchers":[{"name":"instance","value":"%s","isRegex":false}],

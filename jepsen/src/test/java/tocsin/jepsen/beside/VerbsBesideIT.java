@@ -16,13 +16,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// amtool and Tocsin's verbs of the same names: the same server, the same flags, the same output
-/// and the same exit code. What they complain of is compared as well, but for line ends, where
-/// Debian's older amtool and the one that Tocsin follows say the same.
+/// Compares the output, errors and exit status of subcommands with amtool's.
 ///
-/// Left out are the known differences to Debian's amtool 0.25: errors of the API, which the newer
-/// one quotes; the words for files that cannot be used, where ours name line and field; parsing of
-/// matchers in UTF-8; what the older one does without a URL.
+/// It omits known differences from amtool 0.25: API errors, errors in files, UTF-8 matchers and a
+/// missing URL.
 @Tag("peers")
 @Order(4)
 class VerbsBesideIT {
@@ -66,7 +63,6 @@ class VerbsBesideIT {
         return verbs;
     }
 
-    /// Both, one after the other.
     private void same(String... words) {
         Commands.Outcome theirs = run(List.of(amtool.toString()), words);
         Commands.Outcome ours = run(verbs(), words);
@@ -96,7 +92,7 @@ class VerbsBesideIT {
     }
 
     @Test
-    void bothSayAndDoTheSame() throws IOException {
+    void outputAndExitStatusAreEqual() throws IOException {
         amtool = Commands.require("amtool");
         try (var both = new Pair(folder, CONFIG)) {
             pair = both;

@@ -17,13 +17,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The same `--web.config.file` before the real Alertmanager and before Tocsin: both let in and
-/// turn away the same requests, on every path, in the same words; both serve `amtool`.
+/// With the same `--web.config.file`, Tocsin and Alertmanager accept and reject the same requests,
+/// with the same responses.
 @Tag("peers")
 class WebConfigBesideIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /// Of the password `wonder`, at the least cost.
+    /// The cheapest bcrypt hash of `wonder`.
     private static final String HASH =
             "$2y$04$VYxYSFkdfXcZd/OqxtL5auw5zSJ/iZoa.S1c3CZn3/gTzBr9YYdau";
 
@@ -61,7 +61,7 @@ class WebConfigBesideIT {
         assertThat(certificate).exists();
     }
 
-    /// What curl sees: the status, what of the headers is of interest, and the body.
+    /// The status, relevant headers and body.
     private String seen(Pair.Side side, String path, String... more) {
         var line =
                 new ArrayList<>(
@@ -90,7 +90,7 @@ class WebConfigBesideIT {
     }
 
     @Test
-    void bothLetInAndTurnAwayTheSame() throws IOException {
+    void bothAcceptAndRejectTheSameRequests() throws IOException {
         certificate();
         Path web = folder.resolve("web.yml");
         Files.writeString(
@@ -106,7 +106,7 @@ class WebConfigBesideIT {
             for (Pair.Side side : pair.both()) {
                 Waiting.until(
                         side.name() + " is ready",
-                        PATIENCE,
+                        TIMEOUT,
                         () -> seen(side, "/-/ready", "-u", "alice:wonder").contains(" 200"));
             }
             for (String path :

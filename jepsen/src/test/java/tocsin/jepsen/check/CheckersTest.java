@@ -15,24 +15,23 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
 
-/// Each checker is given a history that is right and, one by one, the faults it exists for. A check
-/// that never failed is not proved.
+/// Each checker accepts a valid history, and finds each violation that is added to it.
 class CheckersTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     private final History history = new History();
 
     @BeforeEach
-    void aHistoryThatIsRight() {
+    void validHistory() {
         for (int i = 0; i < 12; i++) {
             silence("create", Outcome.OK, "a", "s" + i, "");
             read("s" + i, "active");
         }
         for (int i = 0; i < 6; i++) {
             page(10 * i, "fire", "e" + i);
-            page(10 * i + 2, "told-firing", "e" + i);
+            page(10 * i + 2, "notified-firing", "e" + i);
             page(10 * i + 30, "resolve", "e" + i);
-            page(10 * i + 33, "told-resolved", "e" + i);
+            page(10 * i + 33, "notified-resolved", "e" + i);
         }
     }
 
@@ -59,13 +58,13 @@ class CheckersTest {
     }
 
     @Test
-    void aRightHistoryIsValid() {
+    void aCorrectHistoryIsValid() {
         assertThat(SilenceChecker.check(history).result()).isEqualTo(Result.VALID);
         assertThat(PageChecker.check(history).result()).isEqualTo(Result.VALID);
     }
 
     @Test
-    void tooLittleSeenIsUnknown() {
+    void tooFewOperationsAreUnknown() {
         assertThat(SilenceChecker.check(new History()).result()).isEqualTo(Result.UNKNOWN);
         assertThat(PageChecker.check(new History()).result()).isEqualTo(Result.UNKNOWN);
     }
@@ -112,23 +111,23 @@ class CheckersTest {
     }
 
     @Test
-    void anEpisodeThatNobodyWasToldOfIsMissed() {
+    void anAlertWithoutANotificationIsMissed() {
         page(100, "fire", "missed");
         page(140, "resolve", "missed");
         assertThat(count(PageChecker.check(history), "missed")).isEqualTo(1);
     }
 
     @Test
-    void aPageTheReceiverRefusedTellsNobody() {
+    void aRejectedRequestIsNotADelivery() {
         page(100, "fire", "refused");
-        add(101, "pages", "told-firing", Outcome.FAILED, "refused", "");
+        add(101, "pages", "notified-firing", Outcome.FAILED, "refused", "");
         page(140, "resolve", "refused");
         assertThat(count(PageChecker.check(history), "missed")).isEqualTo(1);
     }
 
     @Test
-    void aSecondPageIsADuplicateUnlessAFaultDividedTheCluster() {
-        page(14, "told-firing", "e0");
+    void onlyAPartitionExplainsALaterDuplicate() {
+        page(14, "notified-firing", "e0");
         assertThat(count(PageChecker.check(history), "duplicates not explained")).isEqualTo(1);
         add(3, "faults", "halves", Outcome.INVOKED, "", "divides");
         add(12, "faults", "halves", Outcome.OK, "", "divides a | rest");
@@ -139,32 +138,32 @@ class CheckersTest {
 
     @Test
     void aLaterCrashExplainsNoDuplicate() {
-        page(14, "told-firing", "e0");
+        page(14, "notified-firing", "e0");
         add(3, "faults", "kill", Outcome.INVOKED, "", "");
         add(12, "faults", "kill", Outcome.OK, "", "a");
         assertThat(PageChecker.check(history).result()).isEqualTo(Result.INVALID);
     }
 
     @Test
-    void anEndThatIsNeverToldIsFound() {
+    void aMissingResolutionIsFound() {
         page(100, "fire", "open");
-        page(101, "told-firing", "open");
+        page(101, "notified-firing", "open");
         page(130, "resolve", "open");
         assertThat(count(PageChecker.check(history), "resolves missed")).isEqualTo(1);
     }
 
     @Test
-    void firingToldAfterTheEndWasToldIsAFlip() {
+    void firingAfterResolvedIsAFlip() {
         add(40, "faults", "halves", Outcome.INVOKED, "", "divides");
         add(45, "faults", "halves", Outcome.OK, "", "divides");
-        page(47, "told-firing", "e0");
+        page(47, "notified-firing", "e0");
         assertThat(count(PageChecker.check(history), "flips")).isEqualTo(1);
     }
 
     @Test
     void aPageThatComesTooLateIsFound() {
         page(100, "fire", "late");
-        page(140, "told-firing", "late");
+        page(140, "notified-firing", "late");
         assertThat(count(PageChecker.check(history), "late")).isEqualTo(1);
     }
 
@@ -177,8 +176,8 @@ class CheckersTest {
 
     @Test
     void aCrashExplainsADuplicateOnlyIfItHitTheDelivery() {
-        page(25, "told-firing", "e0");
-        page(25, "told-firing", "e1");
+        page(25, "notified-firing", "e0");
+        page(25, "notified-firing", "e1");
         add(12, "faults", "kill", Outcome.INVOKED, "", "a");
         add(20, "faults", "kill", Outcome.OK, "", "a");
         assertThat(PageChecker.check(history).findings())

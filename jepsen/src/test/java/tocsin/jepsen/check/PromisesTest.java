@@ -12,15 +12,14 @@ import tocsin.jepsen.history.History;
 
 import java.time.Instant;
 
-/// The checkers of alerts, samples, rules and of silences that hold: each finds the fault it exists
-/// for.
+/// The checkers of alerts, samples, rules and muting each find their violations.
 class PromisesTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     private final History history = new History();
 
     @BeforeEach
-    void aHistoryThatIsRight() {
+    void validHistory() {
         for (int i = 0; i < 12; i++) {
             ok(i, "alerts", "take", "a", "alerts-" + i, "");
             ok(100, "alerts", "read", "a", "alerts-" + i, "");
@@ -79,15 +78,15 @@ class PromisesTest {
     }
 
     @Test
-    void aPageUnderASilenceIsFoundUnlessMembersWereDivided() {
-        ok(20, "quiet", "told-firing", "", "quiet-3", "");
+    void aSilencedPageIsAViolationExceptInAPartition() {
+        ok(20, "quiet", "notified-firing", "", "quiet-3", "");
         assertThat(QuietChecker.check(history).result()).isEqualTo(Result.INVALID);
         fault(5, 15, "halves", "divides");
         assertThat(QuietChecker.check(history).result()).isEqualTo(Result.VALID);
     }
 
     @Test
-    void aGroupThatNobodyEvaluatesIsFoundUnlessNobodyRan() {
+    void anEvaluationGapIsAViolationExceptInATotalOutage() {
         tick(50);
         assertThat(RuleChecker.check(history).result()).isEqualTo(Result.INVALID);
         fault(14, 32, "kill", "b");
@@ -97,7 +96,7 @@ class PromisesTest {
     }
 
     @Test
-    void aForThatBeginsAnewIsFound() {
+    void aResetTimerIsFound() {
         ok(20, "rules", "active-since", "", "0", "1020.0");
         assertThat(RuleChecker.check(history).findings()).hasSize(1);
     }
