@@ -1,13 +1,17 @@
-# How many members. Three survive the loss of one with nothing lost; clients may talk to any.
+# Clients need one address, the Service RELEASE-web. Any member accepts any alert or sample and replicates it.
+#   remote write  http://RELEASE-web:9093/api/v1/write
+#   OTLP          http://RELEASE-web:9093/api/v1/otlp/v1/metrics
+
+# Three members tolerate the loss of one.
 replicas: 3
 
 image:
   repository: tocsin
-  tag: ""                 # the chart's appVersion when empty
+  tag: ""                 # default: the chart's appVersion
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# Alertmanager's configuration, as it is; kept in a Secret, for it names credentials.
+# The contents of alertmanager.yml, stored in a Secret.
 alertmanager:
   route:
     receiver: default
@@ -15,43 +19,91 @@ alertmanager:
   receivers:
     - name: default
 
-# Tocsin's own configuration (tocsin.yml), in the same Secret. The files of `rules` lie in /etc/tocsin-rules.
+# The contents of tocsin.yml. The files of `rules` are in /etc/tocsin-rules.
 tocsin:
   rule_files: [/etc/tocsin-rules/*]
 
-# Rule files by name (.yml, .yaml or .rules), as Prometheus reads them:  example.yml: {groups: [...]}
+# The contents of web.yml: TLS and authentication. With it, probes use a separate port.
+webConfig: {}
+# How clients connect. Default: https if webConfig has TLS. Set it if an existing Secret turns TLS on.
+scheme: ""
+
+# Secrets that replace the three files above. Each is mounted whole, so the file can refer to other keys by relative path.
+existingSecrets:
+  alertmanager: {name: "", key: alertmanager.yml}
+  tocsin: {name: "", key: tocsin.yml}
+  web: {name: "", key: web.yml}
+
+# Rule files by name, as YAML or as text:  example.yml: {groups: [...]}
 rules: {}
 
-# Under which URL people reach the pages, for links in notifications. With a path, all pages are below it.
+# Loads PrometheusRule objects through a sidecar. Needs their CRD, but not the operator.
+prometheusRules:
+  enabled: false
+  selector: ""            # as in kubectl, such as "team=platform,tier in (a,b)"; empty selects all
+  namespaces: []          # default: the release's namespace
+  allNamespaces: false
+  interval: 30s
+  resources:
+    requests: {cpu: 10m, memory: 128Mi}
+    limits: {memory: 256Mi}
+
+otlp:
+  enabled: true
+
+# The URL for links and OIDC redirects. Its path is the default route prefix. Default: the URL of the Ingress.
 externalUrl: ""           # such as https://mon.example.org/tocsin
-routePrefix: ""           # "/" where what stands before the members takes the path away
+routePrefix: ""           # "/" if a proxy strips the path
 
-# Volumes for the files that the configuration names: credentials, certificates, templates.
-extraVolumes: []          # - {name: slack, secret: {secretName: slack}}
-extraVolumeMounts: []     # - {name: slack, mountPath: /etc/slack, readOnly: true}
+ingress:
+  enabled: false
+  host: ""                # default: the host of externalUrl
+  className: ""
+  annotations: {}
+  tlsSecretName: ""
 
-# How often members look whether the files above have changed. Kubernetes takes up to a minute to hand them a change.
-reloadInterval: 15s
+serviceMonitor:
+  enabled: false
+  labels: {}              # for Prometheus's serviceMonitorSelector
+  endpoint: {}            # more fields, such as interval, authorization or tlsConfig
+
+# Restricts the cluster port to members. Outgoing traffic is not restricted.
+networkPolicy:
+  enabled: false
+  from: []                # who may use the HTTP port, as NetworkPolicy peers; empty allows all
 
 cluster:
-  # A Secret whose key `secret` is known to members only. Without one they take anyone's word who reaches port 9094.
-  # Set it at the first install: members with another secret, or none, do not hear each other. To change it, scale to 0 and back.
+  # An existing Secret whose key `secret` authenticates members. Set it with `helm template` and Argo CD,
+  # which cannot look up a generated secret.
   secretName: ""
+  # A second Secret that members accept during a rotation.
+  additionalSecretName: ""
+  # Without secretName, a new install generates a secret. An install without authentication stays so when upgraded.
+  generateSecret: true
+
+# How often members check their files. Kubernetes takes up to a minute more to update a mounted file.
+reloadInterval: 15s
 
 storage:
   size: 10Gi
-  className: ""           # the cluster's default when empty
+  className: ""           # default: the cluster's default class
 
-# For how long a member that is to end still answers, for the Service leads there meanwhile. Needs Kubernetes 1.30; 0 for older ones.
+# How long a terminating member keeps serving, until the Service has removed it. Set 0 before Kubernetes 1.30.
 preStopSeconds: 5
 
 resources:
   requests: {cpu: 100m, memory: 512Mi}
   limits: {memory: 1Gi}
 
-# More flags, and more options for the JVM.
 extraArgs: []
 javaOptions: ""
+extraEnv: []              # - {name: HTTPS_PROXY, value: "http://proxy:3128"}
+extraEnvFrom: []          # - secretRef: {name: aws}
+extraContainers: []
+extraInitContainers: []
+# For files that the configuration refers to: credentials, certificates, templates.
+extraVolumes: []          # - {name: slack, secret: {secretName: slack}}
+extraVolumeMounts: []     # - {name: slack, mountPath: /etc/slack, readOnly: true}
 
 podAnnotations: {}
 nodeSelector: {}

@@ -8,3 +8,49 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
+
+{{/* Newer values are read as (.Values.a).b, because `helm upgrade --reuse-values` leaves them undefined. */}}
+
+{{- define "tocsin.container" -}}
+image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+securityContext:
+  readOnlyRootFilesystem: true
+  allowPrivilegeEscalation: false
+  capabilities: {drop: [ALL]}
+{{- end }}
+
+{{- define "tocsin.externalUrl" -}}
+{{- if .Values.externalUrl }}{{ .Values.externalUrl }}
+{{- else if and (.Values.ingress).enabled (not (contains "--web.external-url" (join " " .Values.extraArgs))) -}}
+http{{ if .Values.ingress.tlsSecretName }}s{{ end }}://{{ .Values.ingress.host }}{{ include "tocsin.prefix" . }}
+{{- end }}
+{{- end }}
+
+{{- define "tocsin.prefix" -}}
+{{- with .Values.routePrefix | default (urlParse .Values.externalUrl).path | trimAll "/" }}/{{ . }}{{ end }}
+{{- end }}
+
+{{- define "tocsin.scheme" -}}
+{{ .Values.scheme | default (empty (.Values.webConfig).tls_server_config | ternary "http" "https") }}
+{{- end }}
+
+{{/* The path of a configuration file. Takes the root context and "alertmanager", "tocsin" or "web". */}}
+{{- define "tocsin.file" -}}
+{{- $secret := get ((first .).Values.existingSecrets | default dict) (last .) | default dict }}
+{{- $file := printf "%s.yml" (last .) }}
+{{- if $secret.name }}/etc/tocsin-secrets/{{ last . }}/{{ $secret.key | default $file }}{{ else }}/etc/tocsin/{{ $file }}{{ end }}
+{{- end }}
+
+{{/*
+The name of the Secret that authenticates the mesh, if any. Members with and without a secret cannot connect,
+so adding one to a running StatefulSet would split the cluster during the rollout.
+*/}}
+{{- define "tocsin.meshSecret" -}}
+{{- $byFlag := regexMatch "--cluster.(secret-file|tls-config)" (join " " .Values.extraArgs) }}
+{{- if .Values.cluster.secretName }}{{ .Values.cluster.secretName }}
+{{- else if and .Values.cluster.generateSecret (not $byFlag) }}
+  {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
+  {{- if or (not $running) (contains "--cluster.secret-file" (toJson $running.spec)) }}{{ .Release.Name }}-mesh{{ end }}
+{{- end }}
+{{- end }}

@@ -1,4 +1,4 @@
-# Members see a change by themselves, and refuse a bad one with its line in the log; the old one runs on.
+# Members reload changed files. An invalid one is logged, and the previous configuration stays active.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -10,6 +10,10 @@ stringData:
     {{- toYaml .Values.alertmanager | nindent 4 }}
   tocsin.yml: |
     {{- toYaml .Values.tocsin | nindent 4 }}
+  {{- with .Values.webConfig }}
+  web.yml: |
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -19,7 +23,7 @@ metadata:
     {{- include "tocsin.labels" . | nindent 4 }}
 data:
   {{- range $name, $rules := .Values.rules }}
-  {{ $name }}: |
-    {{- toYaml $rules | nindent 4 }}
+  {{ $name }}: |2
+    {{- kindIs "string" $rules | ternary $rules (toYaml $rules) | nindent 4 }}
   {{- else }} {}
   {{- end }}

@@ -1,4 +1,11 @@
-{{- $prefix := .Values.routePrefix | default (urlParse .Values.externalUrl).path | trimSuffix "/" }}
+{{- $flags := join " " .Values.extraArgs }}
+{{- $meshSecret := include "tocsin.meshSecret" . }}
+{{- $syncRules := (.Values.prometheusRules).enabled }}
+{{- $webConfig := or .Values.webConfig ((.Values.existingSecrets).web).name }}
+{{- /* The kubelet has no credentials, so with a web configuration it probes a separate port. */}}
+{{- $secured := or (not (empty $webConfig)) (contains "--web.config.file" $flags) }}
+{{- $probePort := ternary "probes" "http" $secured }}
+{{- $prefix := ternary "" (include "tocsin.prefix" .) $secured }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -8,7 +15,7 @@ metadata:
 spec:
   serviceName: {{ .Release.Name }}
   replicas: {{ .Values.replicas }}
-  # All start at once: a member that is alone works, and need not wait for others.
+  # Members need no quorum, so they can start in any order.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -24,6 +31,9 @@ spec:
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
+      {{- if $syncRules }}
+      serviceAccountName: {{ .Release.Name }}
+      {{- end }}
       {{- with .Values.imagePullSecrets }}
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}
@@ -51,23 +61,44 @@ spec:
       tolerations:
         {{- toYaml . | nindent 8 }}
       {{- end }}
+      {{- with .Values.extraInitContainers }}
+      initContainers:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
       containers:
         - name: tocsin
-          image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          {{- include "tocsin.container" . | nindent 10 }}
           args:
-            - --config.file=/etc/tocsin/alertmanager.yml
-            - --tocsin.config=/etc/tocsin/tocsin.yml
+            - --config.file={{ include "tocsin.file" (list . "alertmanager") }}
+            - --tocsin.config={{ include "tocsin.file" (list . "tocsin") }}
+            {{- if ((.Values.existingSecrets).tocsin).name }}
+            - --rules=/etc/tocsin-rules/*
+            {{- end }}
+            {{- if $syncRules }}
+            - --rules=/data/kubernetes-rules/*.yml
+            {{- end }}
             - --config.auto-reload-interval={{ .Values.reloadInterval }}
             - --storage.path=/data
             - --cluster.advertise-address=[$(POD_IP)]:9094
-            # One name with all members' addresses; it is looked up again and again.
+            # The headless Service, which members resolve periodically.
             - --cluster.peer={{ .Release.Name }}:9094
             - --cluster.label={{ .Release.Namespace }}/{{ .Release.Name }}
-            {{- if .Values.cluster.secretName }}
+            {{- if $meshSecret }}
             - --cluster.secret-file=/etc/tocsin-cluster/secret
             {{- end }}
-            {{- with .Values.externalUrl }}
+            {{- if .Values.cluster.additionalSecretName }}
+            - --cluster.additional-secret-file=/etc/tocsin-cluster-additional/secret
+            {{- end }}
+            {{- if $webConfig }}
+            - --web.config.file={{ include "tocsin.file" (list . "web") }}
+            {{- end }}
+            {{- if $secured }}
+            - --web.probe-listen-address=:9095
+            {{- end }}
+            {{- if and (.Values.otlp).enabled (not (contains "web.enable-otlp-receiver" $flags)) }}
+            - --web.enable-otlp-receiver
+            {{- end }}
+            {{- with include "tocsin.externalUrl" . }}
             - --web.external-url={{ . }}
             {{- end }}
             {{- with .Values.routePrefix }}
@@ -83,42 +114,75 @@ spec:
             - name: TOCSIN_JAVA_OPTS
               value: {{ . | quote }}
             {{- end }}
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          {{- with .Values.extraEnvFrom }}
+          envFrom:
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports:
             - {name: http, containerPort: 9093}
             - {name: mesh-tcp, containerPort: 9094, protocol: TCP}
-          securityContext:
-            readOnlyRootFilesystem: true
-            allowPrivilegeEscalation: false
-            capabilities: {drop: [ALL]}
+            {{- if $secured }}
+            - {name: probes, containerPort: 9095}
+            {{- end }}
           {{- with .Values.preStopSeconds }}
-          # For some seconds the Service still leads here; who is refused then may not ask again.
+          # The Service still routes here for a few seconds, and not every client retries.
           lifecycle: {preStop: {sleep: {seconds: {{ . }}}}}
           {{- end }}
-          # A start reads the state of weeks; only then do the others count.
-          startupProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: http}, periodSeconds: 2, failureThreshold: 150}
-          readinessProbe: {httpGet: {path: {{ $prefix }}/-/ready, port: http}, periodSeconds: 5, timeoutSeconds: 3}
-          livenessProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: http}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
+          # Loading a large data directory can take minutes.
+          startupProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}}, periodSeconds: 2, failureThreshold: 150}
+          readinessProbe: {httpGet: {path: {{ $prefix }}/-/ready, port: {{ $probePort }}}, periodSeconds: 5, timeoutSeconds: 3}
+          livenessProbe: {httpGet: {path: {{ $prefix }}/-/healthy, port: {{ $probePort }}}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: config, mountPath: /etc/tocsin}
             - {name: rules, mountPath: /etc/tocsin-rules}
-            {{- if .Values.cluster.secretName }}
+            {{- if $meshSecret }}
             - {name: cluster, mountPath: /etc/tocsin-cluster, readOnly: true}
+            {{- end }}
+            {{- if .Values.cluster.additionalSecretName }}
+            - {name: cluster-additional, mountPath: /etc/tocsin-cluster-additional, readOnly: true}
+            {{- end }}
+            {{- range $file, $secret := .Values.existingSecrets }}
+            {{- if $secret.name }}
+            - {name: existing-{{ $file }}, mountPath: /etc/tocsin-secrets/{{ $file }}, readOnly: true}
+            {{- end }}
             {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+        {{- if $syncRules }}
+        {{- include "tocsin.ruleSyncContainer" . | nindent 8 }}
+        {{- end }}
+        {{- with .Values.extraContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       volumes:
         - name: config
           secret: {secretName: {{ .Release.Name }}-config}
-        # Whole, and in a folder of its own: a file that is added changes no pod, and is found.
+        # Mounted whole, so that adding a file restarts no pod.
         - name: rules
           configMap: {name: {{ .Release.Name }}-rules}
-        {{- if .Values.cluster.secretName }}
+        {{- if $meshSecret }}
         - name: cluster
-          secret: {secretName: {{ .Values.cluster.secretName }}}
+          secret: {secretName: {{ $meshSecret }}}
+        {{- end }}
+        {{- with .Values.cluster.additionalSecretName }}
+        - name: cluster-additional
+          secret: {secretName: {{ . }}}
+        {{- end }}
+        {{- range $file, $secret := .Values.existingSecrets }}
+        {{- if $secret.name }}
+        - name: existing-{{ $file }}
+          secret: {secretName: {{ $secret.name }}}
+        {{- end }}
+        {{- end }}
+        {{- if $syncRules }}
+        {{- include "tocsin.ruleSyncVolume" . | nindent 8 }}
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}

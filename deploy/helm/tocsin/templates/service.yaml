@@ -1,10 +1,11 @@
-# One name for all members, by which they find one another, and clients each of them.
+# Resolves to every member, for peer discovery and scraping.
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ .Release.Name }}
   labels:
     {{- include "tocsin.labels" . | nindent 4 }}
+    app.kubernetes.io/component: members
 spec:
   clusterIP: None
   # Members must find one another before any of them is ready.
@@ -15,7 +16,7 @@ spec:
     - {name: http, port: 9093, targetPort: http}
     - {name: mesh-tcp, port: 9094, targetPort: mesh-tcp, protocol: TCP}
 ---
-# One address for people and for amtool: any member that is ready will do.
+# Balances over the ready members: alerts, remote write, OTLP, queries and the console.
 apiVersion: v1
 kind: Service
 metadata:

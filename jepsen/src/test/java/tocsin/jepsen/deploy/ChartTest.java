@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
@@ -35,9 +36,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/// The chart is rendered by Helm itself, and what comes out is read as Kubernetes's API would read
-/// it: a field that it does not know is an error.
+/// Renders the chart with Helm's library. Core objects are parsed strictly, as the Kubernetes API
+/// would; `deploy/trial/run` submits the others to a real one.
 class ChartTest {
     private static final Path DEPLOY = Path.of(System.getProperty("tocsin.root"), "deploy");
     private static final Path CHART = DEPLOY.resolve("helm/tocsin");
@@ -59,12 +61,14 @@ class ChartTest {
                                 }
                             });
 
+    @TempDir Path folder;
+
     private static List<Object> objects(String yaml) {
         var objects = new ArrayList<>();
         for (Object each : new Load(LoadSettings.builder().build()).loadAllFromString(yaml)) {
             if (each instanceof Map<?, ?> document) {
-                Class<?> kind = KINDS.get(String.valueOf(document.get("kind")));
-                assertThat(kind).as("%s", document.get("kind")).isNotNull();
+                Class<?> kind =
+                        KINDS.getOrDefault(String.valueOf(document.get("kind")), JsonNode.class);
                 objects.add(STRICT.convertValue(document, kind));
             }
         }
@@ -79,6 +83,31 @@ class ChartTest {
         return new Helm(CHART).template().withName("tocsin").withNamespace("default").call();
     }
 
+    private List<Object> render(String values) throws IOException {
+        Path file = Files.writeString(folder.resolve("values.yaml"), values);
+        return objects(
+                new Helm(CHART)
+                        .template()
+                        .withName("tocsin")
+                        .withNamespace("default")
+                        .withValuesFile(file)
+                        .call());
+    }
+
+    private static List<JsonNode> ofKind(List<Object> objects, String kind) {
+        return only(objects, JsonNode.class).stream()
+                .filter(object -> object.path("kind").asText().equals(kind))
+                .toList();
+    }
+
+    private static void assertValidArguments(Container member) {
+        String[] line =
+                member.getArgs().stream()
+                        .map(word -> word.replace("$(POD_IP)", "10.0.0.7"))
+                        .toArray(String[]::new);
+        assertThat(CommandLineReader.read(line)).isInstanceOf(Request.Serve.class);
+    }
+
     private static PodTemplateSpec pods(List<Object> objects) {
         return only(objects, StatefulSet.class).getFirst().getSpec().getTemplate();
     }
@@ -88,13 +117,13 @@ class ChartTest {
     }
 
     @Test
-    void helmFindsNothingWrong() {
+    void helmLintPasses() {
         LintResult lint = new Helm(CHART).lint().strict().call();
         assertThat(lint.isFailed()).as("%s", lint.getMessages()).isFalse();
     }
 
     @Test
-    void kubernetesKnowsEveryField() {
+    void defaultObjectsHaveNoUnknownFields() {
         List<Object> objects = objects(rendered());
         assertThat(only(objects, Service.class)).hasSize(2);
         assertThat(only(objects, PodDisruptionBudget.class)).hasSize(1);
@@ -102,25 +131,21 @@ class ChartTest {
     }
 
     @Test
-    void aFieldThatIsMisspeltIsAnError() {
+    void aMisspelledFieldIsAnError() {
         assertThatThrownBy(() -> objects("{kind: Service, spec: {clusterIp: None}}"))
                 .hasMessageContaining("clusterIp");
     }
 
     @Test
-    void theProgramTakesTheArgumentsAndTheFiles() {
+    void theServerAcceptsTheDefaultArguments() {
         List<Object> objects = objects(rendered());
-        String[] line =
-                member(objects).getArgs().stream()
-                        .map(word -> word.replace("$(POD_IP)", "10.0.0.7"))
-                        .toArray(String[]::new);
-        assertThat(CommandLineReader.read(line)).isInstanceOf(Request.Serve.class);
+        assertValidArguments(member(objects));
         assertThat(only(objects, Secret.class).getFirst().getStringData())
                 .containsOnlyKeys("alertmanager.yml", "tocsin.yml");
     }
 
     @Test
-    void rulesSecretsAndFlagsFindTheirPlaces(@TempDir Path folder) throws IOException {
+    void rulesSecretsAndFlagsAreRendered() throws IOException {
         Path values =
                 Files.writeString(
                         folder.resolve("values.yaml"),
@@ -140,8 +165,7 @@ class ChartTest {
     }
 
     @Test
-    void pagesBelowAPathAreProbedThereAndFilesFindTheirPlaces(@TempDir Path folder)
-            throws IOException {
+    void probesUseTheRoutePrefixAndExtraVolumesAreMounted() throws IOException {
         Path values =
                 Files.writeString(
                         folder.resolve("values.yaml"),
@@ -166,7 +190,7 @@ class ChartTest {
     }
 
     @Test
-    void everyKeyOfTheMapOfRulesIsARuleFile() {
+    void everyKeyOfTheRulesConfigMapIsLoaded() {
         List<Object> objects = objects(rendered());
         List<ConfigMap> maps = only(objects, ConfigMap.class);
         Path folder = mountOf(maps.getLast().getMetadata().getName(), objects);
@@ -205,30 +229,142 @@ class ChartTest {
     }
 
     @Test
-    void aRuleFileThatIsAddedRestartsNoPod(@TempDir Path folder) throws IOException {
-        Path values =
-                Files.writeString(folder.resolve("values.yaml"), "rules: {a.yml: {groups: []}}\n");
-        String with =
-                new Helm(CHART)
-                        .template()
-                        .withName("tocsin")
-                        .withNamespace("default")
-                        .withValuesFile(values)
-                        .call();
-        assertThat(pods(objects(with))).isEqualTo(pods(objects(rendered())));
+    void addingARuleFileRestartsNoPod() throws IOException {
+        assertThat(pods(render("rules: {a.yml: {groups: []}}")))
+                .isEqualTo(pods(objects(rendered())));
     }
 
     @Test
-    void theImageThatIsBuiltIsTheOneThatIsAskedFor() throws IOException {
+    void theChartUsesTheDefaultImageName() throws IOException {
         String tool = Files.readString(DEPLOY.resolveSibling("tools").resolve("image"));
         assertThat(tool).contains("tag=${1:-" + member(objects(rendered())).getImage() + "}\n");
     }
 
     @Test
-    void theManifestIsTheChartAsItComes() throws IOException {
+    void theManifestMatchesTheChart() throws IOException {
         String manifest = Files.readString(DEPLOY.resolve("kubernetes/tocsin.yaml"));
         assertThat(objects(manifest))
-                .as("helm template tocsin deploy/helm/tocsin > deploy/kubernetes/tocsin.yaml")
-                .isEqualTo(objects(rendered()));
+                .as("regenerate the manifest with the command in its header")
+                .isEqualTo(
+                        render(
+                                "{cluster: {generateSecret: false}, networkPolicy: {enabled:"
+                                        + " true}}"));
+    }
+
+    @Test
+    void eachNewInstallGetsItsOwnMeshSecret() throws IOException {
+        List<Object> objects = render("{}");
+        assertThat(member(objects).getArgs())
+                .contains("--cluster.secret-file=/etc/tocsin-cluster/secret");
+        assertThat(only(objects, Secret.class).getLast().getData())
+                .containsKey("secret")
+                .isNotEqualTo(only(render("{}"), Secret.class).getLast().getData());
+        assertThat(only(render("cluster: {secretName: own}"), Secret.class)).hasSize(1);
+    }
+
+    @Test
+    void flagsInExtraArgsAreNotRepeated() throws IOException {
+        assertValidArguments(
+                member(
+                        render(
+                                "extraArgs: [--cluster.secret-file=/s,"
+                                        + " --web.enable-otlp-receiver]")));
+    }
+
+    @Test
+    void anyWebConfigurationMovesTheProbesToTheirOwnPort() throws IOException {
+        for (String values :
+                List.of(
+                        "webConfig: {basic_auth_users: {a: hash}}",
+                        "existingSecrets: {web: {name: web}}",
+                        "extraArgs: [--web.config.file=/web.yml]")) {
+            Container member = member(render(values + "\nroutePrefix: /tocsin"));
+            assertValidArguments(member);
+            assertThat(member.getArgs()).contains("--web.probe-listen-address=:9095");
+            assertThat(
+                            List.of(
+                                    member.getStartupProbe(),
+                                    member.getReadinessProbe(),
+                                    member.getLivenessProbe()))
+                    .allSatisfy(probe -> {
+                        assertThat(probe.getHttpGet().getPort().getStrVal()).isEqualTo("probes");
+                        assertThat(probe.getHttpGet().getPath()).startsWith("/-/");
+                    });
+        }
+    }
+
+    @Test
+    void existingSecretsAndExtrasReachThePod() throws IOException {
+        List<Object> objects =
+                render(
+                        """
+                        existingSecrets: {alertmanager: {name: am, key: main.yaml}, tocsin: {name: own}}
+                        cluster: {additionalSecretName: next}
+                        extraEnv: [{name: TZ, value: UTC}]
+                        extraEnvFrom: [{secretRef: {name: aws}}]
+                        extraContainers: [{name: proxy, image: proxy}]
+                        extraInitContainers: [{name: setup, image: setup}]
+                        """);
+        var pod = pods(objects).getSpec();
+        Container member = member(objects);
+        assertValidArguments(member);
+        assertThat(member.getArgs())
+                .contains(
+                        "--config.file=/etc/tocsin-secrets/alertmanager/main.yaml",
+                        "--rules=/etc/tocsin-rules/*");
+        assertThat(member.getVolumeMounts())
+                .extracting("name")
+                .isSubsetOf(
+                        Stream.concat(
+                                        Stream.of("data"),
+                                        pod.getVolumes().stream().map(Volume::getName))
+                                .toList());
+        assertThat(member.getEnv()).extracting("name").contains("TZ");
+        assertThat(member.getEnvFrom()).extracting("secretRef.name").containsExactly("aws");
+        assertThat(pod.getContainers()).extracting("name").containsExactly("tocsin", "proxy");
+        assertThat(pod.getInitContainers()).extracting("name").containsExactly("setup");
+    }
+
+    @Test
+    void ingressAndServiceMonitorFollowTheExternalUrl() throws IOException {
+        List<Object> objects =
+                render(
+                        """
+                        externalUrl: https://mon.example.org:8443/tocsin/
+                        webConfig: {tls_server_config: {cert_file: a, key_file: b}}
+                        ingress: {enabled: true}
+                        serviceMonitor: {enabled: true, endpoint: {interval: 5s}}
+                        """);
+        JsonNode rule = ofKind(objects, "Ingress").getFirst().at("/spec/rules/0");
+        assertThat(rule.path("host").asText()).isEqualTo("mon.example.org");
+        assertThat(rule.at("/http/paths/0/path").asText()).isEqualTo("/tocsin");
+        assertThat(ofKind(objects, "ServiceMonitor").getFirst().at("/spec/endpoints/0"))
+                .extracting(JsonNode::asText)
+                .containsOnly("5s", "/tocsin/metrics", "http", "https");
+    }
+
+    @Test
+    void onlyTheSidecarCanReadRulesAndOnlyInTheChosenNamespaces() throws IOException {
+        List<Object> objects = render("prometheusRules: {enabled: true, namespaces: [a, b]}");
+        assertThat(ofKind(objects, "Role"))
+                .extracting(role -> role.at("/metadata/namespace").asText())
+                .containsOnly("a", "b");
+        assertThat(ofKind(objects, "ClusterRole")).isEmpty();
+        assertThat(member(objects).getVolumeMounts())
+                .extracting("name")
+                .doesNotContain("kubernetes-api");
+        assertThat(
+                        ofKind(
+                                render("prometheusRules: {enabled: true, allNamespaces: true}"),
+                                "ClusterRoleBinding"))
+                .hasSize(1);
+    }
+
+    @Test
+    void invalidValuesAreRejectedByName() {
+        assertThatThrownBy(() -> render("replicas: three")).hasMessageContaining("replicas");
+        assertThatThrownBy(() -> render("ingress: {enable: true}")).hasMessageContaining("enable");
+        assertThatThrownBy(() -> render("ingress: {enabled: true}"))
+                .hasMessageContaining("ingress.host");
     }
 }

@@ -1,0 +1,31 @@
+{{- if (.Values.ingress).enabled }}
+{{- $url := urlParse .Values.externalUrl }}
+{{- $host := .Values.ingress.host | default $url.hostname | required "ingress.enabled needs ingress.host or externalUrl" }}
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: {{ .Release.Name }}
+  labels:
+    {{- include "tocsin.labels" . | nindent 4 }}
+  {{- with .Values.ingress.annotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  {{- with .Values.ingress.className }}
+  ingressClassName: {{ . | quote }}
+  {{- end }}
+  {{- with .Values.ingress.tlsSecretName }}
+  tls:
+    - hosts: [{{ $host | quote }}]
+      secretName: {{ . | quote }}
+  {{- end }}
+  rules:
+    - host: {{ $host | quote }}
+      http:
+        paths:
+          - path: {{ $url.path | trimSuffix "/" | default (include "tocsin.prefix" .) | default "/" | quote }}
+            pathType: Prefix
+            backend:
+              service: {name: {{ .Release.Name }}-web, port: {name: http}}
+{{- end }}

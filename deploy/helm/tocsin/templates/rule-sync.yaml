@@ -1,0 +1,49 @@
+{{- if (.Values.prometheusRules).enabled }}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ .Release.Name }}
+  labels:
+    {{- include "tocsin.labels" . | nindent 4 }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ .Release.Name }}-rule-sync
+  labels:
+    {{- include "tocsin.labels" . | nindent 4 }}
+data:
+  http.yml: |
+    authorization: {credentials_file: /etc/kubernetes-api/token}
+    tls_config: {ca_file: /etc/kubernetes-api/ca.crt}
+{{- $name := printf "%s:%s:rule-sync" .Release.Namespace .Release.Name }}
+{{- /* The empty namespace stands for the whole cluster. */}}
+{{- range include "tocsin.ruleNamespaces" . | fromJsonArray | default (list "") }}
+{{- $kind := empty . | ternary "ClusterRole" "Role" }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: {{ $kind }}
+metadata:
+  name: {{ $name }}
+  {{- with . }}
+  namespace: {{ . | quote }}
+  {{- end }}
+  labels:
+    {{- include "tocsin.labels" $ | nindent 4 }}
+rules:
+  - {apiGroups: [monitoring.coreos.com], resources: [prometheusrules], verbs: [list]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: {{ $kind }}Binding
+metadata:
+  name: {{ $name }}
+  {{- with . }}
+  namespace: {{ . | quote }}
+  {{- end }}
+  labels:
+    {{- include "tocsin.labels" $ | nindent 4 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: {{ $kind }}, name: {{ $name | quote }}}
+subjects:
+  - {kind: ServiceAccount, name: {{ $.Release.Name }}, namespace: {{ $.Release.Namespace | quote }}}
+{{- end }}
+{{- end }}
