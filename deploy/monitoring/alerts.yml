@@ -1,0 +1,128 @@
+# Alerts on Tocsin itself, for Tocsin or Prometheus. The runbooks are in docs/monitoring.md.
+groups:
+  - name: tocsin
+    rules:
+      - alert: TocsinMemberDown
+        expr: up{job="tocsin"} == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot be scraped."
+          runbook: docs/monitoring.md#tocsinmemberdown
+
+      - alert: TocsinMemberRestarting
+        expr: changes(process_start_time_seconds{job="tocsin"}[30m]) > 3
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps restarting."
+          runbook: docs/monitoring.md#tocsinmemberrestarting
+
+      - alert: TocsinPeerUnreachable
+        expr: alertmanager_cluster_failed_peers{job="tocsin"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach all of its peers."
+          runbook: docs/monitoring.md#tocsinpeerunreachable
+
+      - alert: TocsinReplicationLagging
+        expr: max without (map) (tocsin_mesh_replication_lag_seconds{job="tocsin"}) > 30
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has changes that a peer has not acknowledged."
+          runbook: docs/monitoring.md#tocsinreplicationlagging
+
+      - alert: TocsinSamplesIncomplete
+        expr: tocsin_sample_replication_complete{job="tocsin"} == 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks samples that its peers have."
+          runbook: docs/monitoring.md#tocsinsamplesincomplete
+
+      - alert: TocsinReloadFailed
+        expr: alertmanager_config_last_reload_successful{job="tocsin"} == 0 or tocsin_rule_files_quarantined{job="tocsin"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has an invalid configuration or rule file."
+          runbook: docs/monitoring.md#tocsinreloadfailed
+
+      - alert: TocsinConfigMismatch
+        expr: max without (config) (tocsin_cluster_config_mismatch_peers{job="tocsin"}) > 0
+        for: 20m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has a different configuration than a peer."
+          runbook: docs/monitoring.md#tocsinconfigmismatch
+
+      - alert: TocsinNotificationsFailing
+        expr: |
+          rate(alertmanager_notification_requests_failed_total{job="tocsin"}[15m])
+          / rate(alertmanager_notification_requests_total{job="tocsin"}[15m]) > 0.25
+          and on (job, instance, integration) tocsin_outbox_entries{job="tocsin", state="pending"} > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} fails to deliver to {{ $labels.integration }}."
+          runbook: docs/monitoring.md#tocsinnotificationsfailing
+
+      - alert: TocsinDeadLetters
+        expr: max by (job, namespace, receiver) (tocsin_outbox_entries{job="tocsin", state="dead"}) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Notifications to {{ $labels.receiver }} were not delivered."
+          runbook: docs/monitoring.md#tocsindeadletters
+
+      - alert: TocsinAlertsRejected
+        expr: increase(tocsin_alerts_limited_total{job="tocsin"}[10m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is rejecting new alerts."
+          runbook: docs/monitoring.md#tocsinalertsrejected
+
+      - alert: TocsinRuleFailures
+        expr: increase(prometheus_rule_evaluation_failures_total{job="tocsin"}[5m]) > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} fails to evaluate {{ $labels.rule_group }}."
+          runbook: docs/monitoring.md#tocsinrulefailures
+
+      - alert: TocsinRuleEvaluationsMissed
+        expr: increase(prometheus_rule_group_iterations_missed_total{job="tocsin"}[5m]) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} skips evaluations of {{ $labels.rule_group }}."
+          runbook: docs/monitoring.md#tocsinruleevaluationsmissed
+
+      - alert: TocsinMemoryNearLimit
+        expr: |
+          tocsin_memory_used_bytes{job="tocsin", use=~"series|alerts|rule_state"}
+          / tocsin_memory_limit_bytes{job="tocsin"} > 0.8
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is near its memory limit for {{ $labels.use }}."
+          runbook: docs/monitoring.md#tocsinmemorynearlimit
+
+      - alert: TocsinDiskWritesFailing
+        expr: |
+          max without (map) (tocsin_log_refused{job="tocsin"}) > 0
+          or increase(prometheus_tsdb_wal_writes_failed_total{job="tocsin"}[5m]) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot write to its data directory."
+          runbook: docs/monitoring.md#tocsindiskwritesfailing
+
+      - alert: TocsinEventLoopSaturated
+        expr: rate(tocsin_loop_busy_seconds_total{job="tocsin"}[5m]) > 0.9
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has a saturated {{ $labels.loop }} loop."
+          runbook: docs/monitoring.md#tocsineventloopsaturated
