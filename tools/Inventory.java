@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.hash.Hashing;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +56,8 @@ final class Inventory {
                 if (component == null || component.path("licenses").isEmpty()) {
                     throw new IOException("Maven reports no licence for " + jar.getFileName());
                 }
+                String hash = Hashing.sha256().hashBytes(Files.readAllBytes(jar)).toString();
+                component.putArray("hashes").addObject().put("alg", "SHA-256").put("content", hash);
                 components.add(component);
                 moveLicenceTexts(component);
                 readLegalFiles(jar);
