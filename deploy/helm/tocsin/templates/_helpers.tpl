@@ -50,7 +50,8 @@ so adding one to a running StatefulSet would split the cluster during the rollou
 {{- $byFlag := regexMatch "--cluster.(secret-file|tls-config)" (join " " .Values.extraArgs) }}
 {{- if .Values.cluster.secretName }}{{ .Values.cluster.secretName }}
 {{- else if and .Values.cluster.generateSecret (not $byFlag) }}
-  {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
+  {{- $running := dict }}
+  {{- if .Release.IsUpgrade }}{{ $running = lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}{{ end }}
   {{- if or (not $running) (contains "--cluster.secret-file" (toJson $running.spec)) }}{{ .Release.Name }}-mesh{{ end }}
 {{- end }}
 {{- end }}

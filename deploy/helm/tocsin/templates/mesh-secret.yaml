@@ -1,6 +1,7 @@
 {{- $name := include "tocsin.meshSecret" . }}
 {{- if and $name (not .Values.cluster.secretName) }}
-{{- $existing := lookup "v1" "Secret" .Release.Namespace $name }}
+{{- $existing := dict }}
+{{- if .Release.IsUpgrade }}{{ $existing = lookup "v1" "Secret" .Release.Namespace $name }}{{ end }}
 apiVersion: v1
 kind: Secret
 metadata:
