@@ -1,5 +1,7 @@
 package tocsin.storage.ingest;
 
+import org.jspecify.annotations.Nullable;
+
 import tocsin.labels.Labels;
 import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.head.LabelHash;
@@ -23,6 +25,12 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
 
     private final byte[] bytes;
     private int[] spans = new int[4 * 32];
+
+    /// The string that last matched at each position, and its span. Consecutive series share most
+    /// strings, and two byte ranges compare much faster than a string and bytes.
+    private final @Nullable String[] matched = new String[64];
+
+    private final int[] matchedSpans = new int[2 * matched.length];
     private int count;
     private long size;
     private long hash;
@@ -151,11 +159,28 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
             return false;
         }
         for (int i = 0; i < count; i++) {
-            if (!same(labels.value(i), spans[4 * i + 2], spans[4 * i + 3])
-                    || !same(labels.name(i), spans[4 * i], spans[4 * i + 1])) {
+            if (!matches(labels.value(i), 2 * i + 1) || !matches(labels.name(i), 2 * i)) {
                 return false;
             }
         }
+        return true;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // The head interns its strings.
+    private boolean matches(String text, int position) {
+        int from = spans[2 * position];
+        int to = from + spans[2 * position + 1];
+        int slot = position % matched.length;
+        if (matched[slot] == text) {
+            return Arrays.equals(
+                    bytes, from, to, bytes, matchedSpans[2 * slot], matchedSpans[2 * slot + 1]);
+        }
+        if (!same(text, from, to - from)) {
+            return false;
+        }
+        matched[slot] = text;
+        matchedSpans[2 * slot] = from;
+        matchedSpans[2 * slot + 1] = to;
         return true;
     }
 
