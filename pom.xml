@@ -149,7 +149,6 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId><version>${prometheus.metrics.version}</version></dependency>
       <dependency><groupId>io.camunda</groupId><artifactId>zeebe-atomix-cluster</artifactId><version>${zeebe.atomix.version}</version></dependency>
       <dependency><groupId>io.camunda</groupId><artifactId>zeebe-atomix-utils</artifactId><version>${zeebe.atomix.version}</version></dependency>
-      <dependency><groupId>io.camunda</groupId><artifactId>zeebe-util</artifactId><version>${zeebe.atomix.version}</version></dependency>
       <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>${kryo.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>com.github.spullara.mustache.java</groupId><artifactId>compiler</artifactId><version>${mustache.version}</version></dependency>

@@ -21,10 +21,6 @@
       <groupId>io.camunda</groupId><artifactId>zeebe-atomix-utils</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency>
-      <groupId>io.camunda</groupId><artifactId>zeebe-util</artifactId>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></dependency>
     <!-- Atomix requires a meter registry, but records nothing in it. -->
     <dependency>

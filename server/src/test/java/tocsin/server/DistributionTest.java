@@ -33,6 +33,7 @@ class DistributionTest {
                 "org.camunda.bpm.model.xml.Model",
                 "io.camunda.zeebe.model.bpmn.Bpmn",
                 "io.camunda.zeebe.journal.Journal",
+                "io.camunda.zeebe.util.SemanticVersion",
                 "io.grpc.Channel",
                 "org.apache.logging.log4j.core.Logger"
             })

@@ -1,14 +1,8 @@
 package tocsin.mesh.atomix;
 
-import io.atomix.cluster.AtomixCluster;
-import io.atomix.cluster.ClusterConfig;
 import io.atomix.cluster.Member;
 import io.atomix.cluster.MemberId;
 import io.atomix.utils.net.Address;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import tocsin.cluster.PeerChannel;
 import tocsin.mesh.Links;
@@ -16,13 +10,11 @@ import tocsin.mesh.wire.Lane;
 import tocsin.mesh.wire.Wire;
 
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,22 +22,21 @@ import java.util.stream.Collectors;
 
 /// Implements [Links] over Atomix, with persistent TCP connections and SWIM membership.
 public final class AtomixLinks implements Links, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(AtomixLinks.class);
-    private static final String SUBJECT = "tocsin";
-    private static final Duration START_WITHIN = Duration.ofSeconds(15);
 
-    private final AtomixCluster cluster;
+    private static final String SUBJECT = "tocsin";
+
+    private final AtomixServices cluster;
     private final Membership membership;
     private final Seeds seeds;
     private final WireMessaging wire;
     private final MemberId self;
     private final FormerAddresses formerAddresses;
-    private final LivePeers inSight = new LivePeers(this::alive);
+    private final LivePeers livePeers = new LivePeers(this::alive);
 
     private volatile Receiver receiver = (from, frame) -> {};
 
     private AtomixLinks(
-            AtomixCluster cluster,
+            AtomixServices cluster,
             Membership membership,
             Seeds seeds,
             WireMessaging wire,
@@ -79,10 +70,15 @@ public final class AtomixLinks implements Links, AutoCloseable {
         var membership = new Membership(settings.timing(), wire);
         var seeds =
                 new Seeds(settings.seeds(), settings.lookUpInterval(), settings.resolveTimeout());
-        AtomixCluster cluster = build(settings, wire, membership, seeds);
+        var cluster =
+                new AtomixServices(
+                        Member.member(MemberId.from(settings.name()), self(settings)),
+                        wire,
+                        membership,
+                        seeds);
         var links = new AtomixLinks(cluster, membership, seeds, wire, settings);
         try {
-            cluster.start().get(START_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+            cluster.start();
         } catch (ExecutionException | TimeoutException | CompletionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new MeshException(
@@ -113,16 +109,6 @@ public final class AtomixLinks implements Links, AutoCloseable {
                 capabilities);
     }
 
-    private static AtomixCluster build(
-            AtomixSettings settings, WireMessaging wire, Membership membership, Seeds seeds) {
-        var config = new ClusterConfig();
-        config.setClusterId("tocsin:" + settings.label());
-        config.getNodeConfig().setId(settings.name()).setAddress(self(settings));
-        config.setDiscoveryConfig(seeds.config());
-        config.setProtocolConfig(membership.config());
-        return new SecuredCluster(config, wire, new SimpleMeterRegistry());
-    }
-
     /// Opens a channel to the peers that announce `capability`, which [#join] must have announced
     /// too.
     public PeerChannel channel(String capability, Lane lane) {
@@ -130,19 +116,19 @@ public final class AtomixLinks implements Links, AutoCloseable {
     }
 
     private void listen() {
-        cluster.getCommunicationService()
+        cluster.communication()
                 .<byte[]>consume(
                         SUBJECT,
                         Function.identity(),
                         (from, frame) -> receiver.received(from.id(), frame),
                         Runnable::run);
-        inSight.watch(() -> formerAddresses.seen(addresses()));
-        cluster.getMembershipService().addListener(_ -> inSight.look());
-        inSight.look();
+        livePeers.watch(() -> formerAddresses.seen(addresses()));
+        cluster.members().addListener(_ -> livePeers.look());
+        livePeers.look();
     }
 
     private List<Peer> alive() {
-        return cluster.getMembershipService().getMembers().stream()
+        return cluster.members().getMembers().stream()
                 .filter(member -> !member.id().equals(self))
                 .filter(Member::isActive)
                 .map(member -> new Peer(member.id().id(), member.address().toString()))
@@ -151,7 +137,7 @@ public final class AtomixLinks implements Links, AutoCloseable {
     }
 
     private Set<String> addresses() {
-        return inSight.peers().stream().map(Peer::address).collect(Collectors.toSet());
+        return livePeers.peers().stream().map(Peer::address).collect(Collectors.toSet());
     }
 
     @Override
@@ -188,7 +174,7 @@ public final class AtomixLinks implements Links, AutoCloseable {
 
     @Override
     public List<Peer> peers() {
-        return inSight.peers();
+        return livePeers.peers();
     }
 
     @Override
@@ -198,18 +184,18 @@ public final class AtomixLinks implements Links, AutoCloseable {
 
     @Override
     public void watch(Runnable listener) {
-        inSight.watch(listener);
+        livePeers.watch(listener);
     }
 
     @Override
     public void send(String to, byte[] frame) {
-        cluster.getCommunicationService()
+        cluster.communication()
                 .unicast(SUBJECT, frame, Function.identity(), MemberId.from(to), true);
     }
 
     @Override
     public void renew(String to) {
-        Member member = cluster.getMembershipService().getMember(MemberId.from(to));
+        Member member = cluster.members().getMember(MemberId.from(to));
         if (member != null) {
             wire.renew(member.address().toString(), Lane.STATE);
         }
@@ -224,9 +210,7 @@ public final class AtomixLinks implements Links, AutoCloseable {
     @Override
     public void close() {
         try {
-            cluster.stop().get(START_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("Leaving the cluster failed", e);
+            cluster.stop();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
