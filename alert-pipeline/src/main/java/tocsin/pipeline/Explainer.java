@@ -211,8 +211,15 @@ final class Explainer {
                 .flatMap(entry -> inOutbox(group, key, entry))
                 .or(() ->
                         group.nextFlush()
-                                .flatMap(_ -> notifications.waitsFor(key))
+                                .flatMap(_ -> waitingReason(key))
                                 .map(DeliveryStatus::waiting));
+    }
+
+    /// Does not say whose turn it is, because members would then give different answers.
+    private Optional<String> waitingReason(LogKey key) {
+        return notifications
+                .waitsFor(key)
+                .map(local -> isHeldInMinority(key) ? local : "queued for " + key.receiver());
     }
 
     private boolean isHeldInMinority(LogKey key) {

@@ -1,5 +1,6 @@
 package tocsin.server.explain;
 
+import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.EventQuery;
@@ -101,12 +102,13 @@ final class EventNames {
                     inhibitor(event).map(source -> "by " + name(source)).orElse(event.detail());
             case SILENCED -> replace(ID, event.detail(), id -> silences.getOrDefault(id, id));
             case HELD, CLAIMED, TOLD_ELSEWHERE -> withHosts(event.detail());
+            case FAILED -> DeliveryStats.Failure.of(event).cause();
             case GROUPED, EXPIRED -> event.detail().replaceFirst("\\.\\d+Z", "Z");
             default -> event.detail();
         };
     }
 
-    String withHosts(String text) {
+    private String withHosts(String text) {
         return replace(MEMBER, text, history::host);
     }
 

@@ -170,7 +170,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         String verdict =
                 current.filter(found ->
                                 found.state().equals("firing") || past.state().equals("firing"))
-                        .map(found -> names.withHosts(found.verdict()))
+                        .map(Explanation::verdict)
                         .orElseGet(past::verdict);
         return Optional.of(
                 new AlertReport(

@@ -57,6 +57,7 @@ class ExplainClusterTest {
         await(API + "/explain?filter=alertname%3DHot", "\"complete\":true");
         post("/api/v2/alerts", "[{'labels': {'alertname': 'NodeDown', 'instance': '<b>db1'}}]");
         await(API + "/explain?filter=alertname%3DNodeDown", "Sent to pager");
+        await(API + "/history?event=delivered", "status 200");
         post("/api/v2/alerts", "[{'labels': {'alertname': 'DiskFull'}}]");
         await(API + "/history?event=inhibited", "by NodeDown");
     }
