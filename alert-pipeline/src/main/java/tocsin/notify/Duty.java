@@ -108,6 +108,11 @@ public final class Duty implements Peers {
     }
 
     @Override
+    public boolean isStandby() {
+        return peers.isStandby();
+    }
+
+    @Override
     public boolean isInMajority() {
         return peers.isInMajority();
     }

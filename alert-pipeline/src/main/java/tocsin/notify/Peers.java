@@ -24,6 +24,12 @@ public interface Peers extends ClusterView {
         return false;
     }
 
+    /// Whether this member must leave every notification to its peers, as a shadow member does
+    /// beside members that page.
+    default boolean isStandby() {
+        return false;
+    }
+
     @Override
     default boolean isInMajority() {
         return true;

@@ -77,7 +77,13 @@ final class SendLeases {
                         .filter(lease -> lease.until().isAfter(loop.now()))
                         .map(lease -> new PeerWait.LeaseHeld(lease.holder(), lease.until()));
         return new PeerWaitPolicy(
-                timing, peers.isInformed(), peers.isInMajority(), rank(key), held, minorityHold);
+                timing,
+                peers.isStandby(),
+                peers.isInformed(),
+                peers.isInMajority(),
+                rank(key),
+                held,
+                minorityHold);
     }
 
     /// The keys whose last lease was not followed by a notification log entry.

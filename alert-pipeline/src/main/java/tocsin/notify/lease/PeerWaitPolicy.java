@@ -12,6 +12,7 @@ import java.util.Optional;
 /// @param lease the unexpired lease of a live peer
 public record PeerWaitPolicy(
         ClusterTiming timing,
+        boolean standby,
         boolean inSync,
         boolean inMajority,
         int rank,
@@ -28,6 +29,9 @@ public record PeerWaitPolicy(
     ///   end if `group_interval` is shorter than the rank delay
     /// @param attempted whether an attempt has already failed
     public Optional<PeerWait> check(Instant since, boolean attempted, Instant now) {
+        if (standby) {
+            return Optional.of(new PeerWait.Standby(now.plus(timing.syncTimeout())));
+        }
         if (!inSync) {
             return Optional.of(new PeerWait.Syncing(now.plus(timing.syncTimeout())));
         }

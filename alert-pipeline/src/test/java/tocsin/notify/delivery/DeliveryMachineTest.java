@@ -100,7 +100,7 @@ final class DeliveryMachineTest {
 
         @Override
         public PeerWaitPolicy peers() {
-            return new PeerWaitPolicy(timing(), true, true, 0, peerLease, minorityHold);
+            return new PeerWaitPolicy(timing(), false, true, true, 0, peerLease, minorityHold);
         }
 
         @Override

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
@@ -35,6 +36,7 @@ public final class ShadowMode implements AutoCloseable {
     private final EventLoop loop;
     private final AlertPipeline pipeline;
     private final BiConsumer<LogKey, GroupNotification> sentByAlertmanager;
+    private final MemberModes modes;
     private final ObservationLog log;
     private final SilenceFollower follower;
     private final RemoteDiagnosis diagnosis;
@@ -47,11 +49,13 @@ public final class ShadowMode implements AutoCloseable {
             AlertmanagerClient client,
             EventLoop loop,
             AlertPipeline pipeline,
+            MemberModes modes,
             ReplicatedMap<String, Observation> observations,
             BiConsumer<LogKey, GroupNotification> sentByAlertmanager,
             PrometheusRegistry registry) {
         this.loop = loop;
         this.pipeline = pipeline;
+        this.modes = modes;
         this.sentByAlertmanager = sentByAlertmanager;
         log = new ObservationLog(observations, registry);
         diagnosis = new RemoteDiagnosis(client);
@@ -135,6 +139,11 @@ public final class ShadowMode implements AutoCloseable {
                     .addKeyValue("resolved", sent.resolved().size())
                     .log("Shadow mode: notification recorded, not sent");
         }
+        if (modes.isStandby()) {
+            // A peer joined while this thread was waiting for Alertmanager.
+            return new Delivery.TryLater(
+                    Duration.ZERO, Delivery.Reason.OTHER, "shadow mode: left to a paging member");
+        }
         return new Delivery.Delivered(
                 notification.receiverData(), "shadow mode: recorded, not sent");
     }
@@ -146,13 +155,16 @@ public final class ShadowMode implements AutoCloseable {
 
     private CompletionStage<Void> receiveOnLoop(GroupNotification copy) {
         var local = new LocalDiagnosis(pipeline, copy, loop.now());
-        if (copy.truncated() == 0) {
+        // A paging peer also calls the webhook, which proves nothing about its other integrations.
+        if (copy.truncated() == 0 && !modes.isStandby()) {
             local.integrations()
                     .forEach(each ->
                             sentByAlertmanager.accept(
                                     each.key(copy.groupKey(), copy.receiver()), copy));
         }
-        return log.add(Observation.of(true, loop.now(), copy, local.find()));
+        return modes.mix().isPresent()
+                ? CompletableFuture.completedFuture(null)
+                : log.add(Observation.of(true, loop.now(), copy, local.find()));
     }
 
     /// Why Alertmanager cannot be followed, if it cannot.
@@ -164,6 +176,7 @@ public final class ShadowMode implements AutoCloseable {
         List<Observation> all = loop.ask(log::all).join();
         var warnings = new ArrayList<String>();
         problem().ifPresent(warnings::add);
+        modes.mix().ifPresent(warnings::add);
         if (all.stream().noneMatch(Observation::fromAlertmanager)) {
             warnings.add(
                     "No copies have arrived from Alertmanager. Give each of its receivers a webhook"

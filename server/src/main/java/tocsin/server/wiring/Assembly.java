@@ -123,7 +123,7 @@ public final class Assembly {
         RulesPart rules = RulesPart.open(joined, own, external, lifecycle, registry);
         var memory = new MemoryPart(budget, mesh.view().name(), alerts, lifecycle);
         memory.start(store.store(), registry);
-        ConsolePart console = ConsolePart.open(mesh, lifecycle);
+        ConsolePart console = ConsolePart.open(mesh, pipeline.modes(), lifecycle);
         LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
         Replays replays = lifecycle.opened("replays", new Replays());
         var reloading = new Reloading();

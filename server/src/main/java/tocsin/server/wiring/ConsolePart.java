@@ -3,6 +3,7 @@ package tocsin.server.wiring;
 import tocsin.loop.LoopThread;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.notebooks.NotebookStore;
+import tocsin.server.shadow.MemberModes;
 import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.Banner.Notice;
 import tocsin.server.ui.page.Phrases;
@@ -11,20 +12,21 @@ import java.util.List;
 import java.util.Optional;
 
 /// Connects the console to the mesh: the notebook store, and the cluster's health for the banner.
-record ConsolePart(NotebookStore notebooks, MeshPart mesh) {
+record ConsolePart(NotebookStore notebooks, MeshPart mesh, MemberModes modes) {
     private static final int LOOP_LIMIT = 10_000;
 
-    static ConsolePart open(MeshPart mesh, Lifecycle lifecycle) {
+    static ConsolePart open(MeshPart mesh, MemberModes modes, Lifecycle lifecycle) {
         LoopThread loop =
                 lifecycle.opened("notebook loop", new LoopThread("notebooks", LOOP_LIMIT));
         return new ConsolePart(
                 loop.ask(() -> new NotebookStore(mesh.replication(), loop, mesh.view().name()))
                         .join(),
-                mesh);
+                mesh,
+                modes);
     }
 
     List<Banner.Check> checks() {
-        return List.of(this::unreachablePeers, this::failingDisk);
+        return List.of(this::unreachablePeers, this::failingDisk, this::mixedModes);
     }
 
     private Optional<Notice> unreachablePeers() {
@@ -43,5 +45,9 @@ record ConsolePart(NotebookStore notebooks, MeshPart mesh) {
         return mesh.trouble()
                 .map(error ->
                         Notice.critical("This member cannot write to disk: " + error, "cluster"));
+    }
+
+    private Optional<Notice> mixedModes() {
+        return modes.mix().map(text -> Notice.warning(text, "cluster"));
     }
 }

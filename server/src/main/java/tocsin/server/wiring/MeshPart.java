@@ -34,6 +34,7 @@ import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.ClusterMetrics;
+import tocsin.server.shadow.MemberModes;
 import tocsin.storage.replication.SampleReplication;
 
 import java.io.IOException;
@@ -228,6 +229,7 @@ public final class MeshPart {
     private static Set<String> capabilities(Options options) {
         var capabilities =
                 new HashSet<String>(Set.of(Mesh.CONFLICT_REPLIES, HistoryReplication.CAPABILITY));
+        capabilities.addAll(MemberModes.capabilities(options.shadow().enabled()));
         if (options.replication().enabled()) {
             capabilities.add(SampleReplication.CAPABILITY);
         }
@@ -357,5 +359,9 @@ public final class MeshPart {
 
     Map<String, Iterable<byte[]>> snapshot() {
         return mesh.snapshot();
+    }
+
+    MemberModes modes(EventLoop loop, boolean shadow) {
+        return new MemberModes(cluster(loop), links::supports, shadow);
     }
 }

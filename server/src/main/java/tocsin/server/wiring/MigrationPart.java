@@ -20,6 +20,7 @@ import tocsin.server.lifecycle.StartException;
 import tocsin.server.migration.AlertmanagerImport;
 import tocsin.server.migration.ImportedLog;
 import tocsin.server.shadow.AlertmanagerClient;
+import tocsin.server.shadow.MemberModes;
 import tocsin.server.shadow.ObservationSchema;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.version.Version;
@@ -42,6 +43,7 @@ final class MigrationPart {
 
     private final EventLoop loop;
     private final AlertPipeline pipeline;
+    private final MemberModes modes;
     private final ImportedLog imported;
     private final Optional<ShadowMode> shadow;
     private Optional<AlertmanagerImport> pending;
@@ -52,11 +54,14 @@ final class MigrationPart {
             EventLoop loop,
             AlertPipeline pipeline,
             MeshPart mesh,
+            MemberModes modes,
             Lifecycle lifecycle,
             PrometheusRegistry registry)
             throws StartException {
         this.loop = loop;
         this.pipeline = pipeline;
+        this.modes = modes;
+        modes.monitor(loop, registry);
         pending = files;
         imported = loop.ask(() -> new ImportedLog(mesh.replication(), loop)).join();
         // Also open outside shadow mode, so that the entries of a past trial expire.
@@ -68,6 +73,7 @@ final class MigrationPart {
                             client(options.shadow(), lifecycle),
                             loop,
                             pipeline,
+                            modes,
                             observations,
                             (key, copy) -> imported.add(key, copy.firing(), copy.resolved()),
                             registry);
@@ -107,6 +113,10 @@ final class MigrationPart {
     void importFiles() {
         pending.ifPresent(files -> files.apply(loop, pipeline.silences(), imported));
         pending = Optional.empty();
+    }
+
+    MemberModes modes() {
+        return modes;
     }
 
     Optional<ShadowMode> shadow() {

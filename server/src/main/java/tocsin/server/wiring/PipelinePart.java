@@ -12,7 +12,6 @@ import tocsin.loop.EventLoop;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
-import tocsin.notify.Peers;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
@@ -20,6 +19,7 @@ import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.migration.AlertmanagerImport;
+import tocsin.server.shadow.MemberModes;
 import tocsin.server.shadow.ShadowMode;
 
 import java.time.Duration;
@@ -82,6 +82,7 @@ public final class PipelinePart {
         lifecycle.opened("senders", senders::shutdownNow);
         LoopThread loop = lifecycle.opened("pipeline", new LoopThread("pipeline", LOOP_LIMIT));
         PipelineConfig observed = telemetry.use(config);
+        MemberModes modes = mesh.modes(loop, options.shadow().enabled());
         AlertPipeline pipeline =
                 loop.ask(() ->
                                 new AlertPipeline(
@@ -89,7 +90,7 @@ public final class PipelinePart {
                                                 loop,
                                                 senders,
                                                 mesh.replication(),
-                                                Peers.of(mesh.cluster(loop)),
+                                                modes,
                                                 telemetry.observing(history.disk()),
                                                 () -> UUID.randomUUID().toString(),
                                                 new Random()),
@@ -100,7 +101,7 @@ public final class PipelinePart {
         lifecycle.opened("notifications", () -> leave(loop, pipeline, mesh));
         telemetry.attach(loop, pipeline);
         var migration =
-                new MigrationPart(options, files, loop, pipeline, mesh, lifecycle, registry);
+                new MigrationPart(options, files, loop, pipeline, mesh, modes, lifecycle, registry);
         loop.surely(() -> recordSilences(loop, pipeline));
         var part = new PipelinePart(history, migration, loop, pipeline, config, telemetry);
         if (part.shadow().isPresent()) {
@@ -200,5 +201,9 @@ public final class PipelinePart {
 
     Optional<ShadowMode> shadow() {
         return migration.shadow();
+    }
+
+    MemberModes modes() {
+        return migration.modes();
     }
 }
