@@ -16,7 +16,6 @@ import tocsin.timeinterval.TimeInterval;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
-import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
 
 import java.nio.file.Path;
@@ -46,7 +45,8 @@ public final class AlertmanagerFile {
             Wording wording,
             List<String> templates,
             Optional<TracingSettings> tracing,
-            List<EventOutput> eventOutputs) {
+            List<EventOutput> eventOutputs,
+            ConfigSources sources) {
         /// Copies the lists.
         public Read {
             warnings = List.copyOf(warnings);
@@ -61,7 +61,15 @@ public final class AlertmanagerFile {
                 List<String> warnings,
                 Wording wording,
                 List<String> templates) {
-            this(pipeline, printed, warnings, wording, templates, Optional.empty(), List.of());
+            this(
+                    pipeline,
+                    printed,
+                    warnings,
+                    wording,
+                    templates,
+                    Optional.empty(),
+                    List.of(),
+                    ConfigSources.NONE);
         }
 
         /// Returns a copy with the delivery policies of `tocsin.yml`.
@@ -73,7 +81,8 @@ public final class AlertmanagerFile {
                     wording,
                     templates,
                     tracing,
-                    eventOutputs);
+                    eventOutputs,
+                    sources);
         }
     }
 
@@ -96,18 +105,46 @@ public final class AlertmanagerFile {
 
     /// Parses a configuration after applying Mustache overrides to its receivers.
     public Optional<Read> read(Path file, String text, MustacheFields mustache, Problems problems) {
+        return read(file, text, mustache, Optional.empty(), problems);
+    }
+
+    /// Parses a configuration that an API client sent. It may use files and environment variables
+    /// only as the running configuration does, so that the client cannot read them through it.
+    public Optional<Read> readSubmitted(
+            Path file, String text, ConfigSources running, Problems problems) {
+        return read(file, text, MustacheFields.NONE, Optional.of(running), problems);
+    }
+
+    private Optional<Read> read(
+            Path file,
+            String text,
+            MustacheFields mustache,
+            Optional<ConfigSources> limit,
+            Problems problems) {
         int before = problems.all().size();
-        Optional<YamlNode> top =
-                YamlReader.read(file.toString(), text, problems)
-                        .map(node -> ZeroValues.apply(node, problems));
-        if (problems.all().size() > before) {
-            return Optional.empty();
-        }
-        if (top.isEmpty()) {
+        Optional<ConfigDocument> document = document(file, text, limit, problems);
+        boolean parsed = problems.all().size() == before;
+        if (parsed && document.isEmpty()) {
             problems.add(new Problem(file.toString(), 0, "", "no route provided in config"));
-            return Optional.empty();
         }
-        Fields fields = Fields.of(mustache.over(top.get()), problems);
+        Optional<Read> read =
+                document.filter(_ -> parsed)
+                        .flatMap(found -> build(file, found, mustache, problems));
+        document.map(ConfigDocument::redaction).ifPresent(problems::redact);
+        return read;
+    }
+
+    private Optional<ConfigDocument> document(
+            Path file, String text, Optional<ConfigSources> limit, Problems problems) {
+        return YamlReader.read(file.toString(), text, problems)
+                .map(top ->
+                        ConfigDocument.of(
+                                file, top, network.rules().environment(), limit, problems));
+    }
+
+    private Optional<Read> build(
+            Path file, ConfigDocument document, MustacheFields mustache, Problems problems) {
+        Fields fields = Fields.of(mustache.over(document.expanded()), problems);
         Path folder = file.toAbsolutePath().getParent();
         var warnings = new ArrayList<String>();
         Path base = folder == null ? Path.of("") : folder;
@@ -126,24 +163,30 @@ public final class AlertmanagerFile {
         Optional<PipelineConfig> pipeline = pipeline(fields, base, wording);
         pipeline.ifPresent(found -> warnings.addAll(RouteReader.warnings(found)));
         problems.warnings().forEach(warning -> warnings.add(warning.toString()));
+        warnings.replaceAll(document.redaction());
         return pipeline.filter(_ -> problems.isEmpty())
                 .map(found ->
                         new Read(
                                 found,
-                                ConfigPrinter.print(top.get(), matchers),
+                                ConfigPrinter.print(document.printable(), matchers),
                                 warnings,
                                 wording,
                                 templateGlobs(file, fields),
                                 tracing,
-                                eventOutputs));
+                                eventOutputs,
+                                document.sources()));
     }
 
-    /// The patterns of the template files that a text names, even if it has errors.
-    public static List<String> templateGlobs(Path file, String text) {
+    /// The patterns of the included files and templates that a text names, even if it has errors.
+    public List<String> watchedGlobs(Path file, String text) {
         var ignored = new Problems();
-        return YamlReader.read(file.toString(), text, ignored)
-                .map(top -> templateGlobs(file, Fields.of(top, ignored)))
-                .orElse(List.of());
+        var globs = new ArrayList<String>();
+        document(file, text, Optional.empty(), ignored)
+                .ifPresent(document -> {
+                    globs.addAll(document.sources().includes());
+                    globs.addAll(templateGlobs(file, Fields.of(document.expanded(), ignored)));
+                });
+        return globs;
     }
 
     private static List<String> templateGlobs(Path file, Fields top) {

@@ -3,6 +3,7 @@ package tocsin.config;
 import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSettings;
 import tocsin.http.Network;
+import tocsin.http.OAuth2Tokens;
 import tocsin.http.Tls;
 import tocsin.http.TlsReader;
 import tocsin.integration.Defaults;
@@ -22,6 +23,7 @@ final class GlobalReader {
             List.of(
                     "slack_api_url",
                     "slack_app_token",
+                    "slack_signing_secret",
                     "opsgenie_api_key",
                     "victorops_api_key",
                     "telegram_bot_token",
@@ -65,12 +67,16 @@ final class GlobalReader {
                                 new TlsReader(Path::of)
                                         .read(fields, "smtp_tls_config", Tls.DEFAULT))
                         .orElse(Tls.DEFAULT);
+        Optional<OAuth2Tokens> smtpTokens =
+                global.flatMap(fields ->
+                        new HttpConfigReader(folder).tokens(fields, "smtp_auth_oauth2", network));
         global.ifPresent(fields -> {
             fields.duration("resolve_timeout");
             GlobalRules.check(fields);
             fields.done("global");
         });
-        return new Defaults(http, smtpTls, texts, folder, wording.externalUrl(), network, wording);
+        return new Defaults(
+                http, smtpTls, texts, folder, wording.externalUrl(), network, wording, smtpTokens);
     }
 
     private static HttpSettings http(Fields global, Path folder) {

@@ -5,6 +5,7 @@ import tocsin.yaml.Fields;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Validates `global`, with Alertmanager's messages.
 final class GlobalRules {
@@ -38,6 +39,13 @@ final class GlobalRules {
                 .flatMap(GlobalRules::addressProblem)
                 .ifPresent(problem -> global.problem("smtp_smarthost", problem));
         checkSlack(global);
+        if (global.node("smtp_auth_oauth2").isPresent()
+                && Stream.of("password", "password_file", "secret", "secret_file")
+                        .anyMatch(key -> global.node("smtp_auth_" + key).isPresent())) {
+            global.problem(
+                    "smtp_auth_oauth2",
+                    "cannot be combined with smtp_auth_password or smtp_auth_secret");
+        }
     }
 
     private static Optional<String> addressProblem(String text) {

@@ -12,11 +12,10 @@ import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// Reads `receivers`.
 final class ReceiverReader {
@@ -34,14 +33,20 @@ final class ReceiverReader {
 
     List<Receiver> read(Fields top) {
         var receivers = new ArrayList<Receiver>();
-        Set<String> names = new HashSet<>();
+        Map<String, YamlNode> names = new HashMap<>();
         for (YamlNode item : top.items("receivers")) {
             Fields fields = Fields.of(item, top.problems());
             String name = fields.text("name", "");
+            YamlNode first = names.putIfAbsent(name, item);
             if (name.isEmpty()) {
                 top.problems().add(item, "missing name in receiver");
-            } else if (!names.add(name)) {
-                fields.problem("name", "notification config name \"" + name + "\" is not unique");
+            } else if (first != null) {
+                String other =
+                        first.file().equals(item.file())
+                                ? ""
+                                : "; it is also defined at " + first.file() + ":" + first.line();
+                fields.problem(
+                        "name", "notification config name \"" + name + "\" is not unique" + other);
             }
             receivers.add(new Receiver(name, labels(fields, name), integrations(fields)));
             fields.done("receiver");

@@ -62,6 +62,15 @@ final class Shapes {
         return Objects.requireNonNull(ALL.get(shape), shape);
     }
 
+    /// Whether any block has a number, duration or boolean of this name.
+    static boolean isNumberOrFlag(String name) {
+        return ALL.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(field ->
+                        field.name().equals(name)
+                                && field.kind().matches("bool|flag|number|duration|time|span"));
+    }
+
     private static Map<String, List<Field>> read() {
         var shapes = new HashMap<String, List<Field>>();
         List<Field> fields = new ArrayList<>();

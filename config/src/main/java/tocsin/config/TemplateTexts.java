@@ -7,12 +7,15 @@ import tocsin.yaml.YamlNode;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// Checks the inline templates of a configuration when it loads. Alertmanager finds such errors
 /// only when it sends. They are warnings here, except in a webhook URL, which Alertmanager rejects
-/// too.
+/// too, and in Slack blocks.
 final class TemplateTexts {
     private static final String OPEN = "{{";
+    private static final Pattern STRICT =
+            Pattern.compile(".*(webhook_configs\\[\\d+]\\.url|slack_configs\\[\\d+]\\.blocks.*)");
 
     private final Templates templates;
     private final Problems problems;
@@ -49,7 +52,7 @@ final class TemplateTexts {
                     .missing(scalar.text())
                     .ifPresent(name -> warn(scalar, "template \"" + name + "\" not defined"));
         } catch (TemplateException e) {
-            if (scalar.path().matches(".*webhook_configs\\[\\d+]\\.url")) {
+            if (STRICT.matcher(scalar.path()).matches()) {
                 problems.add(scalar, "invalid template syntax: " + e.getMessage());
             } else {
                 warn(scalar, String.valueOf(e.getMessage()));

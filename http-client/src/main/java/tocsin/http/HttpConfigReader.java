@@ -85,6 +85,18 @@ public final class HttpConfigReader {
                 headers(fields));
     }
 
+    /// Reads an OAuth 2 section whose tokens are for another protocol. It also accepts
+    /// `refresh_token`.
+    public Optional<OAuth2Tokens> tokens(Fields owner, String key, Network network) {
+        try {
+            return owner.fields(key)
+                    .map(fields -> new OAuth2Reader(this, folder).readTokens(fields, network));
+        } catch (IllegalArgumentException e) {
+            owner.problem(key, String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
     private Authorization authorization(Fields fields) {
         Optional<Authorization> bearer =
                 secret(fields, "bearer_token")

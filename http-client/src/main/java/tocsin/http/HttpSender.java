@@ -97,7 +97,7 @@ public final class HttpSender {
         this.adaptiveTimeout = network.rules().limits().whole();
         this.tokens =
                 settings.authorization() instanceof Authorization.OAuth2(OAuth2Settings oauth2)
-                        ? Optional.of(new OAuth2Tokens(oauth2, network))
+                        ? Optional.of(new OAuth2Tokens(oauth2, Optional.empty(), network))
                         : Optional.empty();
         client.checkTls();
     }

@@ -12,6 +12,7 @@ import java.util.Set;
 /// Reads `oauth2`.
 final class OAuth2Reader {
     private static final String CREDENTIALS = "client_credentials";
+    private static final String REFRESH = "refresh_token";
     private static final String JWT = "urn:ietf:params:oauth:grant-type:jwt-bearer";
     private static final Set<String> ALGORITHMS = Set.of("RS256", "RS384", "RS512");
 
@@ -24,6 +25,19 @@ final class OAuth2Reader {
     }
 
     OAuth2Settings read(Fields fields) {
+        return read(fields, fields.text("grant_type", CREDENTIALS));
+    }
+
+    /// Reads a section that may also use the refresh token grant, in which the client authenticates
+    /// as it does for client credentials.
+    OAuth2Tokens readTokens(Fields fields, Network network) {
+        Optional<Secret> refreshToken = refreshToken(fields);
+        String type =
+                fields.text("grant_type").filter(text -> !text.equals(REFRESH)).orElse(CREDENTIALS);
+        return new OAuth2Tokens(read(fields, type), refreshToken.map(RefreshToken::new), network);
+    }
+
+    private OAuth2Settings read(Fields fields, String grantType) {
         String clientId = fields.text("client_id", "");
         if (clientId.isEmpty()) {
             fields.problems().add(fields.node(), "oauth2 client_id must be configured");
@@ -36,7 +50,7 @@ final class OAuth2Reader {
                 new OAuth2Settings(
                         clientId,
                         url.orElse(URI.create("http://missing")),
-                        grant(fields, clientId),
+                        grant(fields, clientId, grantType),
                         fields.texts("scopes"),
                         fields.textMap("endpoint_params"),
                         new TlsReader(folder::resolve).read(fields, "tls_config", Tls.DEFAULT),
@@ -45,12 +59,24 @@ final class OAuth2Reader {
         return settings;
     }
 
+    private Optional<Secret> refreshToken(Fields fields) {
+        Optional<Secret> token = secrets.secret(fields, REFRESH);
+        if (fields.text("grant_type")
+                .filter(type -> type.equals(REFRESH) != token.isPresent())
+                .isPresent()) {
+            fields.problem(
+                    "grant_type",
+                    "must be refresh_token if and only if refresh_token or refresh_token_file is"
+                            + " set");
+        }
+        return token;
+    }
+
     private static URI url(String text) {
         return text.isEmpty() ? URI.create("") : WebUrl.http(text);
     }
 
-    private Grant grant(Fields fields, String clientId) {
-        String type = fields.text("grant_type", CREDENTIALS);
+    private Grant grant(Fields fields, String clientId, String type) {
         Optional<Secret> secret = secrets.secret(fields, "client_secret");
         Optional<Secret> key = secrets.secret(fields, "client_certificate_key");
         String algorithm = fields.text("signature_algorithm", "RS256");

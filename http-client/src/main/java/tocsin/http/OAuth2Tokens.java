@@ -17,13 +17,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Fetches OAuth 2 tokens and caches each until shortly before it expires. Concurrent requests may
-/// each fetch one, which is harmless.
-final class OAuth2Tokens {
+/// each fetch one, except with a refresh token.
+public final class OAuth2Tokens {
     private static final JsonFactory JSON = new JsonFactory();
     private static final Duration MARGIN = Duration.ofSeconds(10);
     private static final Duration MAX_LIFETIME = Duration.ofDays(30);
@@ -31,12 +33,10 @@ final class OAuth2Tokens {
 
     private final OAuth2Settings settings;
     private final Network network;
+    private final Optional<RefreshToken> refreshToken;
     private final HttpSender sender;
-    private final AtomicReference<@Nullable CachedToken> cached = new AtomicReference<>();
+    private final AtomicReference<@Nullable IssuedToken> cached = new AtomicReference<>();
     private final AtomicReference<AuthStyle> authStyle = new AtomicReference<>(AuthStyle.IN_HEADER);
-
-    /// An access token and the time to refresh it.
-    private record CachedToken(String token, Instant until) {}
 
     /// Where the client secret is sent. Servers differ, so the other style is tried after a
     /// failure.
@@ -45,7 +45,8 @@ final class OAuth2Tokens {
         IN_BODY
     }
 
-    OAuth2Tokens(OAuth2Settings settings, Network network) {
+    OAuth2Tokens(OAuth2Settings settings, Optional<RefreshToken> refreshToken, Network network) {
+        this.refreshToken = refreshToken;
         this.settings = settings;
         this.network = network;
         this.sender =
@@ -61,41 +62,62 @@ final class OAuth2Tokens {
     }
 
     /// Returns a valid token, fetching one if necessary.
-    String token() throws IOException, InterruptedException {
+    public String token() throws IOException, InterruptedException {
+        return (refreshToken.isPresent()
+                        ? refreshToken.get().use(this::validToken)
+                        : validToken(""))
+                .token();
+    }
+
+    private IssuedToken validToken(String refresh) throws IOException, InterruptedException {
         Instant now = network.rules().clock().instant();
-        CachedToken found = cached.get();
+        IssuedToken found = cached.get();
         if (found != null && now.isBefore(found.until())) {
-            return found.token();
+            return found;
         }
-        Answer response = requestToken(now);
+        Answer response = requestToken(now, refresh);
         if (!response.isSuccess()) {
             throw new SayableException(
                     "oauth2: cannot fetch token: "
                             + response.status()
                             + " "
-                            + response.body().strip());
+                            + redact(response.body().strip(), refresh));
         }
-        CachedToken fresh = read(response.text(), now);
-        cached.set(fresh);
-        return fresh.token();
+        IssuedToken fresh = read(response.text(), now);
+        cached.set(new IssuedToken(fresh.token(), fresh.until(), ""));
+        return fresh;
+    }
+
+    /// An error response may repeat the request.
+    private String redact(String body, String refresh) throws IOException {
+        String client =
+                settings.grant() instanceof Grant.ClientCredentials(Secret secret)
+                        ? secret.reveal()
+                        : "";
+        return new Redaction(
+                        Stream.of(client, encoded(client), refresh, encoded(refresh))
+                                .map(Secret::of)
+                                .toList())
+                .of(body);
     }
 
     /// Discards the cached token after a receiver rejected it.
-    void forget() {
+    public void forget() {
         cached.set(null);
     }
 
-    private Answer requestToken(Instant now) throws IOException, InterruptedException {
+    private Answer requestToken(Instant now, String refresh)
+            throws IOException, InterruptedException {
         return switch (settings.grant()) {
             case Grant.ClientCredentials(Secret secret) -> {
                 AuthStyle first = authStyle.get();
-                Answer response = withSecret(secret, first);
+                Answer response = withSecret(secret, first, refresh);
                 if (hasToken(response) || response.status() == 429) {
                     yield response;
                 }
                 AuthStyle other =
                         first == AuthStyle.IN_HEADER ? AuthStyle.IN_BODY : AuthStyle.IN_HEADER;
-                Answer second = withSecret(secret, other);
+                Answer second = withSecret(secret, other, refresh);
                 if (hasToken(second)) {
                     authStyle.set(other);
                     yield second;
@@ -111,9 +133,13 @@ final class OAuth2Tokens {
         };
     }
 
-    private Answer withSecret(Secret secret, AuthStyle style)
+    private Answer withSecret(Secret secret, AuthStyle style, String refresh)
             throws IOException, InterruptedException {
         Map<String, String> form = new TreeMap<>(settings.parameters());
+        if (refreshToken.isPresent()) {
+            form.put("grant_type", "refresh_token");
+            form.put("refresh_token", refresh);
+        }
         form.putIfAbsent("grant_type", "client_credentials");
         if (!settings.scopes().isEmpty()) {
             form.put("scope", String.join(" ", settings.scopes()));
@@ -170,7 +196,7 @@ final class OAuth2Tokens {
         return token.isEmpty() ? fields.getOrDefault("id_token", "") : token;
     }
 
-    private static CachedToken read(String body, Instant now) throws IOException {
+    private static IssuedToken read(String body, Instant now) throws IOException {
         Map<String, String> fields = fields(body);
         String token = tokenOf(fields);
         if (token.isEmpty()) {
@@ -186,7 +212,8 @@ final class OAuth2Tokens {
                 seconds == 0 || seconds > MAX_LIFETIME.toSeconds()
                         ? MAX_LIFETIME
                         : Duration.ofSeconds(seconds);
-        return new CachedToken(token, now.plus(lifetime).minus(MARGIN));
+        return new IssuedToken(
+                token, now.plus(lifetime).minus(MARGIN), fields.getOrDefault("refresh_token", ""));
     }
 
     /// Parses a JSON or form-encoded response. Servers often send the wrong content type.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Collects the problems of configuration files, so that they are reported together.
 public final class Problems {
@@ -61,6 +62,11 @@ public final class Problems {
         warnings.add(warning);
     }
 
+    /// Adds a warning at a node.
+    public void warn(YamlNode at, String message) {
+        warn(new Problem(at.file(), at.line(), at.path(), message));
+    }
+
     /// Adds a mistake that upstream rejects but release 0.1.0 accepted. It fails a configuration
     /// check, and is only a warning to the server.
     public void tolerate(YamlNode at, String message) {
@@ -72,6 +78,18 @@ public final class Problems {
     /// The warnings, including the tolerated mistakes.
     public List<Problem> warnings() {
         return List.copyOf(warnings);
+    }
+
+    /// Rewrites the messages collected so far, to remove secrets from them.
+    public void redact(UnaryOperator<String> redaction) {
+        for (List<Problem> list : List.of(problems, warnings, tolerated)) {
+            list.replaceAll(each ->
+                    new Problem(
+                            each.file(),
+                            each.line(),
+                            each.field(),
+                            redaction.apply(each.message())));
+        }
     }
 
     /// The mistakes added by [#tolerate].

@@ -1,8 +1,10 @@
 package tocsin.yaml;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.UnaryOperator;
 
 /// A YAML node with its location, for error messages.
 public sealed interface YamlNode {
@@ -23,6 +25,25 @@ public sealed interface YamlNode {
         return false;
     }
 
+    /// A copy in which every scalar value is transformed. Keys are unchanged.
+    default YamlNode mapScalars(UnaryOperator<Scalar> change) {
+        return switch (this) {
+            case Scalar scalar -> change.apply(scalar);
+            case Sequence list ->
+                    new Sequence(
+                            file(),
+                            line(),
+                            path(),
+                            list.items().stream().map(item -> item.mapScalars(change)).toList());
+            case Mapping mapping -> {
+                var entries = new LinkedHashMap<>(mapping.entries());
+                entries.replaceAll(
+                        (_, entry) -> new Entry(entry.line(), entry.value().mapScalars(change)));
+                yield new Mapping(file(), line(), path(), entries);
+            }
+        };
+    }
+
     /// A scalar. `plain` means that it was unquoted, so `yes` and `null` have their special
     /// meanings.
     record Scalar(String file, int line, String path, String text, boolean plain)
@@ -30,6 +51,11 @@ public sealed interface YamlNode {
         @Override
         public String kind() {
             return "a single value";
+        }
+
+        /// A quoted scalar at the same location.
+        public Scalar withText(String other) {
+            return new Scalar(file, line, path, other, false);
         }
 
         /// Whether it is unquoted and empty, `~` or `null`.
@@ -61,6 +87,20 @@ public sealed interface YamlNode {
         @Override
         public String kind() {
             return "a mapping";
+        }
+
+        /// A copy with a key added or replaced.
+        public Mapping with(String key, YamlNode value) {
+            var copy = new LinkedHashMap<>(entries);
+            copy.put(key, new Entry(value.line(), value));
+            return new Mapping(file, line, path, copy);
+        }
+
+        /// A copy without a key.
+        public Mapping without(String key) {
+            var copy = new LinkedHashMap<>(entries);
+            copy.remove(key);
+            return new Mapping(file, line, path, copy);
         }
 
         /// The value of a key, if it is there.

@@ -42,7 +42,12 @@ final class Email implements Provider {
 
     @Override
     public Delivery send(Notification notification, Renderer render)
-            throws WordingException, IOException {
+            throws WordingException, IOException, InterruptedException {
+        return send(notification, render, true);
+    }
+
+    private Delivery send(Notification notification, Renderer render, boolean mayRenewToken)
+            throws WordingException, IOException, InterruptedException {
         Mailbox from = sender(render);
         String key = notification.idempotencyKey();
         Set<String> seen = new HashSet<>(partial.delivered(key));
@@ -51,7 +56,7 @@ final class Email implements Provider {
         if (pending.isEmpty()) {
             return result(key, List.of(), "already delivered", render);
         }
-        MailBody body = MailBody.render(settings, render);
+        MailBody body = withLinks(MailBody.render(settings, render), notification);
         SmtpConnection connection = connection(from, pending);
         try {
             connection.open(settings.login());
@@ -63,15 +68,24 @@ final class Email implements Provider {
             Map<String, String> headers =
                     new MailHeaders(settings, render, from, connection.usesUtf8())
                             .build(notification);
-            List<Reply> replies = connection.deliver(headers, body, () -> MailBody.summary(render));
+            List<Reply> replies =
+                    connection.deliver(
+                            headers, body, () -> withLinks(MailBody.summary(render), notification));
             return result(key, replies, connection.getLastServerResponse().strip(), render);
         } catch (SmtpLogin.UnusableException e) {
             return new Refused(Reason.AUTH_ERROR, String.valueOf(e.getMessage()));
         } catch (MessagingException e) {
-            return SmtpFailure.delivery(e, settings.server(), connection.isInDoubt());
+            if (!(mayRenewToken && e instanceof SmtpLogin.RejectedTokenException)) {
+                return SmtpFailure.delivery(e, settings.server(), connection.isInDoubt());
+            }
         } finally {
             connection.disconnect();
         }
+        return send(notification, render, false);
+    }
+
+    private MailBody withLinks(MailBody body, Notification notification) {
+        return settings.links().map(links -> links.addTo(body, notification)).orElse(body);
     }
 
     private SmtpConnection connection(Mailbox from, List<Mailbox> to) throws SayableException {

@@ -4,6 +4,8 @@ import tocsin.email.EmailSettings.Limits;
 import tocsin.email.EmailSettings.Login;
 import tocsin.email.EmailSettings.Server;
 import tocsin.email.EmailSettings.Threading;
+import tocsin.http.HttpConfigReader;
+import tocsin.http.OAuth2Tokens;
 import tocsin.http.TlsReader;
 import tocsin.integration.Cut;
 import tocsin.integration.Defaults;
@@ -14,9 +16,11 @@ import tocsin.yaml.Fields;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// `email_configs`.
 public final class EmailKind implements IntegrationKind {
@@ -56,7 +60,10 @@ public final class EmailKind implements IntegrationKind {
                         headers,
                         settings.field("html", "email.default.html"),
                         settings.text("text"),
-                        threading);
+                        threading,
+                        settings.flag("action_links")
+                                ? Optional.of(new ActionLinks(defaults.externalUrl()))
+                                : Optional.empty());
         settings.done("email");
         return settings.build(new Email(email, defaults.network()));
     }
@@ -118,11 +125,31 @@ public final class EmailKind implements IntegrationKind {
     }
 
     private static Login login(Settings settings) {
+        String user = settings.textOrGlobal("auth_username", "smtp_auth_username");
+        Optional<OAuth2Tokens> tokens = tokens(settings.fields(), settings.defaults());
+        if (tokens.isPresent() && user.isEmpty()) {
+            settings.missing("OAuth 2 needs the mailbox in auth_username or smtp_auth_username");
+        }
         return new Login(
-                settings.textOrGlobal("auth_username", "smtp_auth_username"),
+                user,
                 settings.textOrGlobal("auth_identity", "smtp_auth_identity"),
                 settings.secretOrGlobal("auth_password", "smtp_auth_password"),
-                settings.secretOrGlobal("auth_secret", "smtp_auth_secret"));
+                settings.secretOrGlobal("auth_secret", "smtp_auth_secret"),
+                tokens);
+    }
+
+    /// An integration's own credentials of either kind replace the global ones.
+    private static Optional<OAuth2Tokens> tokens(Fields fields, Defaults defaults) {
+        Optional<OAuth2Tokens> own =
+                new HttpConfigReader(defaults.folder())
+                        .tokens(fields, "auth_oauth2", defaults.network());
+        boolean hasPassword =
+                Stream.of("auth_password", "auth_password_file", "auth_secret", "auth_secret_file")
+                        .anyMatch(key -> fields.node(key).isPresent());
+        if (own.isPresent() && hasPassword) {
+            fields.problem("auth_oauth2", "cannot be combined with auth_password or auth_secret");
+        }
+        return hasPassword ? own : own.or(defaults::smtpTokens);
     }
 
     private static SortedMap<String, String> headers(Fields fields) {

@@ -1,5 +1,6 @@
 package tocsin.email;
 
+import tocsin.http.OAuth2Tokens;
 import tocsin.http.Secret;
 import tocsin.http.Tls;
 import tocsin.integration.MessageField;
@@ -20,7 +21,8 @@ record EmailSettings(
         SortedMap<String, String> headers,
         MessageField html,
         String text,
-        Threading threading) {
+        Threading threading,
+        Optional<ActionLinks> links) {
     static final String DEFAULT_SUBJECT = MessageField.invoking("email.default.subject");
 
     /// Copies the headers.
@@ -65,8 +67,13 @@ record EmailSettings(
     /// SMTP credentials. An empty user name disables authentication.
     ///
     /// @param secret for CRAM-MD5
+    /// @param tokens if present, only XOAUTH2 is used
     record Login(
-            String user, String identity, Optional<Secret> password, Optional<Secret> secret) {}
+            String user,
+            String identity,
+            Optional<Secret> password,
+            Optional<Secret> secret,
+            Optional<OAuth2Tokens> tokens) {}
 
     /// Whether the mails of a group form a thread.
     enum Threading {

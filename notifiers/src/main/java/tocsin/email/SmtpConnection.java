@@ -75,7 +75,11 @@ final class SmtpConnection extends SMTPTransport {
     }
 
     /// Connects and authenticates, and starts the overall timeout.
-    void open(Login login) throws MessagingException, SmtpLogin.UnusableException, IOException {
+    void open(Login login)
+            throws MessagingException,
+                    SmtpLogin.UnusableException,
+                    IOException,
+                    InterruptedException {
         var _ =
                 closed.orTimeout(server.limits().whole().toMillis(), TimeUnit.MILLISECONDS)
                         .whenComplete((_, _) -> sockets.close());

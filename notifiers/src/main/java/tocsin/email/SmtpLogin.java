@@ -5,6 +5,8 @@ import jakarta.mail.MessagingException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 import tocsin.email.EmailSettings.Login;
+import tocsin.http.OAuth2Tokens;
+import tocsin.http.Redaction;
 import tocsin.http.Secret;
 
 import java.io.IOException;
@@ -22,11 +24,13 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /// Authenticates with the first usable mechanism that the server offers: CRAM-MD5, PLAIN or LOGIN.
-/// Alertmanager follows the server's order, which Jakarta Mail does not.
+/// Alertmanager follows the server's order, which Jakarta Mail does not. With OAuth 2, only XOAUTH2
+/// is used.
 final class SmtpLogin {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1");
     private static final int CHALLENGE = 334;
     private static final int ACCEPTED = 235;
+    private static final int MAX_COMMAND_LENGTH = 510;
 
     private final SMTPTransport server;
     private final Login login;
@@ -47,7 +51,20 @@ final class SmtpLogin {
         }
     }
 
-    void run() throws MessagingException, UnusableException, IOException {
+    /// The server rejected an access token, which may have been revoked before its expiry.
+    static final class RejectedTokenException extends MessagingException {
+        private static final long serialVersionUID = 1L;
+
+        RejectedTokenException(String reply) {
+            super(reply);
+        }
+    }
+
+    void run() throws MessagingException, UnusableException, IOException, InterruptedException {
+        if (login.tokens().isPresent()) {
+            xoauth2(login.tokens().get());
+            return;
+        }
         if (login.user().isEmpty() || !server.supportsExtension("AUTH")) {
             return;
         }
@@ -84,6 +101,43 @@ final class SmtpLogin {
             default -> login(secret);
         }
         return true;
+    }
+
+    private void xoauth2(OAuth2Tokens tokens)
+            throws MessagingException, UnusableException, IOException, InterruptedException {
+        if (!server.isSSL() && !LOOPBACK.contains(host)) {
+            throw new UnusableException("unencrypted connection: XOAUTH2 would expose the token");
+        }
+        if (!String.valueOf(server.getExtensionParameter("AUTH"))
+                .toUpperCase(Locale.ROOT)
+                .contains("XOAUTH2")) {
+            throw new UnusableException("the server does not offer the XOAUTH2 auth mechanism");
+        }
+        String token = tokens.token();
+        String response = base64("user=" + login.user() + "\1auth=Bearer " + token + "\1\1");
+        int code = sendToken(response);
+        if (code == ACCEPTED) {
+            return;
+        }
+        String reply =
+                new Redaction(List.of(Secret.of(token), Secret.of(response)))
+                        .of(server.getLastServerResponse());
+        if (code / 100 != 5) {
+            throw new MessagingException(reply);
+        }
+        tokens.forget();
+        throw new RejectedTokenException(reply);
+    }
+
+    private int sendToken(String response) throws MessagingException {
+        String line = "AUTH XOAUTH2 " + response;
+        if (line.length() > MAX_COMMAND_LENGTH) {
+            server.issueCommand("AUTH XOAUTH2", CHALLENGE);
+            line = response;
+        }
+        int code = server.simpleCommand(line);
+        // Gmail reports an error as a challenge, and sends the final reply after an empty line.
+        return code == CHALLENGE ? server.simpleCommand("") : code;
     }
 
     private void cramMd5(String secret) throws MessagingException {

@@ -3,6 +3,7 @@ package tocsin.integration;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
 import tocsin.http.Network;
+import tocsin.http.OAuth2Tokens;
 import tocsin.http.Secret;
 import tocsin.http.Tls;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
 /// @param folder the directory of the configuration file
 /// @param externalUrl the value of `--web.external-url`
 /// @param wording renders templates
+/// @param smtpTokens the tokens of the global `smtp_auth_oauth2`
 public record Defaults(
         HttpSettings http,
         Tls smtpTls,
@@ -26,10 +28,23 @@ public record Defaults(
         Path folder,
         String externalUrl,
         Network network,
-        Wording wording) {
+        Wording wording,
+        Optional<OAuth2Tokens> smtpTokens) {
     /// Copies the texts.
     public Defaults {
         texts = Map.copyOf(texts);
+    }
+
+    /// Defaults without OAuth 2 for SMTP.
+    public Defaults(
+            HttpSettings http,
+            Tls smtpTls,
+            Map<String, String> texts,
+            Path folder,
+            String externalUrl,
+            Network network,
+            Wording wording) {
+        this(http, smtpTls, texts, folder, externalUrl, network, wording, Optional.empty());
     }
 
     /// A scalar from `global`; empty if absent.

@@ -35,6 +35,11 @@ public final class ProviderNotifier implements Notifier {
         this.redaction = redaction;
     }
 
+    /// The provider that builds and sends the messages.
+    public Provider provider() {
+        return provider;
+    }
+
     /// Sets the listener, which is called on the sending thread once for each cause and attempt.
     public void onDegradation(Consumer<Degradation> listener) {
         this.listener = listener;

@@ -5,6 +5,7 @@ import tocsin.http.Answers;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
+import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Provider;
@@ -22,9 +23,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /// Posts a Slack message. With a bot token, its ID is stored in the replicated notification log, so
 /// any member can update it or reply in its thread. If that is no longer possible, a new message is
@@ -74,23 +78,48 @@ record Slack(
                     "token_expired",
                     "missing_scope");
 
+    private static final Pattern REJECTED_BLOCKS =
+            Pattern.compile("invalid_blocks(_format)?|invalid_attachments|msg_blocks_too_long");
+
     @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String channel = render.exact(message.channel()).strip();
-        JsonObject body = message.forPost(render);
+        List<Map<String, Object>> blocks = message.layout().render(notification, render);
+        Delivery delivery = deliver(notification, render, channel, blocks);
+        if (!blocks.isEmpty()
+                && delivery instanceof Refused refused
+                && REJECTED_BLOCKS.matcher(refused.cause()).find()) {
+            render.report(Cause.INVALID_CONTENT, "blocks: " + refused.cause());
+            return deliver(notification, render, channel, List.of());
+        }
+        return delivery;
+    }
+
+    private Delivery deliver(
+            Notification notification,
+            Renderer render,
+            String channel,
+            List<Map<String, Object>> blocks)
+            throws IOException, InterruptedException {
+        JsonObject body = message.body(notification, render, blocks, false);
         String thread = notification.receiverData().getOrDefault(THREAD, "");
         String where = notification.receiverData().getOrDefault(CHANNEL, "");
         if (thread.isEmpty() || where.isEmpty() || !(update || replies)) {
             return classify(channel, post(Urls.of(url), body, channel, Map.of()));
         }
-        return followUp(body, channel, new MessageId(where, thread), render);
+        return followUp(
+                body,
+                channel,
+                new MessageId(where, thread),
+                () -> message.body(notification, render, blocks, true));
     }
 
     /// Identifies the group's first message.
     private record MessageId(String channel, String thread) {}
 
-    private Delivery followUp(JsonObject body, String channel, MessageId first, Renderer render)
+    private Delivery followUp(
+            JsonObject body, String channel, MessageId first, Supplier<JsonObject> updated)
             throws IOException, InterruptedException {
         var target = Urls.of(url);
         Delivery delivery = new Delivered(receiverData(first), "");
@@ -98,7 +127,7 @@ record Slack(
             Answer response =
                     post(
                             updating(target),
-                            message.forUpdate(render),
+                            updated.get(),
                             first.channel(),
                             Map.of("ts", first.thread()));
             delivery = classify(channel, response);
@@ -195,8 +224,12 @@ record Slack(
                     limited ? Reason.RATE_LIMITED : Reason.SERVER_ERROR,
                     "channel \"" + channel + "\": error response from Slack: " + error);
         }
+        // For invalid blocks, `errors` has the path of each offending field.
+        String details = reply.get("errors") instanceof List<?> errors ? " " + errors : "";
         return refused(
-                channel, "error response from Slack: " + error, UNAUTHORIZED.contains(error));
+                channel,
+                "error response from Slack: " + error + details,
+                UNAUTHORIZED.contains(error));
     }
 
     private static Delivery refused(String channel, String cause) {

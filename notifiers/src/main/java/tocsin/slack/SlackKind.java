@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// `slack_configs`. Tocsin adds `thread_replies`, which posts later notifications in the thread of
-/// the group's first message.
+/// `slack_configs`. Tocsin adds `blocks`, `buttons` and `thread_replies`, which posts later
+/// notifications in the thread of the group's first message.
 public final class SlackKind implements IntegrationKind {
     private static final String APP_URL = "https://slack.com/api/chat.postMessage";
 
@@ -44,7 +44,7 @@ public final class SlackKind implements IntegrationKind {
                 new Slack(
                         defaults.sender(target.http()),
                         target.url(),
-                        message(settings),
+                        message(settings, target),
                         settings.flag("update_message"),
                         settings.flag("thread_replies"),
                         settings.duration("timeout", Duration.ZERO));
@@ -112,7 +112,17 @@ public final class SlackKind implements IntegrationKind {
         }
     }
 
-    private static SlackMessage message(Settings settings) {
+    private static SlackMessage message(Settings settings, Target target) {
+        Optional<SlackButtons> buttons =
+                settings.fields()
+                        .fields("buttons")
+                        .map(fields ->
+                                new SlackButtons(
+                                        new Settings(fields, settings.defaults()),
+                                        new SlackResponder(
+                                                settings.defaults(), target.http(), target.url())));
+        int room =
+                BlockLimits.MAX_BLOCKS - (buttons.isPresent() ? SlackButtons.RESERVED_BLOCKS : 0);
         return new SlackMessage(
                 settings.text("channel"),
                 standard(settings, "username", "username"),
@@ -120,7 +130,12 @@ public final class SlackKind implements IntegrationKind {
                 standard(settings, "icon_url", "iconurl"),
                 settings.flag("link_names"),
                 settings.text("message_text"),
-                attachment(settings));
+                attachment(settings),
+                new BlockLayout(
+                        BlocksReader.read(settings.fields(), room),
+                        room,
+                        !settings.text("color").isEmpty()),
+                buttons);
     }
 
     private static MessageField standard(Settings settings, String key, String template) {

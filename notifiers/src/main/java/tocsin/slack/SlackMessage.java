@@ -9,11 +9,13 @@ import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
+import tocsin.notify.Notification;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The templates of a message.
 ///
@@ -25,7 +27,9 @@ record SlackMessage(
         MessageField iconUrl,
         boolean linkNames,
         String text,
-        Attachment attachment) {
+        Attachment attachment,
+        BlockLayout layout,
+        Optional<SlackButtons> buttons) {
     private static final int TITLE_RUNES = 1024;
     private static final TextLimit TEXT = new TextLimit(40_000, Unit.CHARACTERS);
     private static final TextLimit UPDATED_TEXT = new TextLimit(4_000, Unit.BYTES);
@@ -71,25 +75,50 @@ record SlackMessage(
     /// A confirmation dialog.
     record Confirm(String text, String title, String okText, String dismissText) {}
 
-    /// The body of a new message, without channel and thread.
-    JsonObject forPost(Renderer render) {
-        return body(render, TEXT);
-    }
-
-    /// The body for `chat.update`, which accepts less text.
-    JsonObject forUpdate(Renderer render) {
-        return body(render, UPDATED_TEXT);
-    }
-
-    private JsonObject body(Renderer render, TextLimit limit) {
+    /// The body of a message, without channel and thread.
+    ///
+    /// @param blocks the rendered blocks; if there are none, the attachment is used
+    /// @param isUpdate whether it is for `chat.update`, which accepts less text
+    JsonObject body(
+            Notification notification,
+            Renderer render,
+            List<Map<String, Object>> blocks,
+            boolean isUpdate) {
+        TextLimit limit = isUpdate ? UPDATED_TEXT : TEXT;
         String messageText = render.fit(render.text(text), limit, SlackMessage::escape);
-        return new JsonObject()
-                .some("username", render.text(username))
-                .some("icon_emoji", render.text(iconEmoji))
-                .some("icon_url", render.text(iconUrl))
-                .some("link_names", linkNames)
-                .some("text", messageText)
-                .with("attachments", List.of(attachment(render, messageText)));
+        JsonObject body =
+                new JsonObject()
+                        .some("username", render.text(username))
+                        .some("icon_emoji", render.text(iconEmoji))
+                        .some("icon_url", render.text(iconUrl))
+                        .some("link_names", linkNames)
+                        .some("text", messageText);
+        if (isUpdate && !layout.templates().isEmpty()) {
+            // An update keeps the parts that it omits.
+            body.with("blocks", List.of()).with("attachments", List.of());
+        }
+        Optional<Map<String, Object>> actions = buttons.flatMap(found -> found.block(notification));
+        if (blocks.isEmpty()) {
+            // Top-level blocks would hide the text, and put the buttons above the attachment.
+            var attachments = new ArrayList<Object>(List.of(attachment(render, messageText)));
+            actions.ifPresent(block -> attachments.add(Map.of("blocks", List.of(block))));
+            return body.with("attachments", attachments);
+        }
+        List<Map<String, Object>> all = Stream.concat(blocks.stream(), actions.stream()).toList();
+        String preview =
+                messageText.isBlank()
+                        ? limit.cut(escape(render.required(attachment.fallback())))
+                        : messageText;
+        return layout.colored()
+                ? body.with(
+                        "attachments",
+                        List.of(
+                                new JsonObject()
+                                        .some("color", hex(render.text(attachment.color())))
+                                        .with("fallback", preview)
+                                        .with("blocks", all)
+                                        .map()))
+                : body.with("text", preview).with("blocks", all);
     }
 
     private Map<String, @Nullable Object> attachment(Renderer render, String messageText) {
@@ -154,6 +183,16 @@ record SlackMessage(
                             .map());
         }
         return object.map();
+    }
+
+    /// An attachment with blocks needs a hexadecimal colour.
+    private static String hex(String color) {
+        return switch (color.strip()) {
+            case "good" -> "#2eb886";
+            case "warning" -> "#daa038";
+            case "danger" -> "#a30200";
+            default -> color;
+        };
     }
 
     /// Slack escapes the same three characters as HTML.

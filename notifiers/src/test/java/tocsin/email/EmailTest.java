@@ -221,11 +221,13 @@ final class EmailTest {
                         to,
                         "a@x.org",
                         settings,
-                        new EmailSettings.Login("", "", Optional.empty(), Optional.empty()),
+                        new EmailSettings.Login(
+                                "", "", Optional.empty(), Optional.empty(), Optional.empty()),
                         new TreeMap<>(),
                         new MessageField("html", "", ""),
                         "t",
-                        EmailSettings.Threading.OFF);
+                        EmailSettings.Threading.OFF,
+                        Optional.empty());
         return Fixtures.notifier(new Email(mail, Fixtures.NETWORK));
     }
 

@@ -31,6 +31,7 @@ class EndpointRolesTest {
             DELETE /api/v2/silence/{id} editor
             GET /api/tocsin/v1/template/data editor
             POST /-/reload admin
+            POST /actions/{action: acknowledge|silence} editor
             POST /alerts/{fingerprint}/acknowledgement editor
             POST /alerts/{fingerprint}/acknowledgement/end editor
             POST /api/tocsin/v1/acks editor
@@ -42,6 +43,7 @@ class EndpointRolesTest {
             POST /api/tocsin/v1/receivers/{name}/test editor
             POST /api/tocsin/v1/replay editor
             POST /api/tocsin/v1/shadow/webhook editor
+            POST /api/tocsin/v1/slack/actions viewer
             POST /api/tocsin/v1/template/render editor
             POST /api/v1/admin/tsdb/clean_tombstones admin
             POST /api/v1/admin/tsdb/delete_series admin

@@ -235,6 +235,36 @@ paths:
       responses:
         "200": {description: OK, content: {text/css: {}, text/javascript: {}, "image/svg+xml": {}}}
         default: {$ref: "#/components/responses/PageError"}
+  /actions/acknowledge:
+    get:
+      summary: Form to acknowledge the alerts of a mail
+      parameters: [{name: alerts, in: query, required: true, description: From the link in a mail, schema: {type: string}, example: AAAAAAAAAAA.1}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: Acknowledge the alerts of a mail
+      parameters: [{name: alerts, in: query, required: true, description: From the link in a mail, schema: {type: string}, example: AAAAAAAAAAA.1}]
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {type: object, properties: {createdBy: {type: string}, comment: {type: string}, duration: {type: string}}}
+            example: {comment: Investigating, duration: "4h"}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /actions/silence:
+    get:
+      summary: Form to silence the alerts of a mail
+      parameters: [{name: alerts, in: query, required: true, description: From the link in a mail, schema: {type: string}, example: AAAAAAAAAAA.1}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: Silence the alerts of a mail
+      parameters: [{name: alerts, in: query, required: true, description: From the link in a mail, schema: {type: string}, example: AAAAAAAAAAA.1}]
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {type: object, properties: {createdBy: {type: string}, comment: {type: string}, duration: {type: string}}}
+            example: {comment: Investigating, duration: "4h"}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
   /alerts/{fingerprint}/acknowledgement:
     post:
       summary: Acknowledge an alert

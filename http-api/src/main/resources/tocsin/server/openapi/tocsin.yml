@@ -346,6 +346,19 @@ paths:
             schema: {type: object}
             example: {receiver: team, groupKey: "{}:{}", alerts: [{status: firing, labels: {alertname: DiskFull}}]}
       responses: {"204": {description: OK}, default: {$ref: "#/components/responses/TocsinError"}}
+  /api/tocsin/v1/slack/actions:
+    post:
+      summary: Receive a click on a Slack button
+      description: Slack authenticates with the headers X-Slack-Signature and X-Slack-Request-Timestamp. The status is 404 if no receiver has buttons.
+      x-role: none
+      x-example-status: 404
+      requestBody:
+        required: true
+        content: {application/x-www-form-urlencoded: {schema: {type: object, properties: {payload: {type: string}}}, example: {payload: "{}"}}}
+      responses:
+        "200": {description: Accepted. The result is sent to Slack}
+        "401": {description: The signature or timestamp is invalid}
+        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/backup:
     post:
       summary: Download a backup

@@ -6,6 +6,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.alertmanagers.AlertmanagerSet;
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.config.AlertmanagerFile;
+import tocsin.config.ConfigSources;
 import tocsin.config.RuleFiles;
 import tocsin.config.TocsinFile;
 import tocsin.config.rules.RuleTemplates;
@@ -65,7 +66,7 @@ public final class ConfigPart {
 
     /// The parsed configuration.
     ///
-    /// @param hash the hash of `alertmanager.yml`
+    /// @param hash the hash of `alertmanager.yml`, its included files and its variables
     /// @param ruleEngineYaml the equivalent `prometheus.yml`
     public record Loaded(
             long hash,
@@ -126,9 +127,7 @@ public final class ConfigPart {
         globs.addAll(tocsin.ruleFiles());
         if (watches) {
             this.globs =
-                    Stream.concat(
-                                    globs.stream(),
-                                    AlertmanagerFile.templateGlobs(file, text).stream())
+                    Stream.concat(globs.stream(), reader.watchedGlobs(file, text).stream())
                             .toList();
             versionRead = written + WatchedFiles.version(this.globs);
         }
@@ -154,7 +153,11 @@ public final class ConfigPart {
                 .addKeyValue("rule_groups", rules.size())
                 .log("Completed loading of configuration file");
         return new Loaded(
-                hash(text), routing.get(), tocsin, rules, RuleEngineYaml.print(tocsin, globs));
+                hash(text + routing.get().sources().checksum()),
+                routing.get(),
+                tocsin,
+                rules,
+                RuleEngineYaml.print(tocsin, globs));
     }
 
     /// Makes a configuration current, after all components have accepted it.
@@ -238,7 +241,9 @@ public final class ConfigPart {
     /// @throws IllegalArgumentException with one line for each error
     public AlertmanagerFile.Read routing(String text) {
         var problems = new Problems();
-        return reader.read(file, text, problems)
+        ConfigSources running =
+                current.map(loaded -> loaded.routing().sources()).orElse(ConfigSources.NONE);
+        return reader.readSubmitted(file, text, running, problems)
                 .orElseThrow(() -> new IllegalArgumentException(problems.report().strip()));
     }
 

@@ -45,6 +45,7 @@ import tocsin.server.api.tocsin.Outgoing;
 import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.api.tocsin.RuleStand.Quarantined;
 import tocsin.server.backup.BackupResource;
 import tocsin.server.backup.BackupSource;
 import tocsin.server.explain.ExplainService;
@@ -57,6 +58,8 @@ import tocsin.server.replay.Replays;
 import tocsin.server.shadow.ShadowResource;
 import tocsin.server.storages.Forwarding;
 import tocsin.server.ui.UserInterface;
+import tocsin.server.ui.actions.MessageActions;
+import tocsin.server.ui.actions.SlackResource;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.Received;
@@ -139,6 +142,7 @@ record HttpRoutes(
         pages.add(new LedgerResource(stand()));
         pages.add(new ReplayResource(replays, making, InstantSource.system()));
         pages.add(new ShadowResource(pipeline.shadow()));
+        pages.add(slackActions());
         pages.add(
                 new BackupResource(
                         new BackupSource(
@@ -176,6 +180,19 @@ record HttpRoutes(
         pages.add(new HistoryResource(explain.source(), matchers));
         pages.add(new StatusResource(alerting, mesh::view, matchers, Version.ALERTMANAGER));
         return pages;
+    }
+
+    private SlackResource slackActions() {
+        var actions =
+                new MessageActions(
+                        new PipelineAlerting(pipeline),
+                        new PipelineResponding(pipeline),
+                        () -> pipeline.config().pipeline().route());
+        return new SlackResource(
+                () -> pipeline.config().pipeline().receivers(),
+                actions,
+                pipeline.shadow().isPresent(),
+                registry);
     }
 
     private List<Object> prometheusApi(Forwarding forwarding) {

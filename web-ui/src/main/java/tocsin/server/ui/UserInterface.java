@@ -10,6 +10,8 @@ import tocsin.server.api.tocsin.RuleStand;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.ShadowMode;
+import tocsin.server.ui.actions.ActionPage;
+import tocsin.server.ui.actions.MessageActions;
 import tocsin.server.ui.alerts.AcksPage;
 import tocsin.server.ui.alerts.AlertFinder;
 import tocsin.server.ui.alerts.AlertPage;
@@ -105,6 +107,11 @@ public final class UserInterface {
                 new AlertsPage(finder, render),
                 new AlertPage(snapshots, alertRules, render),
                 new CompletionsResource(snapshots),
+                new ActionPage(
+                        new MessageActions(ports.alerting(), ports.responding(), ports.routes()),
+                        snapshots,
+                        origin,
+                        render),
                 new AcksPage(ports.responding(), finder, origin, render),
                 new SilencesPage(ports.alerting(), finder, origin, render),
                 new NotebooksPage(

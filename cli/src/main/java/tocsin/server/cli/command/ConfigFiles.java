@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.Map;
 
 /// Reads configuration files as the server does.
 public final class ConfigFiles {
@@ -42,7 +41,7 @@ public final class ConfigFiles {
                                 Destinations.DEFAULT,
                                 Network.Limits.DEFAULT,
                                 "tocsin/" + Version.TOCSIN,
-                                Map.of(),
+                                System.getenv(),
                                 InstantSource.system()));
         return new AlertmanagerFile(
                 new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),

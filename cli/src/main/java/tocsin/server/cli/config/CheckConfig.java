@@ -9,8 +9,6 @@ import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
 import tocsin.yaml.Problems;
-import tocsin.yaml.YamlNode;
-import tocsin.yaml.YamlReader;
 
 import java.io.Console;
 import java.io.PrintStream;
@@ -70,14 +68,15 @@ public final class CheckConfig implements Callable<Integer> {
                 .forEach(warning -> globals.streams().err().println("WARNING: " + warning));
         PrintStream out = globals.streams().out();
         out.print("Checking '" + file + "'  SUCCESS\nFound:\n");
-        Optional<YamlNode> top = YamlReader.read(file.toString(), text, new Problems());
+        read.get()
+                .sources()
+                .files()
+                .forEach(included -> out.print(" - included file " + included + "\n"));
         out.print(" - global config\n");
-        if (has(top, "route")) {
-            out.print(" - route\n");
-        }
+        out.print(" - route\n");
         out.print(" - " + read.get().pipeline().inhibitRules().size() + " inhibit rules\n");
         out.print(" - " + read.get().pipeline().receivers().size() + " receivers\n");
-        int templates = size(top, "templates");
+        int templates = read.get().templates().size();
         out.print(" - " + templates + " templates\n");
         if (templates > 0) {
             out.print("  SUCCESS\n");
@@ -89,20 +88,5 @@ public final class CheckConfig implements Callable<Integer> {
     private boolean failed(Path file, String why) {
         globals.streams().out().print("Checking '" + file + "'  FAILED: " + why + "\n\n");
         return false;
-    }
-
-    private static boolean has(Optional<YamlNode> top, String key) {
-        return find(top, key).isPresent();
-    }
-
-    private static Optional<YamlNode> find(Optional<YamlNode> top, String key) {
-        return top.flatMap(node ->
-                node instanceof YamlNode.Mapping mapping ? mapping.find(key) : Optional.empty());
-    }
-
-    private static int size(Optional<YamlNode> top, String key) {
-        return find(top, key)
-                .map(node -> node instanceof YamlNode.Sequence list ? list.items().size() : 0)
-                .orElse(0);
     }
 }

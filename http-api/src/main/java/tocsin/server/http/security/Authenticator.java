@@ -7,6 +7,7 @@ import org.eclipse.jetty.server.Response;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.config.web.Authentication.Oidc;
+import tocsin.config.web.Role;
 import tocsin.config.web.WebConfig;
 import tocsin.server.http.Caller;
 
@@ -17,6 +18,9 @@ import java.util.Set;
 final class Authenticator {
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
     private static final String CROSS_SITE = "cross-site requests are not allowed";
+
+    /// This route verifies Slack's signature itself.
+    private static final String SLACK_ROUTE = "POST /api/tocsin/v1/slack/actions";
 
     private final SecurityEnvironment environment;
     private final String externalUrl;
@@ -35,6 +39,9 @@ final class Authenticator {
     /// instead of the application's.
     Optional<Reply> intercept(Request request, Response response, WebConfig config)
             throws InterruptedException {
+        if (SLACK_ROUTE.equals(request.getMethod() + " " + path(request))) {
+            return admit(request, new Caller("slack", Role.VIEWER));
+        }
         Optional<OidcLogin> login = config.authentication().oidc().map(this::login);
         if (login.isPresent()
                 && OidcLogin.ROUTES.contains(request.getMethod() + " " + path(request))) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 ///
 /// Each alert name gets its own silence, because the labels that unrelated alerts share would mute
 /// unrelated future alerts too.
-final class SilencePlan {
+public final class SilencePlan {
     static final int MAX_SILENCES = 200;
 
     /// A label with more values is left out instead of being listed.
@@ -30,7 +30,7 @@ final class SilencePlan {
     private SilencePlan() {}
 
     /// The matchers of each silence; empty if more than [#MAX_SILENCES] are needed.
-    static Optional<List<List<Matcher>>> cover(List<Labels> selected, List<Labels> all) {
+    public static Optional<List<List<Matcher>>> cover(List<Labels> selected, List<Labels> all) {
         Set<Labels> wanted = new HashSet<>(selected);
         Map<String, List<Labels>> others =
                 byName(all.stream().filter(each -> !wanted.contains(each)));

@@ -1,0 +1,45 @@
+# A Block Kit message with buttons, updated in place. See docs/slack.md.
+global:
+  slack_app_token_file: /etc/tocsin/slack-token
+  slack_signing_secret_file: /etc/tocsin/slack-signing-secret
+
+route:
+  receiver: slack
+  group_by: [alertname]
+
+receivers:
+  - name: slack
+    slack_configs:
+      - channel: '#alerts'
+        send_resolved: true
+        update_message: true
+        color: '{{ if eq .Status "firing" }}danger{{ else }}good{{ end }}'
+        buttons:
+          silence: [1h, 4h, 1d]
+        blocks:
+          - type: header
+            text:
+              type: plain_text
+              text: '{{ .Status | title }}: {{ .GroupLabels.alertname }}'
+
+          # Within for_each, the common labels and annotations are those of one alert.
+          # plain_text keeps them from being read as markup or mentions.
+          - type: section
+            for_each: firing
+            text:
+              type: plain_text
+              text: |-
+                {{ or .CommonAnnotations.summary .CommonAnnotations.description .CommonLabels.alertname }}
+                {{ range (.CommonLabels.Remove .GroupLabels.Names).SortedPairs }}{{ .Name }}={{ .Value }} {{ end }}
+            # Omitted for an alert without a runbook.
+            accessory:
+              type: button
+              text: {type: plain_text, text: Runbook}
+              url: '{{ .CommonAnnotations.runbook_url }}'
+
+          - type: context
+            elements:
+              - type: mrkdwn
+                text: '{{ len .Alerts.Firing }} firing, {{ len .Alerts.Resolved }} resolved'
+              - type: mrkdwn
+                text: '<{{ template "__alertmanagerURL" . }}|Open in Tocsin>'

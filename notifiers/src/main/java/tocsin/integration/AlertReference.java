@@ -1,0 +1,114 @@
+package tocsin.integration;
+
+import tocsin.alert.Alert;
+import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.notify.Notification;
+import tocsin.routing.Route;
+
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Identifies the firing alerts of a message in a link or button. Any member can resolve it without
+/// stored state. It grants no access.
+public sealed interface AlertReference {
+    /// Keeps the encoded form well below the 2,000 characters of a Slack button's value.
+    int MAX_LISTED = 100;
+
+    /// A text that needs no escaping in a URL.
+    String encode();
+
+    /// Whether these labels are selected, given the current routing tree.
+    boolean matches(Labels alert, Route routes);
+
+    /// Whether a matching alert that started at this time is selected.
+    default boolean coversStart(Instant start) {
+        return true;
+    }
+
+    /// Empty if no alert fires, or for a digest that is too large to list, because it has no group.
+    static Optional<AlertReference> of(Notification notification) {
+        List<Alert> firing =
+                notification.alerts().stream()
+                        .filter(alert -> !alert.isResolved(notification.now()))
+                        .toList();
+        if (firing.isEmpty()) {
+            return Optional.empty();
+        }
+        if (firing.size() <= MAX_LISTED) {
+            return Optional.of(
+                    new Listed(
+                            firing.stream().map(Alert::fingerprint).collect(Collectors.toSet())));
+        }
+        long newest =
+                firing.stream()
+                        .mapToLong(alert -> alert.startsAt().toEpochMilli())
+                        .max()
+                        .orElseThrow();
+        return notification.groupKey().startsWith("{")
+                ? Optional.of(new WholeGroup(GroupHash.of(notification), newest))
+                : Optional.empty();
+    }
+
+    /// The inverse of [#encode]; empty if the text is invalid or truncated.
+    static Optional<AlertReference> parse(String text) {
+        String[] parts = text.split("\\.", -1);
+        if (text.matches("g\\.-?\\d{1,18}\\.[0-9a-f]{64}")) {
+            return Optional.of(new WholeGroup(parts[2], Long.parseLong(parts[1])));
+        }
+        if (!text.matches("[\\w-]+\\.\\d{1,3}")
+                || parts[0].length() != Math.ceilDiv(Integer.parseInt(parts[1]) * Long.SIZE, 6)) {
+            return Optional.empty();
+        }
+        ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(parts[0]));
+        var alerts = new HashSet<Fingerprint>();
+        while (bytes.hasRemaining()) {
+            alerts.add(new Fingerprint(bytes.getLong()));
+        }
+        return Optional.of(new Listed(alerts));
+    }
+
+    /// Alerts by fingerprint.
+    record Listed(Set<Fingerprint> alerts) implements AlertReference {
+        @Override
+        public String encode() {
+            ByteBuffer bytes = ByteBuffer.allocate(alerts.size() * Long.BYTES);
+            alerts.stream().sorted().forEach(alert -> bytes.putLong(alert.bits()));
+            return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array())
+                    + "."
+                    + alerts.size();
+        }
+
+        @Override
+        public boolean matches(Labels alert, Route routes) {
+            return alerts.contains(alert.fingerprint());
+        }
+    }
+
+    /// The alerts of a group that started no later than the newest one in the message.
+    record WholeGroup(String keyHash, long newestStartMillis) implements AlertReference {
+        @Override
+        public String encode() {
+            return "g." + newestStartMillis + "." + keyHash;
+        }
+
+        @Override
+        public boolean coversStart(Instant start) {
+            return start.toEpochMilli() <= newestStartMillis;
+        }
+
+        @Override
+        public boolean matches(Labels alert, Route routes) {
+            return routes.match(alert).stream()
+                    .map(route -> route.groupKey(route.groupBy().of(alert)))
+                    .map(Sha256::hex)
+                    .anyMatch(keyHash::equals);
+        }
+    }
+}

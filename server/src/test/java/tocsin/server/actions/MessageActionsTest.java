@@ -1,0 +1,196 @@
+package tocsin.server.actions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static tocsin.server.migration.Endpoint.eventually;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.server.migration.Endpoint;
+import tocsin.server.migration.Installation;
+import tocsin.testkit.OAuthMailServer;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// Members with an included file that sends Block Kit messages and mail with OAuth 2.
+final class MessageActionsTest {
+    private static final String SECRET = "signing-secret";
+    private static final String ACKS = "/api/tocsin/v1/acks";
+    private static final String MAIN =
+            """
+            expand_env: true
+            include: [team.yml]
+            global:
+              slack_signing_secret: ${TOCSIN_TEST_UNSET:-signing-secret}
+              slack_app_token: bot-token
+              slack_app_url: %1$s/chat.postMessage
+              smtp_smarthost: %2$s
+              smtp_from: a@example.org
+              smtp_require_tls: false
+              smtp_auth_username: a@example.org
+              smtp_auth_oauth2: {client_id: id, token_url: '%1$s/token'}
+            route: {receiver: team, group_by: [alertname], group_wait: 1s, group_interval: 1s}
+            """;
+    private static final String TEAM =
+            """
+            receivers:
+            - name: team
+              email_configs: [{to: b@example.org, action_links: true, html: ''}]
+              slack_configs:
+              - update_message: true
+                buttons: {allowed_users: [U1]}
+                blocks: [{type: header, text: {type: plain_text, text: '{{ .Status }}'}}]
+            """;
+
+    @TempDir Path folder;
+    private FakeSlack slack;
+    private OAuthMailServer smtp;
+    private Installation site;
+
+    @BeforeEach
+    void start() throws IOException {
+        slack = new FakeSlack();
+        smtp = new OAuthMailServer();
+        smtp.accept("a@example.org", "access");
+        site = new Installation(folder);
+        Files.writeString(
+                folder.resolve("alertmanager.yml"), MAIN.formatted(slack.url(), smtp.address()));
+        Files.writeString(folder.resolve("team.yml"), TEAM);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        site.close();
+        slack.close();
+        smtp.close();
+    }
+
+    private int send(Endpoint member, String body) throws Exception {
+        return slack.send(member, body, SECRET, Instant.now());
+    }
+
+    private URI link(String action) throws Throwable {
+        eventually(() -> assertThat(smtp.mails()).isNotEmpty());
+        return URI.create(
+                smtp.mails().getFirst().replaceAll("(?s).*" + action + ": (\\S+).*", "$1"));
+    }
+
+    private static String path(URI link) {
+        return link.getPath() + "?" + link.getQuery();
+    }
+
+    @Test
+    void onlyAConfirmedOrSignedRequestChangesTheAlertsOfItsMessage() throws Throwable {
+        Endpoint member = site.tocsin("data");
+        member.fire("Disk/<b>", "Disk/2");
+        JsonNode message = slack.await("/chat.postMessage", "FIRING:2");
+        URI link = link("Acknowledge");
+        member.fire("Disk/later");
+        String silence = slack.click(message, 1, "U1");
+
+        assertThat(slack.send(member, silence, "wrong", Instant.now())).isEqualTo(401);
+        assertThat(slack.send(member, silence, SECRET, Instant.now().minusSeconds(301)))
+                .isEqualTo(401);
+        assertThat(send(member, "payload=%7B")).isEqualTo(400);
+        send(member, slack.click(message, 1, "U2"));
+        assertThat(slack.await("/response", "allowed_users").toString()).contains("ephemeral");
+        send(member, silence.replace("1h", "9y"));
+        slack.await("/response", "no longer configured");
+        assertThat(member.get(path(link)))
+                .contains("Acknowledge 2 alerts", "&lt;b&gt;")
+                .doesNotContain("later");
+        String form = "createdBy=ops&duration=1h";
+        assertThat(
+                        slack.postForm(link.toString(), form, "Sec-Fetch-Site", "cross-site")
+                                .statusCode())
+                .isEqualTo(403);
+        assertThat(
+                        slack.postForm(
+                                        link.toString(),
+                                        "duration=1h&comment=kept",
+                                        "Origin",
+                                        member.url())
+                                .body())
+                .contains("Enter your name", "kept");
+        assertThat(member.silences()).isEmpty();
+        assertThat(member.json(ACKS)).isEmpty();
+
+        slack.postForm(link.toString(), form, "Origin", member.url());
+        assertThat(member.json(ACKS).findValuesAsText("createdBy")).containsExactly("ops", "ops");
+        assertThat(send(member, silence)).isEqualTo(200);
+        JsonNode updated = slack.await("/response", "2 alerts silenced by <@U1>");
+        send(member, slack.click(updated, 2, "U1"));
+        eventually(() -> assertThat(slack.received("/response")).hasSize(4));
+        assertThat(slack.received("/response").getLast().at("/blocks/1/elements")).hasSize(2);
+        assertThat(member.json("/api/v2/silences").findValuesAsText("createdBy"))
+                .containsExactly("oncall (Slack U1)");
+        assertThat(member.json("/api/v2/alerts?silenced=false").findValuesAsText("instance"))
+                .containsExactly("later");
+
+        member.resolve("Disk/<b>", "Disk/2");
+        send(member, silence);
+        slack.await("/response", "no longer firing");
+        assertThat(
+                        send(
+                                site.tocsin("shadow", "--shadow.alertmanager-url=" + member.url()),
+                                silence))
+                .isEqualTo(503);
+        assertThat(slack.received("/response")).hasSize(5);
+    }
+
+    @Test
+    @Tag("long")
+    void messagesKeepWorkingAfterTheirSenderStops() throws Throwable {
+        var members = new ArrayList<>(site.cluster("a", "b", "c"));
+        members.getFirst()
+                .fire(IntStream.range(0, 120).mapToObj(i -> "Disk/" + i).toArray(String[]::new));
+        JsonNode message = slack.await("/chat.postMessage", "FIRING:120");
+        URI link = link("Silence");
+        var sender = new Endpoint(link.getPort());
+        site.stop(sender);
+        members.remove(sender);
+        Endpoint clicked = members.getFirst();
+        Endpoint survivor = members.getLast();
+
+        Files.writeString(folder.resolve("team.yml"), TEAM.replace("{{ .Status }}", "reloaded"));
+        survivor.send("POST", "/-/reload", "");
+        eventually(() ->
+                assertThat(
+                                Set.copyOf(
+                                        clicked.json("/api/tocsin/v1/cluster")
+                                                .findValuesAsText("routingHash")))
+                        .hasSize(2));
+
+        assertThat(send(clicked, slack.click(message, 0, "U1"))).isEqualTo(200);
+        slack.await("/response", "120 alerts acknowledged");
+        site.stop(clicked);
+        eventually(() -> assertThat(survivor.json(ACKS)).hasSize(120));
+
+        survivor.fire("Disk/later", "Other/1");
+        assertThat(slack.await("/chat.update", "reloaded").path("ts").asText()).isEqualTo("1.2");
+        eventually(() -> assertThat(smtp.mails().toString()).contains("FIRING:121"));
+        assertThat(
+                        slack.postForm(
+                                        survivor.url() + path(link),
+                                        "createdBy=ops&comment=c&duration=1h",
+                                        "Origin",
+                                        survivor.url())
+                                .body())
+                .contains("120 alerts silenced");
+        assertThat(survivor.json("/api/v2/alerts?silenced=false").findValuesAsText("instance"))
+                .containsExactlyInAnyOrder("later", "1");
+    }
+}

@@ -1,0 +1,167 @@
+package tocsin.server.ui.actions;
+
+import tocsin.alert.Alert;
+import tocsin.integration.AlertReference;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.routing.Route;
+import tocsin.server.api.alertmanager.AlertFilter;
+import tocsin.server.api.alertmanager.Alerting;
+import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
+import tocsin.server.api.tocsin.Responding;
+import tocsin.server.ui.silences.SilencePlan;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/// Acknowledges or silences the alerts of a message. Its methods return when the change is durable.
+public record MessageActions(Alerting alerting, Responding responding, Supplier<Route> routes) {
+    static final String NOT_FIRING = "The alerts of this message are no longer firing.";
+
+    /// Concurrent writes share disk syncs and replication round trips.
+    private static final int CONCURRENCY = 200;
+
+    /// A request that is repeated within this time updates its silences instead of adding more.
+    private static final Duration REPEAT_WINDOW = Duration.ofMinutes(5);
+
+    record Request(AlertReference alerts, String author, String comment, Duration duration) {}
+
+    /// @param summary such as `2 alerts silenced`
+    record Result(String summary, Instant until) {}
+
+    /// The action is not possible. The message is for the user.
+    static final class RejectedException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        RejectedException(String message) {
+            super(message);
+        }
+    }
+
+    /// The selected alerts that still fire.
+    List<Labels> firing(AlertReference selector) throws InterruptedException {
+        Route root = routes.get();
+        return find(labels -> selector.matches(labels, root))
+                .filter(alert -> selector.coversStart(alert.startsAt()))
+                .map(Alert::labels)
+                .sorted()
+                .toList();
+    }
+
+    private Stream<Alert> find(Predicate<Labels> wanted) throws InterruptedException {
+        return alerting
+                .alerts(new AlertFilter(wanted, _ -> true, true, true, true, true))
+                .rest()
+                .stream()
+                .map(Alerting.AlertView::alert);
+    }
+
+    Result acknowledge(Request request) throws RejectedException, InterruptedException {
+        var ack = new Responding.Word(request.author(), request.comment(), request.duration());
+        List<Responding.Acknowledged> done =
+                firing(request.alerts()).stream()
+                        .gather(
+                                Gatherers.mapConcurrent(
+                                        CONCURRENCY, alert -> acknowledgeOne(alert, ack)))
+                        .flatMap(Optional::stream)
+                        .toList();
+        if (done.isEmpty()) {
+            throw new RejectedException(NOT_FIRING);
+        }
+        return new Result(count(done.size()) + " acknowledged", done.getFirst().by().until());
+    }
+
+    private Optional<Responding.Acknowledged> acknowledgeOne(Labels alert, Responding.Word ack) {
+        try {
+            return responding.acknowledge(alert.fingerprint(), ack);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    Result silence(Request request) throws RejectedException, InterruptedException {
+        List<Labels> alerts = firing(request.alerts());
+        List<List<Matcher>> plan = plan(alerts);
+        List<Alerting.SilenceView> recent =
+                alerting.silences().stream()
+                        .filter(silence -> isRepeatedBy(silence, request))
+                        .toList();
+        Instant now = alerting.now();
+        Instant until = now.plus(request.duration());
+        int stored = 0;
+        for (List<Matcher> matchers : plan) {
+            Optional<Alerting.SilenceView> existing =
+                    recent.stream()
+                            .filter(silence ->
+                                    Set.copyOf(silence.matchers()).equals(Set.copyOf(matchers)))
+                            .findFirst();
+            // The duration counts from the first request, which keeps it within a policy's maximum.
+            until =
+                    existing.map(Alerting.SilenceView::startsAt)
+                            .orElse(now)
+                            .plus(request.duration());
+            var silence =
+                    new Alerting.PostedSilence(
+                            existing.map(Alerting.SilenceView::id),
+                            matchers,
+                            existing.map(Alerting.SilenceView::startsAt),
+                            until,
+                            request.author(),
+                            request.comment(),
+                            Map.of());
+            if (alerting.putSilence(silence) instanceof SilenceAnswer.Invalid(String reason)) {
+                throw new RejectedException(
+                        (stored == 0
+                                        ? "Nothing was silenced: "
+                                        : "Only %d of %d silences were created: "
+                                                .formatted(stored, plan.size()))
+                                + reason);
+            }
+            stored++;
+        }
+        return new Result(count(alerts.size()) + " silenced", until);
+    }
+
+    private List<List<Matcher>> plan(List<Labels> alerts)
+            throws RejectedException, InterruptedException {
+        if (alerts.isEmpty()) {
+            throw new RejectedException(NOT_FIRING);
+        }
+        Set<String> names =
+                alerts.stream()
+                        .map(alert -> alert.get(Labels.ALERT_NAME))
+                        .collect(Collectors.toSet());
+        return SilencePlan.cover(
+                        alerts,
+                        find(labels -> names.contains(labels.get(Labels.ALERT_NAME)))
+                                .map(Alert::labels)
+                                .toList())
+                .orElseThrow(() ->
+                        new RejectedException(
+                                "These alerts need too many silences. Create a broader one in the"
+                                        + " console."));
+    }
+
+    private boolean isRepeatedBy(Alerting.SilenceView silence, Request request) {
+        Duration age = Duration.between(silence.startsAt(), alerting.now());
+        return silence.state().equals("active")
+                && silence.createdBy().equals(request.author())
+                && silence.comment().equals(request.comment())
+                && age.compareTo(REPEAT_WINDOW) < 0
+                && age.compareTo(request.duration()) < 0;
+    }
+
+    static String count(int alerts) {
+        return alerts == 1 ? "1 alert" : alerts + " alerts";
+    }
+}
