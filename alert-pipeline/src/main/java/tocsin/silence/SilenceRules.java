@@ -22,7 +22,7 @@ final class SilenceRules {
                 .map(text -> "invalid silence: " + text);
     }
 
-    private static Optional<String> matcherProblem(List<Matcher> matchers) {
+    static Optional<String> matcherProblem(List<Matcher> matchers) {
         if (matchers.isEmpty()) {
             return Optional.of("at least one matcher set required");
         }

@@ -1,7 +1,5 @@
 package tocsin.silence;
 
-import tocsin.labels.MatchType;
-import tocsin.labels.Matcher;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
@@ -11,8 +9,6 @@ import tocsin.replica.Versioned;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 
 /// The replicated map `silences`. The newest write wins, but an early expiry beats a concurrent
 /// extension: an extra page is better than an alert that stays muted unnoticed.
@@ -82,10 +78,7 @@ public final class SilenceSchema implements MapSchema<String, Silence> {
         @Override
         public byte[] encode(Silence silence) {
             var fields = new FieldWriter(VERSION).text(silence.id());
-            fields.number(silence.matchers().size());
-            for (Matcher matcher : silence.matchers()) {
-                fields.text(matcher.type().operator()).text(matcher.name()).text(matcher.value());
-            }
+            MatcherCodec.write(fields, silence.matchers());
             return fields.instant(silence.startsAt())
                     .instant(silence.endsAt())
                     .instant(silence.updatedAt())
@@ -102,7 +95,7 @@ public final class SilenceSchema implements MapSchema<String, Silence> {
             var silence =
                     new Silence(
                             fields.text(),
-                            matchers(fields),
+                            MatcherCodec.read(fields),
                             fields.instant(),
                             fields.instant(),
                             fields.instant(),
@@ -112,16 +105,6 @@ public final class SilenceSchema implements MapSchema<String, Silence> {
                             fields.flag());
             fields.end();
             return silence;
-        }
-
-        private static List<Matcher> matchers(FieldReader fields) {
-            int count = fields.count(3);
-            var matchers = new ArrayList<Matcher>(count);
-            for (int i = 0; i < count; i++) {
-                MatchType type = MatchType.of(fields.text());
-                matchers.add(Matcher.of(type, fields.text(), fields.text()));
-            }
-            return matchers;
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Stores silences and finds those that mute an alert. Confined to the loop of its map.
@@ -44,6 +45,9 @@ public final class Silences {
     /// The versions that [#adopt] wrote, until they are superseded.
     private final Map<String, Silence> adopted = new HashMap<>();
 
+    private SilencePolicy policy = SilencePolicy.NONE;
+    private Function<Silence, CompletionStage<Void>> onCreated =
+            _ -> CompletableFuture.completedFuture(null);
     private long lastSequence;
     private Instant latest = Instant.MIN;
 
@@ -77,7 +81,7 @@ public final class Silences {
     }
 
     /// Stores silences from another system under their own IDs, unless the version here is at least
-    /// as new. The configured limits do not apply. Completes with the number written, once they are
+    /// as new. Limits and policy do not apply. Completes with the number written, once they are
     /// durable.
     public CompletionStage<Integer> adopt(List<Silence> silences) {
         List<Silence> newer =
@@ -110,6 +114,16 @@ public final class Silences {
         }
     }
 
+    /// Sets the policy for later calls of [#put]. Stored silences are not affected.
+    public void use(SilencePolicy newPolicy) {
+        policy = newPolicy;
+    }
+
+    /// Sets an action that follows each creation by [#put], which waits for it.
+    public void onCreated(Function<Silence, CompletionStage<Void>> action) {
+        onCreated = action;
+    }
+
     /// Adds a listener for changes to any silence.
     public void listen(Runnable listener) {
         listeners.add(listener);
@@ -117,6 +131,16 @@ public final class Silences {
 
     /// The ids of the silences that mute an alert now, oldest change first.
     public List<String> muting(Labels alert, Instant now) {
+        List<String> found = unexpiredIds(alert, now);
+        return found.isEmpty() ? found : found.stream().filter(id -> isActive(id, now)).toList();
+    }
+
+    /// The active and pending silences that match an alert.
+    List<Silence> unexpired(Labels alert, Instant now) {
+        return unexpiredIds(alert, now).stream().flatMap(id -> map.get(id).stream()).toList();
+    }
+
+    private List<String> unexpiredIds(Labels alert, Instant now) {
         if (index.isEmpty()) {
             return List.of();
         }
@@ -130,9 +154,7 @@ public final class Silences {
             return cached.matching;
         }
         refresh(cached, alert, now);
-        return cached.matching.isEmpty()
-                ? List.of()
-                : cached.matching.stream().filter(id -> isActive(id, now)).toList();
+        return cached.matching;
     }
 
     /// Clears the cache when the clock steps back, because expired silences may be active again.
@@ -160,6 +182,7 @@ public final class Silences {
             map.get(id)
                     .filter(silence ->
                             !isExpired(silence, now) && this.matching.matches(silence, alert))
+                    .filter(silence -> !NoticeLabels.isExempt(alert, silence))
                     .ifPresent(_ -> matching.add(id));
         }
         cached.matching = List.copyOf(matching);
@@ -192,8 +215,14 @@ public final class Silences {
         if (request.id().isPresent() && known.isEmpty()) {
             return CompletableFuture.completedFuture(new Unknown());
         }
-        if (known.isPresent() && SilenceRules.canUpdate(known.get(), request, start, now)) {
-            return store(silence(known.get().id(), request, start, now));
+        Optional<Silence> updated =
+                known.filter(old -> SilenceRules.canUpdate(old, request, start, now));
+        Optional<String> violation = policy.violation(request, updated, now);
+        if (violation.isPresent()) {
+            return CompletableFuture.completedFuture(new Invalid(violation.get()));
+        }
+        if (updated.isPresent()) {
+            return store(silence(updated.get().id(), request, start, now));
         }
         return replace(known, request, start.isBefore(now) ? now : start, now);
     }
@@ -214,7 +243,8 @@ public final class Silences {
         }
         CompletionStage<?> before =
                 known.isPresent() ? expire(known.get().id()) : CompletableFuture.completedFuture(1);
-        return before.thenCombine(store(created), (_, answer) -> answer);
+        return before.thenCombine(store(created), (_, answer) -> answer)
+                .thenCompose(answer -> onCreated.apply(created).thenApply(_ -> answer));
     }
 
     private CompletionStage<SilenceAnswer> store(Silence silence) {

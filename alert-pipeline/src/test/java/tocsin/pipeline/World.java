@@ -19,6 +19,7 @@ import tocsin.notify.RouteLabels;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.pipeline.Explanation.Ear;
+import tocsin.replica.Replication;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
@@ -88,19 +89,22 @@ final class World {
     final class Member {
         final PrometheusRegistry metrics = new PrometheusRegistry();
         final AlertPipeline pipeline;
+        final EventLoop own;
+        final Replication replication;
         private final String name;
         private boolean alive = true;
         private Instant awakeAt = start;
 
         private Member(String name, PipelineConfig config) {
             this.name = name;
-            EventLoop own = new MemberLoop(this, loop);
+            this.own = new MemberLoop(this, loop);
+            this.replication = network.start(name);
             this.pipeline =
                     new AlertPipeline(
                             new AlertPipeline.Parts(
                                     own,
                                     send -> own.after(sendTakes, () -> sendAs(name, send)),
-                                    network.start(name),
+                                    replication,
                                     new Seen(this, network),
                                     new MemoryHistory(1_000),
                                     () -> "silence-" + ++ids,

@@ -46,7 +46,7 @@ final class TimeIntervalReader {
         }
     }
 
-    private static TimeInterval interval(Fields fields) {
+    static TimeInterval interval(Fields fields) {
         var interval =
                 new TimeInterval(
                         times(fields),

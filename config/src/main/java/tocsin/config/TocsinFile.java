@@ -8,6 +8,7 @@ import tocsin.outbox.OutboxTerms;
 import tocsin.rules.Restoration;
 import tocsin.rules.RuleSettings.Downtime;
 import tocsin.rules.RuleSettings.Operation;
+import tocsin.silence.SilenceSettings;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;
@@ -43,7 +44,8 @@ public final class TocsinFile {
             Duration selfScrape,
             Outgoing outgoing,
             Storages storages,
-            Otlp otlp) {
+            Otlp otlp,
+            SilenceSettings silences) {
         /// The settings without a file.
         public static final Read DEFAULTS =
                 new Read(
@@ -60,6 +62,26 @@ public final class TocsinFile {
             ruleFiles = List.copyOf(ruleFiles);
         }
 
+        /// A file without a `silences` section.
+        public Read(
+                List<String> ruleFiles,
+                Evaluation evaluation,
+                Labels externalLabels,
+                Duration selfScrape,
+                Outgoing outgoing,
+                Storages storages,
+                Otlp otlp) {
+            this(
+                    ruleFiles,
+                    evaluation,
+                    externalLabels,
+                    selfScrape,
+                    outgoing,
+                    storages,
+                    otlp,
+                    SilenceSettings.DEFAULT);
+        }
+
         /// Returns a copy in which flags override the evaluation settings.
         public Read with(UnaryOperator<Evaluation> flags) {
             return new Read(
@@ -69,7 +91,8 @@ public final class TocsinFile {
                     selfScrape,
                     outgoing,
                     storages,
-                    otlp);
+                    otlp,
+                    silences);
         }
     }
 
@@ -139,8 +162,11 @@ public final class TocsinFile {
         Outgoing outgoing = outgoing(top, new AlertingReader(folder).read(top));
         Storages storages = new StoragesReader(folder).read(top);
         Otlp otlp = OtlpReader.read(top);
+        SilenceSettings silences =
+                top.fields("silences").map(SilencesReader::read).orElse(SilenceSettings.DEFAULT);
         top.done("tocsin.yml");
-        return new Read(globs, evaluation, external, selfScrape, outgoing, storages, otlp);
+        return new Read(
+                globs, evaluation, external, selfScrape, outgoing, storages, otlp, silences);
     }
 
     private static Outgoing outgoing(Fields top, Alerting alerting) {

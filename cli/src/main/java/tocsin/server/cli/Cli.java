@@ -39,6 +39,10 @@ import tocsin.server.cli.rules.CheckRules;
 import tocsin.server.cli.rules.Replay;
 import tocsin.server.cli.rules.TestRules;
 import tocsin.server.cli.shadow.ShadowReportCommand;
+import tocsin.server.cli.silence.PolicyShow;
+import tocsin.server.cli.silence.RecurringAdd;
+import tocsin.server.cli.silence.RecurringDelete;
+import tocsin.server.cli.silence.RecurringQuery;
 import tocsin.server.cli.silence.SilenceAdd;
 import tocsin.server.cli.silence.SilenceExpire;
 import tocsin.server.cli.silence.SilenceImport;
@@ -185,11 +189,18 @@ public final class Cli {
 
     private static CommandLine silence(Globals globals) {
         return group(
-                new SilenceQuery(globals),
-                new SilenceAdd(globals),
-                new SilenceExpire(globals),
-                new SilenceImport(globals),
-                new SilenceUpdate(globals));
+                        new SilenceQuery(globals),
+                        new SilenceAdd(globals),
+                        new SilenceExpire(globals),
+                        new SilenceImport(globals),
+                        new SilenceUpdate(globals),
+                        new PolicyShow(globals))
+                .addSubcommand(
+                        "recurring",
+                        group(
+                                new RecurringQuery(globals),
+                                new RecurringAdd(globals),
+                                new RecurringDelete(globals)));
     }
 
     private static CommandLine tsdb(Globals globals) {

@@ -200,6 +200,39 @@ paths:
             schema: {$ref: "#/components/schemas/SilenceForm"}
             example: {filter: "job=\"backup\"", duration: "2h", comment: Maintenance}
       responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /recurring-silences:
+    get: {summary: Recurring silences, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+    post:
+      summary: Save or preview a recurring silence
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              properties:
+                name: {type: string}
+                filter: {type: string, description: Matchers}
+                schedule: {type: string, description: Time intervals in YAML}
+                createdBy: {type: string}
+                comment: {type: string}
+                replace: {type: boolean}
+                preview: {type: string, description: "If present, nothing is saved"}
+            example: {name: sundays, filter: "job=batch", schedule: "weekdays: [sunday]", comment: Maintenance}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, "200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /recurring-silences/new:
+    get:
+      summary: Recurring silence form
+      parameters: [{name: filter, in: query, description: Matchers, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /recurring-silences/{name}/edit:
+    get:
+      summary: Form to edit a recurring silence
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /recurring-silences/{name}/delete:
+    post:
+      summary: Delete a recurring silence
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
   /shadow:
     get:
       summary: Shadow report

@@ -30,6 +30,42 @@ paths:
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Acknowledgement"}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/recurring-silences:
+    post:
+      summary: Create or replace a recurring silence
+      description: Responds with 409 if the name is taken and `replace` is not set, or if tocsin.yml defines it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RecurringSilence"}
+            example:
+              name: backup
+              matchers: ["job=db"]
+              timeIntervals: [{weekdays: ["monday:friday"], times: [{start_time: "03:00", end_time: "05:00"}], location: Europe/Berlin}]
+              createdBy: ops
+              comment: Nightly backup
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, required: [name], properties: {name: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    get:
+      summary: List recurring silences
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/RecurringSilence"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/recurring-silences/{name}:
+    delete:
+      summary: Delete a recurring silence and expire its occurrences
+      description: Responds with 409 if tocsin.yml defines it.
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, required: [name], properties: {name: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/silence-policy:
+    get:
+      summary: Get the silence policy and notices
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/SilencePolicy"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/cluster:
     get:
       summary: "Get members, clock skew and replication lag"
@@ -374,6 +410,42 @@ components:
       description: "400 or 422 for invalid input, 404 for an unknown object, 503 under overload"
       content: {application/json: {schema: {type: object, required: [error], properties: {error: {type: string}}}}, text/plain: {}}
   schemas:
+    RecurringSilence:
+      type: object
+      required: [name, matchers, timeIntervals, comment]
+      properties:
+        name: {type: string}
+        matchers: {type: array, items: {type: string}}
+        timeIntervals:
+          type: array
+          items:
+            type: object
+            properties:
+              times: {type: array, items: {type: object, required: [start_time, end_time], properties: {start_time: {type: string}, end_time: {type: string}}}}
+              weekdays: {type: array, items: {type: string}}
+              days_of_month: {type: array, items: {type: string}}
+              months: {type: array, items: {type: string}}
+              years: {type: array, items: {type: string}}
+              location: {type: string}
+        createdBy: {type: string, description: Required without authentication}
+        comment: {type: string}
+        replace: {type: boolean, writeOnly: true}
+        source: {type: string, enum: [api, file], readOnly: true}
+        updatedAt: {type: string, format: date-time, readOnly: true}
+        upcoming:
+          type: array
+          readOnly: true
+          description: The next three windows. One in progress starts now
+          items: {type: object, properties: {startsAt: {type: string, format: date-time}, endsAt: {type: string, format: date-time}}}
+    SilencePolicy:
+      type: object
+      required: [rejectMatchAll, notifyCreated]
+      properties:
+        maxDuration: {type: string}
+        commentPattern: {type: string}
+        rejectMatchAll: {type: boolean}
+        notifyCreated: {type: boolean}
+        notifyExpiringWithin: {type: string}
     ShadowReport:
       type: object
       required: [enabled, warnings, counts, notifications]

@@ -62,6 +62,7 @@ public final class Assembly {
     private final ConfigPart config;
     private final StoragesPart storages;
     private final PipelinePart pipeline;
+    private final SilencesPart silences;
     private final RulesPart rules;
     private final AlertmanagersPart alertmanagers;
     private final HttpServer http;
@@ -76,6 +77,7 @@ public final class Assembly {
             ConfigPart config,
             StoragesPart storages,
             PipelinePart pipeline,
+            SilencesPart silences,
             RulesPart rules,
             AlertmanagersPart alertmanagers,
             HttpServer http) {
@@ -84,6 +86,7 @@ public final class Assembly {
         this.storages = storages;
         this.config = config;
         this.pipeline = pipeline;
+        this.silences = silences;
         this.rules = rules;
         this.http = http;
     }
@@ -118,6 +121,7 @@ public final class Assembly {
                 PipelinePart.create(
                         options, first.routing(), telemetry, mesh, budget, lifecycle, registry);
         var elsewhere = AlertmanagersPart.open(options, own, lifecycle, registry);
+        var silences = SilencesPart.open(pipeline, mesh, external, own.silences());
         var alerts = new AlertsOfRules(pipeline, elsewhere);
         var joined = new RulesPart.Joined(storages.rules(), mesh, alerts, ingestion, budget);
         RulesPart rules = RulesPart.open(joined, own, external, lifecycle, registry);
@@ -130,8 +134,8 @@ public final class Assembly {
         HttpRoutes.Settings settings = routeSettings(options, config, registry, watch(lifecycle));
         var routes =
                 new HttpRoutes(
-                        registry, config, store, ingestion, storages, mesh, pipeline, rules,
-                        elsewhere, replays, console, memory, settings);
+                        registry, config, store, ingestion, storages, mesh, pipeline, silences,
+                        rules, elsewhere, replays, console, memory, settings);
         var readiness = new HealthCheckRegistry();
         readiness.register("durability", new DurabilityCheck(mesh::trouble));
         List<Object> pages = pages(routes, external, new ControlPages(reloading, readiness));
@@ -149,7 +153,9 @@ public final class Assembly {
             lifecycle.opened("probes", probes(options.web().probeListen().get(), readiness));
         }
         SelfScraping scraping = scraping(store, registry, http, own.selfScrape());
-        var assembly = new Assembly(scraping, config, storages, pipeline, rules, elsewhere, http);
+        var assembly =
+                new Assembly(
+                        scraping, config, storages, pipeline, silences, rules, elsewhere, http);
         reloading.of = assembly;
         assembly.beginOnceSettled(options, mesh, ingestion, lifecycle);
         http.addresses().forEach(address -> announce(address, security));
@@ -213,6 +219,7 @@ public final class Assembly {
     private void begin(Options options) {
         loading.lock();
         try {
+            silences.start();
             pipeline.open(options);
             hasBegun = true;
             config.current().ifPresent(rules::use);
@@ -382,6 +389,7 @@ public final class Assembly {
             config.accept(loaded);
             scraping.every(loaded.own().selfScrape());
             pipeline.use(loaded.routing());
+            silences.use(loaded.own().silences());
             if (hasBegun) {
                 rules.use(loaded);
             }

@@ -21,6 +21,7 @@ import tocsin.server.lifecycle.StartException;
 import tocsin.server.migration.ImportedLogSchema;
 import tocsin.server.notebooks.NotebookSchema;
 import tocsin.server.shadow.ObservationSchema;
+import tocsin.silence.RecurringSchema;
 import tocsin.silence.SilenceSchema;
 import tocsin.storage.ha.ElectionSchema;
 import tocsin.storage.local.LocalStore;
@@ -64,6 +65,7 @@ public final class DataFormat {
                         new NotebookSchema(),
                         new OutboxSchema(),
                         new PauseSchema(),
+                        new RecurringSchema(),
                         new SilenceSchema(Duration.ZERO)));
         return maps;
     }

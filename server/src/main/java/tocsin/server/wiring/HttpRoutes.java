@@ -33,6 +33,8 @@ import tocsin.server.api.prometheus.RulesResource;
 import tocsin.server.api.prometheus.SeriesResource;
 import tocsin.server.api.prometheus.TargetsResource;
 import tocsin.server.api.prometheus.WriteResource;
+import tocsin.server.api.silences.PolicyResource;
+import tocsin.server.api.silences.RecurringResource;
 import tocsin.server.api.tocsin.AcksResource;
 import tocsin.server.api.tocsin.ClusterResource;
 import tocsin.server.api.tocsin.ExplainResource;
@@ -84,6 +86,7 @@ record HttpRoutes(
         StoragesPart storages,
         MeshPart mesh,
         PipelinePart pipeline,
+        SilencesPart silences,
         RulesPart rules,
         AlertmanagersPart alertmanagers,
         Replays replays,
@@ -174,6 +177,8 @@ record HttpRoutes(
         pages.add(new GroupsResource(alerting, matchers));
         pages.add(new SilencesResource(alerting, matchers, parser::accepts));
         pages.add(new SilenceResource(alerting));
+        pages.add(new RecurringResource(silences.service(), matchers));
+        pages.add(new PolicyResource(silences.service()));
         pages.add(new AcksResource(new PipelineResponding(pipeline), alerting, matchers));
         pages.add(new ExplainResource(explain, matchers));
         pages.add(new NoiseResource(explain.source(), matchers));
@@ -278,6 +283,7 @@ record HttpRoutes(
                 new MatcherParser(settings.matchers(), "ui")::list,
                 new Build(
                         settings.process().started(), versions, config::refused, memory::problems),
+                silences.service(),
                 console.notebooks(),
                 console.checks(),
                 external.getScheme() + "://" + external.getRawAuthority());

@@ -32,7 +32,7 @@ class ShadowClusterTest {
         try (var site = new Installation(root)) {
             Endpoint old = site.alertmanager("old");
             old.silence("Muted");
-            Files.writeString(root.resolve("tocsin.yml"), "{}");
+            Files.writeString(root.resolve("tocsin.yml"), "silences: {policy: {max_duration: 1m}}");
             String shadow = "--shadow.alertmanager-url=" + old.url();
             Endpoint a = start(site, 0, shadow);
             Endpoint b = start(site, 1, shadow);

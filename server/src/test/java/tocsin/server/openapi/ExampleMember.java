@@ -106,6 +106,7 @@ final class ExampleMember implements AutoCloseable {
         return switch (path.replaceFirst(".*/([^/]+)/\\{" + parameter + "}.*", "$1")) {
             case "silence", "silences" ->
                     post("/api/v2/silences", SILENCE).path("silenceID").asText();
+            case "recurring-silences" -> recurringSilence();
             case "outbox" -> outboxEntry();
             case "replay" -> finishedReplay();
             case "notebooks" -> notebook();
@@ -117,6 +118,15 @@ final class ExampleMember implements AutoCloseable {
                             "Give `%s` of %s an example, or a case in ExampleMember.valueOf"
                                     .formatted(parameter, path));
         };
+    }
+
+    private String recurringSilence() throws Exception {
+        String body =
+                """
+                {"name": "example", "matchers": ["a=b"], "comment": "c",
+                 "timeIntervals": [{"weekdays": ["monday"]}]}
+                """;
+        return post(API + "/recurring-silences", body).path("name").asText();
     }
 
     private String outboxEntry() throws Exception {

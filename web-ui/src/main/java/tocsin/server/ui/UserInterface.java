@@ -4,6 +4,7 @@ import tocsin.labels.Matcher;
 import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.ClusterStatus;
+import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.Outgoing;
 import tocsin.server.api.tocsin.Responding;
 import tocsin.server.api.tocsin.RuleStand;
@@ -37,6 +38,7 @@ import tocsin.server.ui.page.TypedMatchers;
 import tocsin.server.ui.rules.LedgerPage;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.rules.RulesPage;
+import tocsin.server.ui.silences.RecurringPage;
 import tocsin.server.ui.silences.SilencesPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.ClusterOverview;
@@ -77,6 +79,7 @@ public final class UserInterface {
             Outgoing outgoing,
             Function<String, List<Matcher>> matchers,
             Build build,
+            SilenceService silences,
             NotebookStore notebooks,
             List<Banner.Check> checks,
             String externalOrigin) {}
@@ -113,7 +116,9 @@ public final class UserInterface {
                         origin,
                         render),
                 new AcksPage(ports.responding(), finder, origin, render),
-                new SilencesPage(ports.alerting(), finder, origin, render),
+                new RecurringPage(ports.silences(), ports.alerting(), finder, origin, render),
+                new SilencesPage(
+                        ports.alerting(), ports.silences()::settings, finder, origin, render),
                 new NotebooksPage(
                         ports.notebooks(),
                         snapshots,

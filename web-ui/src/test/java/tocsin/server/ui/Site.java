@@ -9,6 +9,7 @@ import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
 import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.alertmanager.FakeAlerting;
+import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.FakeOutgoing;
 import tocsin.server.api.tocsin.FakeResponding;
 import tocsin.server.http.Errors;
@@ -19,6 +20,11 @@ import tocsin.server.replay.Replays;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.Received;
+import tocsin.silence.RecurringSilences;
+import tocsin.silence.SilenceLimits;
+import tocsin.silence.SilenceSchema;
+import tocsin.silence.SilenceSettings;
+import tocsin.silence.Silences;
 import tocsin.testkit.HomeReplication;
 
 import java.net.URI;
@@ -27,12 +33,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Serves all pages from fakes under the prefix `/bell`, and provides a client.
 public final class Site implements AutoCloseable {
@@ -97,6 +105,7 @@ public final class Site implements AutoCloseable {
                                         new LinkedHashMap<>(Map.of("Tocsin", "9.9")),
                                         () -> refused,
                                         List::of),
+                                loop.ask(this::silenceService).join(),
                                 loop.ask(() ->
                                                 new NotebookStore(
                                                         new HomeReplication("a"), loop, "a"))
@@ -104,6 +113,20 @@ public final class Site implements AutoCloseable {
                                 List.of(),
                                 "https://alerts.example")));
         server = serving(pages);
+    }
+
+    private SilenceService silenceService() {
+        var maps = new HomeReplication("a");
+        var silences =
+                new Silences(
+                        maps.open(new SilenceSchema(Duration.ZERO), loop),
+                        loop,
+                        () -> "id",
+                        new SilenceLimits(0, 0, Duration.ZERO));
+        var recurring =
+                new RecurringSilences(
+                        maps, loop, silences, (_, _) -> CompletableFuture.completedFuture(null));
+        return new SilenceService(loop, recurring, () -> SilenceSettings.DEFAULT, alerting::now);
     }
 
     /// Serves the given pages under `/bell`.

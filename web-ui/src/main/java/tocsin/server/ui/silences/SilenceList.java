@@ -14,6 +14,7 @@ import tocsin.server.ui.page.LinkedText;
 import tocsin.server.ui.page.Paging;
 import tocsin.server.ui.page.Paging.Cut;
 import tocsin.server.ui.page.Phrases;
+import tocsin.silence.RecurringEntry;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,6 +50,7 @@ record SilenceList(
             List<String> matchers,
             String createdBy,
             String savedBy,
+            String recurring,
             LinkedText comment,
             Ago starts,
             Ago ends,
@@ -63,6 +65,7 @@ record SilenceList(
                     silence.matchers().stream().map(Matcher::toString).toList(),
                     silence.createdBy(),
                     silence.annotations().getOrDefault(SilenceAuthors.ANNOTATION, ""),
+                    silence.annotations().getOrDefault(RecurringEntry.NAME_ANNOTATION, ""),
                     LinkedText.of(silence.comment()),
                     Ago.of(silence.startsAt(), now),
                     Ago.of(silence.endsAt(), now),

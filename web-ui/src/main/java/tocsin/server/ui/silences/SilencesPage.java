@@ -31,11 +31,13 @@ import tocsin.server.ui.page.SameOrigin;
 import tocsin.server.ui.silences.SilenceEditor.Errors;
 import tocsin.server.ui.silences.SilenceEditor.Outcome;
 import tocsin.server.ui.silences.SilenceEditor.Preview;
+import tocsin.silence.SilenceSettings;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// `/silences`: the list, and the forms that create, edit, extend and expire silences.
 @Path("/silences")
@@ -43,14 +45,20 @@ public final class SilencesPage {
     private static final String SECTION = "Silences";
 
     private final Alerting alerting;
+    private final Supplier<SilenceSettings> settings;
     private final AlertFinder finder;
     private final SilenceEditor editor;
     private final SameOrigin origin;
     private final Rendering render;
 
     public SilencesPage(
-            Alerting alerting, AlertFinder finder, SameOrigin origin, Rendering render) {
+            Alerting alerting,
+            Supplier<SilenceSettings> settings,
+            AlertFinder finder,
+            SameOrigin origin,
+            Rendering render) {
         this.alerting = alerting;
+        this.settings = settings;
         this.finder = finder;
         this.editor = new SilenceEditor(alerting, finder.snapshots(), finder.parser());
         this.origin = origin;
@@ -65,7 +73,8 @@ public final class SilencesPage {
             Optional<Preview> preview,
             String action,
             boolean editing,
-            boolean several) {}
+            boolean several,
+            String policy) {}
 
     @GET
     public Response list(@Context UriInfo uri, @Context HttpHeaders headers)
@@ -297,7 +306,8 @@ public final class SilencesPage {
                         editor.preview(form),
                         edited.map(each -> each.id() + "/edit").orElse("new"),
                         editing,
-                        !form.also().isEmpty());
+                        !form.also().isEmpty(),
+                        PolicyHints.of(settings.get()));
         return Page.still("silence-form", editing ? "Edit silence" : "New silence", SECTION, model);
     }
 

@@ -1,0 +1,137 @@
+package tocsin.server.api.silences;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+
+import tocsin.config.ScheduleSyntax;
+import tocsin.labels.Matcher;
+import tocsin.labels.MatcherText;
+import tocsin.labels.Quoting;
+import tocsin.server.http.Caller;
+import tocsin.server.http.JsonAnswer;
+import tocsin.silence.RecurringEntry;
+import tocsin.silence.RecurringSilence;
+
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// `/api/tocsin/v1/recurring-silences`.
+@Path("/api/tocsin/v1/recurring-silences")
+public final class RecurringResource {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int LISTED_WINDOWS = 3;
+
+    /// Includes the read-only fields, so that a listed entry can be posted again.
+    private static final Set<String> FIELDS =
+            Set.of(
+                    "name",
+                    "matchers",
+                    "timeIntervals",
+                    "createdBy",
+                    "comment",
+                    "replace",
+                    "source",
+                    "updatedAt",
+                    "upcoming");
+
+    private final SilenceService service;
+    private final Function<String, Matcher> parser;
+
+    public RecurringResource(SilenceService service, Function<String, Matcher> parser) {
+        this.service = service;
+        this.parser = parser;
+    }
+
+    @GET
+    public Response list() throws InterruptedException {
+        List<ObjectNode> all = service.list().stream().map(this::json).toList();
+        return JsonAnswer.of(out -> JSON.writeValue(out, all));
+    }
+
+    @POST
+    public Response save(String body, @Context HttpHeaders headers) throws InterruptedException {
+        try {
+            JsonNode posted = JSON.readTree(body);
+            RecurringSilence silence = read(posted, Caller.of(headers).name());
+            return respond(
+                    silence.name(), service.save(silence, posted.path("replace").asBoolean()));
+        } catch (JsonProcessingException e) {
+            throw JsonAnswer.refused(400, "invalid JSON: " + e.getOriginalMessage());
+        } catch (IllegalArgumentException e) {
+            throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
+        }
+    }
+
+    @DELETE
+    @Path("{name}")
+    public Response delete(@PathParam("name") String name) throws InterruptedException {
+        return respond(name, service.delete(name));
+    }
+
+    private static Response respond(String name, Optional<SilenceService.Rejection> rejection) {
+        if (rejection.isPresent()) {
+            throw JsonAnswer.refused(rejection.get().status(), rejection.get().reason());
+        }
+        return JsonAnswer.of(out -> JSON.writeValue(out, Map.of("name", name)));
+    }
+
+    private RecurringSilence read(JsonNode posted, String user) {
+        for (var field : posted.properties()) {
+            if (!FIELDS.contains(field.getKey())) {
+                throw new IllegalArgumentException(
+                        "unknown field " + Quoting.quote(field.getKey()));
+            }
+        }
+        JsonNode matchers = posted.path("matchers");
+        if (!matchers.isArray() || !matchers.valueStream().allMatch(JsonNode::isTextual)) {
+            throw new IllegalArgumentException(
+                    "matchers: expected a list of strings such as \"job=db\"");
+        }
+        return new RecurringSilence(
+                posted.path("name").asText(""),
+                matchers.valueStream().map(JsonNode::asText).map(parser).toList(),
+                ScheduleSyntax.parse(posted.path("timeIntervals").toString()),
+                user.isEmpty() ? posted.path("createdBy").asText("") : user,
+                posted.path("comment").asText(""));
+    }
+
+    private ObjectNode json(RecurringEntry entry) {
+        RecurringSilence silence = entry.definition();
+        ObjectNode json =
+                JSON.createObjectNode()
+                        .put("name", silence.name())
+                        .putPOJO(
+                                "matchers",
+                                silence.matchers().stream().map(MatcherText::of).toList())
+                        .putPOJO("timeIntervals", ScheduleSyntax.tree(silence.schedule()))
+                        .put("createdBy", silence.createdBy())
+                        .put("comment", silence.comment())
+                        .put(
+                                "source",
+                                entry.status() == RecurringEntry.Status.FILE ? "file" : "api")
+                        .put("updatedAt", entry.updatedAt().toString());
+        var upcoming = json.putArray("upcoming");
+        silence.upcoming(service.now().truncatedTo(ChronoUnit.SECONDS))
+                .limit(LISTED_WINDOWS)
+                .forEach(window ->
+                        upcoming.addObject()
+                                .put("startsAt", window.start().toString())
+                                .put("endsAt", window.end().toString()));
+        return json;
+    }
+}
