@@ -124,10 +124,14 @@ public final class Cli {
     public static int runSilently(String... arguments) {
         var discard =
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        return run(
-                new Streams(InputStream.nullInputStream(), discard, discard),
-                ConfigDefaults.of(List.of()),
-                arguments);
+        return runIsolated(new Streams(InputStream.nullInputStream(), discard, discard), arguments);
+    }
+
+    /// Runs a subcommand on these streams, without the user's configuration files.
+    ///
+    /// @return the exit status
+    public static int runIsolated(Streams streams, String... arguments) {
+        return run(streams, ConfigDefaults.of(List.of()), arguments);
     }
 
     static int run(Streams streams, ConfigDefaults defaults, String... arguments) {

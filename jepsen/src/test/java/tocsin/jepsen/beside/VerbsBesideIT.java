@@ -2,26 +2,32 @@ package tocsin.jepsen.beside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Order;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Launcher;
+import tocsin.server.cli.Cli;
+import tocsin.server.cli.command.Streams;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Compares the output, errors and exit status of subcommands with amtool's.
 ///
 /// It omits known differences from amtool 0.25: API errors, errors in files, UTF-8 matchers and a
 /// missing URL.
 @Tag("peers")
-@Order(4)
 class VerbsBesideIT {
     private static final String CONFIG =
             """
@@ -57,15 +63,30 @@ class VerbsBesideIT {
         return Commands.run(line);
     }
 
-    private static List<String> verbs() {
-        var verbs = new ArrayList<>(Launcher.command());
-        verbs.add("amtool");
-        return verbs;
+    /// Saves starting a JVM for each of the many comparisons.
+    private static Commands.Outcome runInProcess(String... words) {
+        var out = new ByteArrayOutputStream();
+        var err = new ByteArrayOutputStream();
+        int status =
+                Cli.runIsolated(
+                        new Streams(
+                                InputStream.nullInputStream(),
+                                new PrintStream(out, true, UTF_8),
+                                new PrintStream(err, true, UTF_8)),
+                        Stream.concat(Stream.of("amtool"), Stream.of(words))
+                                .toArray(String[]::new));
+        return new Commands.Outcome(status, out.toString(UTF_8), err.toString(UTF_8));
+    }
+
+    private static List<String> launcher() {
+        var launcher = new ArrayList<>(Launcher.command());
+        launcher.add("amtool");
+        return launcher;
     }
 
     private void same(String... words) {
         Commands.Outcome theirs = run(List.of(amtool.toString()), words);
-        Commands.Outcome ours = run(verbs(), words);
+        Commands.Outcome ours = runInProcess(words);
         assertThat(ours.output()).as("output of %s", List.of(words)).isEqualTo(theirs.output());
         assertThat(ours.status()).as("status of %s", List.of(words)).isEqualTo(theirs.status());
         assertThat(ours.complaints().strip())
@@ -160,7 +181,7 @@ class VerbsBesideIT {
     }
 
     private void silences() {
-        for (List<String> program : List.of(List.of(amtool.toString()), verbs())) {
+        for (List<String> program : List.of(List.of(amtool.toString()), launcher())) {
             String id =
                     run(
                                     program,
