@@ -43,7 +43,7 @@ class DistributionTest {
     }
 
     @Test
-    void noLibraryBearsTheirNames() {
+    void noBannedLibraryIsOnTheClassPath() {
         assertThat(CLASS_PATH)
                 .map(entry -> new File(entry).getName().toLowerCase(Locale.ROOT))
                 .hasSizeGreaterThan(50)
@@ -51,15 +51,13 @@ class DistributionTest {
                 .noneMatch(name -> name.contains("bpmn") || name.startsWith("camunda-"));
     }
 
-    /// Of Atomix's line, membership and messaging are shipped, and the utilities they are made of.
     @Test
-    void ofAtomixThreeLibrariesShip() {
+    void onlyTheOpenSourceAtomixLibrariesShip() {
         assertThat(CLASS_PATH)
                 .map(entry -> new File(entry).getName())
                 .filteredOn(name -> name.startsWith("zeebe-"))
-                .allMatch(name ->
-                        name.matches("zeebe-(atomix-cluster|atomix-utils|util)-[0-9.]+\\.jar"))
-                .hasSize(3);
+                .allMatch(name -> name.matches("zeebe-(atomix-cluster|atomix-utils)-[0-9.]+\\.jar"))
+                .hasSize(2);
     }
 
     @ParameterizedTest

@@ -75,7 +75,7 @@ class EndpointRolesTest {
             """;
 
     @Test
-    void everyEndpointsRoleIsWrittenDown() {
+    void everyEndpointHasTheExpectedRole() {
         var found = new TreeSet<String>();
         var classes =
                 new ClassFileImporter()

@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
-/// The `javadoc` tool reads every module without a warning. It runs here, where the class path of
-/// all modules is at hand, and beside doclint in the compiler, which lets a Markdown reference to
-/// nothing pass. `benchmarks` is left out: what it needs is not on this class path.
+/// Runs `javadoc` on all modules except `benchmarks`. Unlike the compiler's doclint, it finds
+/// broken Markdown references.
 @Tag("long")
 class JavadocTest {
     private static final Path ROOT = Path.of(System.getProperty("tocsin.root", ".."));

@@ -1,7 +1,7 @@
 package tocsin.server.flags;
 
-/// An address as flags have it: `127.0.0.1:9093`, `[::1]:9093`, `:9093` for every interface. Port 0
-/// lets the system choose.
+/// An address such as `127.0.0.1:9093`, `[::1]:9093`, or `:9093` for all interfaces. Port 0 lets
+/// the system choose.
 public record HostPort(String host, int port) {
     /// Parses an address.
     ///

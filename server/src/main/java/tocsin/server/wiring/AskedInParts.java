@@ -11,13 +11,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/// Asks a loop about a long list a part at a time, so that what else the loop has to do comes in
-/// between. While one part is written out the loop looks at the next one, and no further: who reads
-/// slowly keeps one part waiting and not all of them.
+/// Reads a long list from a loop in batches, so that other tasks run in between. It prefetches one
+/// batch, so a slow client holds little memory.
 ///
-/// @param <Q> what is asked about
-/// @param <A> what the loop knows of it
-/// @param <V> how that is shown
+/// @param <Q> a key
+/// @param <A> its state on the loop
+/// @param <V> its view
 final class AskedInParts<Q, A, V> implements Parts<V> {
     private final EventLoop loop;
     private final Iterator<List<Q>> questions;
@@ -25,10 +24,10 @@ final class AskedInParts<Q, A, V> implements Parts<V> {
     private final Function<A, V> shown;
     private @Nullable CompletableFuture<List<A>> ahead;
 
-    /// Asks about the first part at once.
+    /// Starts fetching the first batch.
     ///
-    /// @param onLoop runs on the loop; the answer may be shorter than the question
-    /// @param shown runs where the answer is read
+    /// @param onLoop runs on the loop, and may omit items
+    /// @param shown runs on the reading thread
     AskedInParts(
             EventLoop loop,
             List<List<Q>> questions,
@@ -44,7 +43,7 @@ final class AskedInParts<Q, A, V> implements Parts<V> {
     private void askAhead() {
         if (questions.hasNext()) {
             List<Q> question = questions.next();
-            // Not by `ask`, which may have this thread look itself.
+            // `ask` could run it on this thread.
             ahead = CompletableFuture.supplyAsync(() -> onLoop.apply(question), loop);
         } else {
             ahead = null;

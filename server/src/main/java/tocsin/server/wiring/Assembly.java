@@ -53,8 +53,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Opens everything a member consists of, in one straight line, and joins the parts that have never
-/// met.
+/// Starts a member's components in order, and connects them.
 public final class Assembly {
     private static final Logger LOG = LoggerFactory.getLogger(Assembly.class);
 
@@ -67,7 +66,7 @@ public final class Assembly {
     private final AlertmanagersPart alertmanagers;
     private final HttpServer http;
 
-    /// Held by whoever loads, or begins.
+    /// Serializes reloads and the end of start-up.
     private final ReentrantLock loading = new ReentrantLock();
 
     private boolean hasBegun;
@@ -215,7 +214,7 @@ public final class Assembly {
         }
     }
 
-    /// Until here nothing was evaluated and nothing told: what peers know comes first.
+    /// Starts evaluation and delivery, once the peers' state has arrived.
     private void begin(Options options) {
         loading.lock();
         try {
@@ -228,7 +227,7 @@ public final class Assembly {
         }
     }
 
-    /// Receivers that tell senders by their name know upstream's.
+    /// Some receivers check for Alertmanager's user agent.
     private static Network.Rules networkRules() {
         return new Network.Rules(
                 Destinations.DEFAULT,
@@ -247,7 +246,7 @@ public final class Assembly {
         return scraping;
     }
 
-    /// The pages exist before what they reload does.
+    /// Lets the routes be created before the assembly that they reload.
     private static final class Reloading implements ControlPages.Reloading {
         private volatile @Nullable Assembly of;
 
@@ -365,7 +364,7 @@ public final class Assembly {
                 .log(encrypted ? "TLS is enabled." : "TLS is disabled.");
     }
 
-    /// Loads the configuration anew; a bad one is refused and the old one runs on.
+    /// Reloads the configuration. If it is invalid, the previous one stays active.
     public void reload() {
         try {
             load();
@@ -377,7 +376,7 @@ public final class Assembly {
     private static void refused(StartException e) {
         LOG.atError()
                 .addKeyValue("err", e.getMessage())
-                .log("Loading configuration file failed; the old one runs on");
+                .log("Loading configuration file failed; the previous configuration stays active");
     }
 
     private void load() throws StartException {

@@ -18,9 +18,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.UUID;
 
-/// The storage folder of a member, held by this process alone, and the name that lives in it: the
-/// same member under whatever address. Whoever keeps anything there asks for it, so that nothing is
-/// opened that another process has open.
+/// The locked data directory, and the member name stored in it. Components take it as a parameter,
+/// so that none opens a file without the lock.
 public record Home(Path folder, FileChannel lock, String name) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Home.class);
 
@@ -37,7 +36,7 @@ public record Home(Path folder, FileChannel lock, String name) implements AutoCl
                             StandardOpenOption.WRITE);
             if (!isTaken(lock)) {
                 lock.close();
-                throw new StartException("another process uses the storage folder " + folder);
+                throw new StartException("another process uses the data directory " + folder);
             }
             try {
                 DataFormat.checkAndMark(folder);
@@ -49,13 +48,13 @@ public record Home(Path folder, FileChannel lock, String name) implements AutoCl
         } catch (NewerFormatException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new StartException("cannot keep anything in " + folder + ": " + e, e);
+            throw new StartException("cannot use the data directory " + folder + ": " + e, e);
         }
     }
 
-    /// Notes where others reach this member now.
+    /// Stores the advertised address.
     ///
-    /// @return where they did in its last life; empty when that is not known
+    /// @return the previous one; empty if it is unknown
     String movedTo(String address) {
         Path file = folder.resolve("member-address");
         try {
@@ -66,7 +65,7 @@ public record Home(Path folder, FileChannel lock, String name) implements AutoCl
             LOG.atWarn()
                     .addKeyValue("file", file)
                     .addKeyValue("err", e)
-                    .log("The member's address could not be kept");
+                    .log("Storing the advertised address failed");
             return "";
         }
     }
@@ -80,8 +79,8 @@ public record Home(Path folder, FileChannel lock, String name) implements AutoCl
         }
     }
 
-    /// The name in a file, beside which stands the file's own number: in a copy of the folder it is
-    /// another, and a copy is another member.
+    /// Reads or creates the name. The file also holds its own inode number, so that a copied
+    /// directory gets a new name.
     private static String name(Path file) throws IOException {
         List<String> kept = Files.exists(file) ? Files.readAllLines(file) : List.of();
         String name = kept.isEmpty() ? "" : kept.getFirst().strip();
@@ -93,7 +92,7 @@ public record Home(Path folder, FileChannel lock, String name) implements AutoCl
         if (isCopy) {
             LOG.atWarn()
                     .addKeyValue("folder", file.getParent())
-                    .log("The storage folder is a copy: this member takes a name of its own");
+                    .log("The data directory is a copy; this member will use a new name");
         }
         String taken = name.isEmpty() || isCopy ? UUID.randomUUID().toString() : name;
         Path draft = file.resolveSibling("member-name.draft");

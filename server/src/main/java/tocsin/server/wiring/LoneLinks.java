@@ -13,16 +13,16 @@ record LoneLinks(String self) implements Links {
 
     @Override
     public void watch(Runnable listener) {
-        // Nobody ever comes.
+        // The membership never changes.
     }
 
     @Override
     public void send(String to, byte[] frame) {
-        // Nobody is there.
+        // There are no peers.
     }
 
     @Override
     public void receive(Receiver receiver) {
-        // Nobody ever sends.
+        // There are no peers.
     }
 }

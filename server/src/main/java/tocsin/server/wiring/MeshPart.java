@@ -81,7 +81,7 @@ public final class MeshPart {
         this.address = address;
     }
 
-    /// Joins, or opens a member alone when clustering is off.
+    /// Joins the cluster, unless clustering is off.
     public static MeshPart open(
             Options options, Home home, Lifecycle lifecycle, PrometheusRegistry registry)
             throws StartException, InterruptedException {
@@ -120,7 +120,7 @@ public final class MeshPart {
         try {
             return Pulse.begin(home.folder());
         } catch (IOException e) {
-            throw new StartException("cannot look into " + home.folder() + ": " + e, e);
+            throw new StartException("cannot read " + home.folder() + ": " + e, e);
         }
     }
 
@@ -183,7 +183,7 @@ public final class MeshPart {
         return new InetSocketAddress(found.orElse(InetAddress.getLoopbackAddress()), port);
     }
 
-    /// Empty when there shall be no others.
+    /// Empty if clustering is off.
     private static Optional<AtomixSettings> settings(
             Options.Cluster cluster, String name, Home home) throws StartException {
         if (cluster.listen().isEmpty()) {
@@ -218,7 +218,7 @@ public final class MeshPart {
         Counter refused =
                 Counter.builder()
                         .name("tocsin_mesh_wire_refused_total")
-                        .help("What came from outside, or had to go there, and was refused.")
+                        .help("Mesh connections and messages that were rejected or dropped.")
                         .labelNames("reason")
                         .register(registry);
         // Exported from the start, so that an alert on its increase sees the first rejection.
@@ -246,9 +246,8 @@ public final class MeshPart {
         }
     }
 
-    /// Calls back once this member holds what its peers hold, those that were named and do not
-    /// answer have had their while, or at the latest after the settle timeout. Waits on a thread of
-    /// its own.
+    /// Calls back from another thread once this member is in sync and has waited for its configured
+    /// peers, or after the settle timeout.
     public void whenSettled(Runnable then, BooleanSupplier stopped) {
         Thread.ofVirtual()
                 .name("settle")
@@ -259,15 +258,15 @@ public final class MeshPart {
                         return;
                     }
                     settled = true;
-                    tellOfMissing();
+                    warnOfMissingPeers();
                     if (!stopped.getAsBoolean()) {
                         then.run();
                     }
                 });
     }
 
-    /// Each of two members that never met pages by itself.
-    private void tellOfMissing() {
+    /// Members that never meet each send every notification.
+    private void warnOfMissingPeers() {
         int met = links.peers().size();
         if (met < links.named()) {
             LOG.atWarn()
@@ -275,8 +274,8 @@ public final class MeshPart {
                     .addKeyValue("met", met)
                     .addKeyValue("peers", options.peers())
                     .log(
-                            "Members that --cluster.peer names did not answer; they go on being"
-                                    + " called");
+                            "Some peers in --cluster.peer did not respond; connecting will be"
+                                    + " retried");
         }
     }
 
@@ -315,7 +314,7 @@ public final class MeshPart {
         return mesh;
     }
 
-    /// Waits until all members in sight know what the maps of a loop hold, for a while at most.
+    /// Waits a limited time until all live peers have the writes of a loop's maps.
     public void awaitHeard(EventLoop loop) throws InterruptedException {
         long begun = System.nanoTime();
         while (System.nanoTime() - begun < HEARD_WITHIN.toNanos()
@@ -329,12 +328,12 @@ public final class MeshPart {
         return new MeshClusterView(links, mesh, loop);
     }
 
-    /// Why writes are not durable at present, if so.
+    /// The current disk error, if any.
     public Optional<String> trouble() {
         return logs.values().stream().flatMap(log -> log.trouble().stream()).findFirst();
     }
 
-    /// All that is known of the mesh.
+    /// The state of members and maps.
     public MeshView inDetail() {
         return mesh.view();
     }

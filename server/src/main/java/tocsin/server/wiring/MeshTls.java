@@ -3,6 +3,8 @@ package tocsin.server.wiring;
 import io.netty.handler.ssl.ClientAuth;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import tocsin.files.TextFiles;
 import tocsin.http.Pem;
@@ -23,10 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// The file of `--cluster.tls-config`, in Alertmanager's format: what is shown to those who dial us
-/// and asked of them, and the same for those whom we dial. Files named in it are read anew when
-/// they change. Always TLS 1.3: older versions are refused, newer settings of theirs do not apply.
+/// Reads `--cluster.tls-config`, which has Alertmanager's format. The files that it names are
+/// reloaded when they change. Only TLS 1.3 is used.
 final class MeshTls implements Certificates.Source {
+    private static final Logger LOG = LoggerFactory.getLogger(MeshTls.class);
     private static final Set<String> VERSIONS = Set.of("TLS10", "TLS11", "TLS12", "TLS13");
 
     private final Pem serverCertificate;
@@ -94,10 +96,14 @@ final class MeshTls implements Certificates.Source {
         for (Fields each : List.of(server, client)) {
             versions(each);
         }
-        // Of TLS 1.3's suites and curves Java's are all good ones.
+
         server.texts("cipher_suites");
         server.texts("curve_preferences");
         server.bool("prefer_server_cipher_suites");
+        for (String key :
+                List.of("cipher_suites", "curve_preferences", "prefer_server_cipher_suites")) {
+            server.ignored(key, "the cluster uses Java's defaults for TLS 1.3");
+        }
         server.done("tls_server_config");
         client.done("tls_client_config");
     }
@@ -110,12 +116,13 @@ final class MeshTls implements Certificates.Source {
         }
         fields.text("max_version")
                 .filter(version -> !version.equals("TLS13"))
-                .ifPresent(version -> fields.problem("max_version", "members talk TLS 1.3 only"));
+                .ifPresent(
+                        version -> fields.problem("max_version", "the cluster uses only TLS 1.3"));
     }
 
-    /// Trust by a file.
+    /// Reads the file.
     ///
-    /// @throws StartException with every problem, a line each
+    /// @throws StartException with a line for each problem
     static Certificates read(Path file) throws StartException {
         try {
             var problems = new Problems();
@@ -138,6 +145,7 @@ final class MeshTls implements Certificates.Source {
             if (!problems.isEmpty()) {
                 throw new StartException(problems.report());
             }
+            problems.warnings().forEach(warning -> LOG.warn("{}", warning));
             return new Certificates(tls);
         } catch (IOException e) {
             throw new StartException("cannot read " + file + ": " + e, e);

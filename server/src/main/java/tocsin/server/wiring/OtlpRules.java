@@ -6,13 +6,11 @@ import tocsin.storage.otlp.OtlpTranslation;
 import java.time.Duration;
 import java.util.Set;
 
-/// What `tocsin.yml` says of OpenTelemetry's metrics, as the store takes it.
+/// Converts the `otlp` section of `tocsin.yml` to the store's settings.
 public final class OtlpRules {
     private OtlpRules() {}
 
-    /// The rules of a file.
-    ///
-    /// @param lookback of queries
+    /// Converts the settings, given the query lookback period.
     public static OtlpTranslation of(Otlp said, Duration lookback) {
         return new OtlpTranslation(
                 said.strategy().escapes(),

@@ -25,23 +25,22 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/// The queues of results on their way out, by the name of their storage. One that was opened stays:
-/// when its storage changes, what waits goes to the new place, and when its storage is gone, to
-/// where it was promised. Called by one thread at a time.
+/// The remote write queues, by storage name. A queue stays open across reloads: it follows a
+/// changed URL, and keeps the old one if its storage is removed. One thread at a time.
 final class OutgoingResults {
     private static final int LOOP_LIMIT = 100_000;
 
     private final Path folder;
     private final Supplier<Labels> external;
 
-    /// Its own, so that a queue of a later reload is closed where those of the start are.
+    /// Keeps the shutdown order for queues that a reload opens.
     private final Lifecycle lifecycle = new Lifecycle();
 
     private final PrometheusRegistry registry;
     private final Map<String, RemoteWriteSink> sinks = new HashMap<>();
     private @Nullable Shared shared;
 
-    /// What all queues share, made when there is one.
+    /// Created with the first queue.
     private record Shared(
             LoopThread loop, ExecutorService io, DiskThread disk, RemoteWriteMetrics metrics) {}
 
@@ -56,7 +55,7 @@ final class OutgoingResults {
         this.registry = registry;
     }
 
-    /// The queue of a storage, which sends there from now on.
+    /// Opens a storage's queue, or updates its settings.
     SampleSink to(String name, Storages.Write write, SenderTransport transport)
             throws StartException {
         var settings =

@@ -65,7 +65,7 @@ public final class PipelinePart {
         this.config = config;
     }
 
-    /// A pipeline with what its maps recovered; it sends nothing until it is opened.
+    /// Recovers the pipeline's state. It sends nothing until it is opened.
     static PipelinePart create(
             Options options,
             AlertmanagerFile.Read config,
@@ -176,7 +176,7 @@ public final class PipelinePart {
         config = read;
     }
 
-    /// The configuration in force.
+    /// The current configuration.
     public AlertmanagerFile.Read config() {
         return config;
     }

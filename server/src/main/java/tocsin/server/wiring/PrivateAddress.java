@@ -7,12 +7,12 @@ import java.net.SocketException;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds the address of this machine that other members can be told.
+/// Finds an address to advertise to peers.
 final class PrivateAddress {
     private PrivateAddress() {}
 
-    /// The first IPv4 address of RFC 1918 of an interface that is up, as upstream looks for one;
-    /// where there is none and `orPublic` allows it, the first that is not this machine's own.
+    /// The first private IPv4 address of an active interface, or else a public one if `orPublic`
+    /// allows it.
     static Optional<InetAddress> find(boolean orPublic) {
         try {
             List<InetAddress> addresses =

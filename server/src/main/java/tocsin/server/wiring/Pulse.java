@@ -11,8 +11,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/// Leaves a mark each minute that this member lives, so that the next start knows how long it was
-/// away: what is written to its maps does not say, for days may pass without a silence.
+/// Touches a file every minute, so that the next start knows how long the member was down. The maps
+/// cannot show that, because they may be idle for days.
 final class Pulse implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Pulse.class);
 
@@ -27,7 +27,7 @@ final class Pulse implements AutoCloseable {
         this.before = before;
     }
 
-    /// Looks for the last mark in a folder, and begins to leave its own.
+    /// Reads the previous time, and starts updating it.
     static Pulse begin(Path folder) throws IOException {
         Path file = folder.resolve("alive");
         long before = Files.exists(file) ? Files.getLastModifiedTime(file).toMillis() : 0;
@@ -46,7 +46,7 @@ final class Pulse implements AutoCloseable {
         try {
             Files.writeString(file, Instant.now() + "\n");
         } catch (IOException e) {
-            LOG.atDebug().addKeyValue("file", file).log("No mark could be left", e);
+            LOG.atDebug().addKeyValue("file", file).log("Updating the last-alive marker failed", e);
         }
     }
 

@@ -12,8 +12,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
-/// Stores this member's own metrics as samples, as often as `self_scrape` of `tocsin.yml` says.
-/// Confined to the loop of the store.
+/// Stores this member's own metrics as samples. Confined to the store's loop.
 public final class SelfScraping {
     private static final Logger LOG = LoggerFactory.getLogger(SelfScraping.class);
 
@@ -31,7 +30,7 @@ public final class SelfScraping {
         this.metrics = metrics;
     }
 
-    /// Goes by this interval from now on; zero for never.
+    /// Sets the interval. Zero turns it off.
     public void every(Duration wanted) {
         loop.execute(() -> {
             if (wanted.equals(interval)) {
@@ -55,7 +54,7 @@ public final class SelfScraping {
             try {
                 sink.append(metrics.at(now));
             } catch (UncheckedIOException e) {
-                LOG.atError().addKeyValue("err", e).log("Own metrics were not stored");
+                LOG.atError().addKeyValue("err", e).log("Storing the self-scrape failed");
             }
         });
     }

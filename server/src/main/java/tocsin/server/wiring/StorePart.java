@@ -36,7 +36,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/// The embedded store, with a thread of its own for what it does by the clock.
+/// The embedded store, and the loop that schedules its maintenance.
 public final class StorePart {
 
     private static final int LOOP_LIMIT = 1_000;
@@ -62,7 +62,7 @@ public final class StorePart {
         this.io = io;
     }
 
-    /// Opens the store of the storage folder, with what its log recovered.
+    /// Opens the store and replays its WAL.
     public static StorePart open(
             Options options,
             Home home,
@@ -110,7 +110,7 @@ public final class StorePart {
         return metadata;
     }
 
-    /// What stores this member's own metrics; it begins when it is told how often.
+    /// Creates the self-scrape, which starts when its interval is set.
     public SelfScraping scraping(SelfScrape metrics) {
         return new SelfScraping(loop, io, store.ownMetrics(loop::now), metrics);
     }
@@ -120,14 +120,14 @@ public final class StorePart {
         return store;
     }
 
-    /// The sink of what this member writes itself.
+    /// The sink for rule results and the self-scrape.
     public SampleSink own() {
         return store.own(loop::now);
     }
 
-    /// The door of remote read.
+    /// The remote read endpoint.
     ///
-    /// @param external labels of the installation, which every answer bears
+    /// @param external the labels to add to every series
     public RemoteRead remoteRead(Supplier<Labels> external) {
         var server =
                 new RemoteReadServer(
@@ -148,7 +148,7 @@ public final class StorePart {
         };
     }
 
-    /// What senders said of metrics.
+    /// The metric metadata from senders.
     public MetadataSource metadata() {
         return () -> {
             var all = new LinkedHashMap<String, List<MetadataSource.Description>>();

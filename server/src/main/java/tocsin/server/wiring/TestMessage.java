@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// The message that tests a receiver. It says in every place where somebody may look that it is
-/// one, and it has a group of its own, so that it never touches what was told of real alerts.
+/// A test notification. It is clearly marked and has its own group, so it cannot affect a real
+/// incident.
 final class TestMessage {
     private static final String REASON = "test";
 
@@ -21,7 +21,7 @@ final class TestMessage {
         return message(receiver, alert, now, Map.of());
     }
 
-    /// The end of the same.
+    /// Its resolved notification.
     static Notification resolved(String receiver, Instant now, Map<String, String> receiverData) {
         return message(receiver, alert(receiver, now, now), now, receiverData);
     }
@@ -41,8 +41,7 @@ final class TestMessage {
                                 "summary",
                                 "TEST: this is a test of the receiver " + receiver,
                                 "description",
-                                "Somebody tests the way from Tocsin to here. Nothing is wrong, and"
-                                        + " nobody needs to act.")),
+                                "This is a test notification from Tocsin. No action is needed.")),
                 start,
                 end,
                 start,

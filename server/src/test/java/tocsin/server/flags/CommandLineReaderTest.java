@@ -48,7 +48,7 @@ class CommandLineReaderTest {
     }
 
     @Test
-    void whatIsOnOrOffIsNegatedAsUpstreamHasIt() {
+    void booleanFlagsTakeTheNoPrefix() {
         assertThat(served().alertmanagers().drains()).isTrue();
         assertThat(
                         served("--no-alertmanager.drain-notification-queue-on-shutdown")

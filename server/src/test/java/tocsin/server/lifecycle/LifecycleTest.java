@@ -11,7 +11,7 @@ class LifecycleTest {
     private final ArrayList<String> closed = new ArrayList<>();
 
     @Test
-    void whatWasOpenedLastIsClosedFirst() {
+    void componentsCloseInReverseOrder() {
         try (var lifecycle = new Lifecycle()) {
             lifecycle.opened("a", () -> closed.add("a"));
             lifecycle.opened("b", () -> closed.add("b"));
@@ -35,7 +35,7 @@ class LifecycleTest {
     }
 
     @Test
-    void aCloseThatFailsKeepsNoOtherFromBeingTried() {
+    void aFailingCloseDoesNotStopTheOthers() {
         var lifecycle = new Lifecycle();
         lifecycle.opened("a", () -> closed.add("a"));
         lifecycle.opened(

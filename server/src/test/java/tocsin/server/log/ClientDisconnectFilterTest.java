@@ -20,7 +20,7 @@ class ClientDisconnectFilterTest {
     }
 
     @Test
-    void onlyLibrariesThatTellOfAHangUpAreSilent() {
+    void onlyDisconnectMessagesOfLibrariesAreDropped() {
         var gone = new UncheckedIOException(new EofException(new IOException("Broken pipe")));
         assertThat(decide("org.glassfish.jersey.server.ServerRuntime$Responder", gone))
                 .isEqualTo(FilterReply.DENY);

@@ -43,7 +43,7 @@ class QuarantineTest {
     }
 
     @Test
-    void theLastGoodVersionOfABadFileRunsOnAndOthersChange() throws Exception {
+    void anInvalidFileKeepsItsLastValidVersionWhileOthersChange() throws Exception {
         write("a.yml", GOOD.formatted("a"));
         write("b.yml", GOOD.formatted("b"));
         assertThat(groups()).containsExactly("a", "b");
@@ -65,7 +65,7 @@ class QuarantineTest {
     }
 
     @Test
-    void aFileThatWasNeverGoodRunsNotAtAll() throws Exception {
+    void aFileThatWasNeverValidIsNotRun() throws Exception {
         write("a.yml", "groups: [{name: '', rules: []}]");
         assertThat(groups()).isEmpty();
         assertThat(quarantine.quarantined().getFirst().lastGoodRuns()).isFalse();

@@ -33,7 +33,7 @@ class AskedInPartsTest {
     }
 
     @Test
-    void partsComeInOrderAndThoseWithoutAnswersAreNotSeen() throws Exception {
+    void batchesComeInOrderAndEmptyOnesAreSkipped() throws Exception {
         var parts = even(List.of(List.of(1), List.of(2, 3, 4), List.of(5), List.of(6)));
         assertThat(parts.next()).containsExactly("2", "4");
         assertThat(parts.next()).containsExactly("6");
@@ -42,7 +42,7 @@ class AskedInPartsTest {
     }
 
     @Test
-    void nothingIsAskedFurtherAheadThanOnePart() throws Exception {
+    void onlyOneBatchIsPrefetched() throws Exception {
         var parts = even(List.of(List.of(2), List.of(4), List.of(6), List.of(8)));
         assertThat(parts.next()).containsExactly("2");
         assertThat(loop.ask(() -> List.copyOf(asked)).get()).hasSize(2);
@@ -50,7 +50,7 @@ class AskedInPartsTest {
     }
 
     @Test
-    void aLoopThatRefusesIsToldToWhoReads() {
+    void aRejectionByTheLoopReachesTheReader() {
         var parts =
                 new AskedInParts<Integer, Integer, Integer>(
                         loop,

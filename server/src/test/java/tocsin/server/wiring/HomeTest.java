@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Who lives in a storage folder.
 class HomeTest {
     @TempDir private Path folder;
 
