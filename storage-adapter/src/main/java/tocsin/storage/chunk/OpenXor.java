@@ -16,8 +16,7 @@ public final class OpenXor extends OpenChunk {
     private final BitOut out;
     private long distance;
     private long valueBits;
-    private int leading = NO_WINDOW;
-    private int trailing;
+    private long window;
 
     /// An empty chunk.
     public OpenXor() {
@@ -32,8 +31,9 @@ public final class OpenXor extends OpenChunk {
         count = from.number();
         distance = from.varint();
         valueBits = from.u64();
-        leading = from.u8();
-        trailing = from.u8();
+        int leading = from.u8();
+        int trailing = from.u8();
+        window = leading == NO_WINDOW ? 0 : XorWindow.mask(leading, trailing);
         int bits = from.number();
         out = new BitOut(from.raw((int) ((bits + 7L) >>> 3)), bits);
     }
@@ -41,6 +41,8 @@ public final class OpenXor extends OpenChunk {
     @Override
     void save(ByteOut into) {
         into.varint(minTime).varint(maxTime).uvarint(count).varint(distance).u64(valueBits);
+        int leading = window == 0 ? NO_WINDOW : Long.numberOfLeadingZeros(window);
+        int trailing = window == 0 ? 0 : Long.numberOfTrailingZeros(window);
         into.u8(leading).u8(trailing).uvarint(out.bits()).raw(out.array(), 0, out.size());
     }
 
@@ -54,8 +56,7 @@ public final class OpenXor extends OpenChunk {
         maxTime = 0;
         distance = 0;
         valueBits = 0;
-        leading = NO_WINDOW;
-        trailing = 0;
+        window = 0;
     }
 
     /// Appends a sample, which must be newer than the last one.
@@ -72,7 +73,7 @@ public final class OpenXor extends OpenChunk {
                 distanceChange(next - distance);
             }
             distance = next;
-            value(bits ^ valueBits);
+            window = XorWindow.encode(out, bits ^ valueBits, window);
         }
         valueBits = bits;
         maxTime = timestamp;
@@ -96,25 +97,6 @@ public final class OpenXor extends OpenChunk {
 
     static boolean fits(long value, int bits) {
         return -((1L << (bits - 1)) - 1) <= value && value <= 1L << (bits - 1);
-    }
-
-    private void value(long xor) {
-        if (xor == 0) {
-            out.write(0, 1);
-            return;
-        }
-        int newLeading = Math.min(31, Long.numberOfLeadingZeros(xor));
-        int newTrailing = Long.numberOfTrailingZeros(xor);
-        if (leading != NO_WINDOW && newLeading >= leading && newTrailing >= trailing) {
-            out.write(0b10, 2);
-            out.write(xor >>> trailing, 64 - leading - trailing);
-            return;
-        }
-        leading = newLeading;
-        trailing = newTrailing;
-        int significant = 64 - newLeading - newTrailing;
-        out.write(0b11L << 11 | (long) newLeading << 6 | (significant & 0x3f), 13);
-        out.write(xor >>> newTrailing, significant);
     }
 
     /// The bits of the last value.

@@ -8,8 +8,7 @@ import tocsin.storage.codec.CorruptDataException;
 /// window of significant bits.
 final class XorWindow {
     private long bits;
-    private int leading = -1;
-    private int trailing;
+    private long window;
 
     /// Writes the first value as it is.
     void writeFirst(BitOut out, double value) {
@@ -19,24 +18,32 @@ final class XorWindow {
 
     void write(BitOut out, double value) {
         long next = Double.doubleToRawLongBits(value);
-        long xor = next ^ bits;
+        window = encode(out, next ^ bits, window);
         bits = next;
-        if (xor == 0) {
+    }
+
+    /// Writes the bits in which a value differs from the previous one, and returns the next window.
+    ///
+    /// @param window a mask of the bits that can be written without a new header; initially 0
+    static long encode(BitOut out, long changed, long window) {
+        if (changed == 0) {
             out.write(0, 1);
-            return;
+            return window;
         }
-        int newLeading = Math.min(31, Long.numberOfLeadingZeros(xor));
-        int newTrailing = Long.numberOfTrailingZeros(xor);
-        if (leading >= 0 && newLeading >= leading && newTrailing >= trailing) {
+        long mask = window;
+        if ((changed & ~mask) == 0) {
             out.write(0b10, 2);
-            out.write(xor >>> trailing, 64 - leading - trailing);
-            return;
+        } else {
+            int skipped = Math.min(31, Long.numberOfLeadingZeros(changed));
+            mask = mask(skipped, Long.numberOfTrailingZeros(changed));
+            out.write(0b11L << 11 | (long) skipped << 6 | (Long.bitCount(mask) & 0x3f), 13);
         }
-        leading = newLeading;
-        trailing = newTrailing;
-        int significant = 64 - leading - trailing;
-        out.write(0b11L << 11 | (long) leading << 6 | (significant & 0x3f), 13);
-        out.write(xor >>> trailing, significant);
+        out.write(changed >>> Long.numberOfTrailingZeros(mask), Long.bitCount(mask));
+        return mask;
+    }
+
+    static long mask(int leadingZeros, int trailingZeros) {
+        return (-1L >>> leadingZeros) & (-1L << trailingZeros);
     }
 
     double readFirst(BitIn in) throws CorruptDataException {
@@ -47,7 +54,7 @@ final class XorWindow {
     double read(BitIn in) throws CorruptDataException {
         if (in.bit()) {
             if (in.bit()) {
-                leading = (int) in.read(5);
+                int leading = (int) in.read(5);
                 int significant = (int) in.read(6);
                 significant = significant == 0 ? 64 : significant;
                 if (leading + significant > 64) {
@@ -57,11 +64,11 @@ final class XorWindow {
                                     + " significant bits, leading zeros: "
                                     + leading);
                 }
-                trailing = 64 - leading - significant;
-            } else if (leading < 0) {
+                window = mask(leading, 64 - leading - significant);
+            } else if (window == 0) {
                 throw new CorruptDataException("invalid XOR value: no previous bit window");
             }
-            bits ^= in.read(64 - leading - trailing) << trailing;
+            bits ^= in.read(Long.bitCount(window)) << Long.numberOfTrailingZeros(window);
         }
         return Double.longBitsToDouble(bits);
     }
