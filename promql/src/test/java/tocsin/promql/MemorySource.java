@@ -101,7 +101,7 @@ public final class MemorySource implements SeriesSource {
             boolean layout =
                     previous.schema() == histogram.schema()
                             && previous.zeroThreshold() == histogram.zeroThreshold();
-            // As upstream's storage: a reset that it finds out itself, it does not tell.
+            // Like Prometheus's storage, give no hint for a detected reset.
             hint = layout && !reset ? CounterResetHint.NOT_COUNTER_RESET : hint;
         }
         return new Value.Histogram(Histograms.hinted(histogram, hint));

@@ -51,7 +51,7 @@ public enum Aggregator {
         return Optional.ofNullable(parameter);
     }
 
-    /// As it is written.
+    /// The keyword in a query.
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -61,7 +61,7 @@ public enum Aggregator {
         return this == LIMITK || this == LIMIT_RATIO;
     }
 
-    /// Whether it gives input series rather than groups.
+    /// Whether it returns input series rather than groups.
     public boolean selects() {
         return this == TOPK || this == BOTTOMK || isExperimental();
     }

@@ -6,13 +6,13 @@ import java.time.Duration;
 
 /// A duration in a selector, which may be computed from the query's step and range.
 public sealed interface Durations {
-    /// Where it begins, in characters.
+    /// The offset in the query, in characters.
     int position();
 
-    /// As it is written.
+    /// The PromQL text.
     String text();
 
-    /// Whether it is a number as it stands.
+    /// Whether it is a literal.
     default boolean isLiteral() {
         return this instanceof Literal;
     }
@@ -118,7 +118,8 @@ public sealed interface Durations {
                 case DIV -> divide(a, b);
                 case MOD -> remainder(a, b);
                 case POW -> Math.pow(a, b);
-                default -> throw new IllegalStateException("no arithmetic: " + operator);
+                default ->
+                        throw new IllegalStateException("not an arithmetic operator: " + operator);
             };
         }
 

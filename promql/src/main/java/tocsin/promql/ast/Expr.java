@@ -9,10 +9,10 @@ import java.util.Optional;
 
 /// A PromQL expression. Positions are offsets in characters of the query.
 public sealed interface Expr {
-    /// Where it begins.
+    /// The start offset.
     int position();
 
-    /// What it gives.
+    /// The result type.
     ValueType type();
 
     /// A number; `duration` when it was written as one.
@@ -23,7 +23,7 @@ public sealed interface Expr {
         }
     }
 
-    /// A text.
+    /// A string literal.
     record StringLiteral(String value, int position) implements Expr {
         @Override
         public ValueType type() {
@@ -31,7 +31,7 @@ public sealed interface Expr {
         }
     }
 
-    /// The moment that `@` names.
+    /// The time of an `@` modifier.
     sealed interface At {
         /// Milliseconds since 1970.
         record Fixed(long millis) implements At {}
@@ -53,16 +53,16 @@ public sealed interface Expr {
         SMOOTHED
     }
 
-    /// What moves a selection in time.
+    /// The `offset` and `@` modifiers.
     record Modifiers(@Nullable Durations offset, @Nullable At at) {
         /// None.
         public static final Modifiers NONE = new Modifiers(null, null);
     }
 
-    /// Series by their labels.
+    /// An instant vector selector.
     ///
-    /// @param name as it stood before the braces; empty when it did not
-    /// @param matchers all of them, that of the name included
+    /// @param name the metric name before the braces, or empty
+    /// @param matchers all matchers, including the one for the name
     record VectorSelector(
             String name,
             List<Matcher> matchers,
@@ -81,7 +81,7 @@ public sealed interface Expr {
         }
     }
 
-    /// Series with a window of samples.
+    /// A range vector selector.
     record MatrixSelector(VectorSelector selector, Durations range) implements Expr {
         @Override
         public int position() {
@@ -153,7 +153,7 @@ public sealed interface Expr {
         }
     }
 
-    /// Which series of two sides belong together.
+    /// The cardinality of vector matching.
     enum Cardinality {
         /// One on each side.
         ONE_TO_ONE,
@@ -193,8 +193,8 @@ public sealed interface Expr {
 
     /// A binary operation.
     ///
-    /// @param bool whether a comparison gives 0 and 1
-    /// @param operatorPosition where the operator stands
+    /// @param bool whether a comparison returns 0 and 1
+    /// @param operatorPosition the offset of the operator
     record Binary(
             Operator operator,
             Expr left,

@@ -4,11 +4,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A binary operator.
 public enum Operator {
-    /// Either side.
+    /// Union.
     OR("or", 1, Kind.SET),
-    /// Left where right is.
+    /// Intersection.
     AND("and", 2, Kind.SET),
-    /// Left where right is not.
+    /// Complement.
     UNLESS("unless", 2, Kind.SET),
     /// Equal.
     EQL("==", 3, Kind.COMPARISON),
@@ -38,7 +38,7 @@ public enum Operator {
     MOD("%", 5, Kind.ARITHMETIC),
     /// Angle of a point.
     ATAN2("atan2", 5, Kind.ARITHMETIC),
-    /// Power, the only one that binds to the right.
+    /// Power, the only right-associative operator.
     POW("^", 6, Kind.ARITHMETIC);
 
     private enum Kind {
@@ -58,7 +58,7 @@ public enum Operator {
         this.kind = kind;
     }
 
-    /// As it is written.
+    /// The symbol in a query.
     public String symbol() {
         return symbol;
     }
@@ -78,12 +78,12 @@ public enum Operator {
         return kind == Kind.SET;
     }
 
-    /// Whether it computes, and so drops the metric name.
+    /// Whether it is arithmetic, and so drops the metric name.
     public boolean isArithmetic() {
         return kind == Kind.ARITHMETIC;
     }
 
-    /// The operator written so, if there is one; words in any case.
+    /// Returns the operator with this symbol, ignoring case, or null.
     public static @Nullable Operator of(String text) {
         for (Operator operator : values()) {
             if (operator.symbol.equalsIgnoreCase(text)) {

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /// Writes long expressions over several lines, as `promtool promql format` does.
 public final class Pretty {
-    private static final int LONGEST_LINE = 100;
+    private static final int MAX_LINE_LENGTH = 100;
 
     private Pretty() {}
 
@@ -19,7 +19,7 @@ public final class Pretty {
     private static String print(Expr expr, int level) {
         String indent = "  ".repeat(level);
         String line = Printer.print(expr);
-        if (line.getBytes(StandardCharsets.UTF_8).length <= LONGEST_LINE) {
+        if (line.getBytes(StandardCharsets.UTF_8).length <= MAX_LINE_LENGTH) {
             return expr instanceof Expr.Subquery ? line : indent + line;
         }
         return switch (expr) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// Writes expressions as Prometheus does: what rules show, and what links are made of.
+/// Prints expressions as Prometheus does in rule listings and links.
 public final class Printer {
     private Printer() {}
 
@@ -58,8 +58,8 @@ public final class Printer {
         };
     }
 
-    /// The left side. A sign before a power is read as that of the whole power, so that infinity,
-    /// else written with one, goes without it here; upstream's does not read back.
+    /// Prints the left operand. A leading sign would apply to the whole power, so `+Inf` loses its
+    /// sign here. Prometheus keeps it, and its output does not round-trip.
     static String base(Expr.Binary binary) {
         boolean raised =
                 binary.operator() == Operator.POW

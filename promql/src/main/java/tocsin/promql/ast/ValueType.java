@@ -1,6 +1,6 @@
 package tocsin.promql.ast;
 
-/// What an expression gives.
+/// The result type of an expression.
 public enum ValueType {
     /// A number for each step.
     SCALAR("scalar", "scalar"),
@@ -8,7 +8,7 @@ public enum ValueType {
     VECTOR("vector", "instant vector"),
     /// Series with a range of samples.
     MATRIX("matrix", "range vector"),
-    /// A text.
+    /// A string.
     STRING("string", "string");
 
     private final String word;
@@ -19,12 +19,12 @@ public enum ValueType {
         this.description = description;
     }
 
-    /// The word of the API.
+    /// The name in the API.
     public String word() {
         return word;
     }
 
-    /// The words of error messages.
+    /// The name in error messages.
     public String description() {
         return description;
     }

@@ -9,7 +9,7 @@ import tocsin.promql.value.SampleBuffer;
 import java.util.HashSet;
 import java.util.Set;
 
-/// `absent` and `absent_over_time`: one row where there is nothing.
+/// `absent` and `absent_over_time`.
 final class Absence {
     private Absence() {}
 
@@ -48,7 +48,7 @@ final class Absence {
         return new Vector(shape, values.length, values);
     }
 
-    /// The labels that a series would have that is not there.
+    /// Derives the labels of the missing series from the selector.
     private static Labels labels(Expr argument) {
         Expr.VectorSelector selector =
                 switch (argument) {

@@ -7,7 +7,7 @@ import tocsin.promql.ast.Expr;
 
 import java.util.List;
 
-/// An aggregation: the group of a row is found when its shape changes, and never again.
+/// An aggregation. Groups are recomputed only when the input shape changes.
 final class AggregateNode implements VectorNode {
     private final Expr.Aggregate node;
     private final VectorNode operand;
@@ -24,8 +24,7 @@ final class AggregateNode implements VectorNode {
         return node.aggregator() == Aggregator.COUNT_VALUES;
     }
 
-    /// The series of `count_values`. As samples and not as columns, for there may be a series for
-    /// each sample that is counted.
+    /// Evaluates `count_values` to sparse series, because each input sample may create one.
     List<Result.Series> valuesCounted(Run run, Grid grid) {
         Vector input = operand.vector(run, grid);
         return new CountValues(input, grouping(run, input), run.budget(), node).series(grid);

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Warnings and remarks of an evaluation, each text once.
+/// The deduplicated warning and info annotations of an evaluation.
 final class Annotations {
     private static final String WARNING = "PromQL warning: ";
     private static final String INFO = "PromQL info: ";
@@ -25,7 +25,6 @@ final class Annotations {
         this.query = query;
     }
 
-    /// What follows a text.
     private record Note(int position, String suffix, int count) {}
 
     /// Buckets of a classic histogram whose counts had to be raised.
@@ -57,7 +56,7 @@ final class Annotations {
         }
     }
 
-    /// What was raised of a metric, and which remark says so in the end.
+    /// The monotonicity fixes of a metric, and the annotation that reports them.
     private record Raised(String remark, int position, Forced forced) {}
 
     void warn(String message, int position) {
@@ -68,7 +67,7 @@ final class Annotations {
         infos.put(INFO + message, new Note(position, "", 1));
     }
 
-    /// What the storage said.
+    /// Adds a storage warning, without prefix or position.
     void warnPlain(String message) {
         warnings.put(message, new Note(-1, "", 1));
     }
@@ -90,7 +89,7 @@ final class Annotations {
         raised.put(metric, new Raised(text, position, forced));
     }
 
-    /// Where functions of ranges say what is odd, about an argument at a position.
+    /// Returns a sink for the annotations of a range function whose argument is at `position`.
     Notes at(int position) {
         return new Notes() {
             @Override

@@ -12,11 +12,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What a query may use: series, samples held, and time; and what all queries may hold together.
-/// Samples are counted as they are loaded or computed and given back at the end, which is stricter
-/// than upstream for deep expressions.
+/// Enforces a query's series, sample and time limits, and the global sample limit. Samples are
+/// released only when the query ends, which is stricter than Prometheus for deep expressions.
 final class Budget implements AutoCloseable, Patience {
-    /// Work between two looks at the clock, in samples: well below a millisecond.
+    /// The work between deadline checks, in samples: well below a millisecond.
     static final int BETWEEN_CHECKS = 50_000;
 
     private static final String TOO_MANY =
@@ -43,7 +42,7 @@ final class Budget implements AutoCloseable, Patience {
     private final long maxSeries;
     private long samples;
 
-    /// What this query has of `all`, and how much of it is room that nothing fills yet.
+    /// This query's share of `all`, and how much of it is reserved but unused.
     private long taken;
 
     private long empty;
@@ -58,8 +57,7 @@ final class Budget implements AutoCloseable, Patience {
     private int largestRead;
     private long sliceStart = System.nanoTime();
 
-    /// @param deadlineNanos on the clock of `System.nanoTime`: a query's time is counted from when
-    ///   it was asked, its wait for a slot included
+    /// @param deadlineNanos by `System.nanoTime`; queueing counts towards the timeout
     Budget(
             Engine.Limits limits,
             AtomicLong all,
@@ -75,7 +73,7 @@ final class Budget implements AutoCloseable, Patience {
         this.cancellation = cancellation;
     }
 
-    /// Holds samples until the end of the query; what is refused is not held, nor given back.
+    /// Holds samples until the query ends. Rejected samples are not counted.
     void hold(long count) {
         if (samples + count > maxSamples) {
             throw tooMany();
@@ -87,8 +85,7 @@ final class Budget implements AutoCloseable, Patience {
         work(count);
     }
 
-    /// Takes of what all queries have together. Whoever is refused may try again when others are
-    /// done.
+    /// Reserves from the global budget. A rejected query may retry after others finish.
     private void take(long count) {
         taken += count;
         if (all.addAndGet(count) > maxOfAll && count > 0) {
@@ -102,7 +99,7 @@ final class Budget implements AutoCloseable, Patience {
         allocate(count * Double.BYTES);
     }
 
-    /// Samples of one series, read and done with before the next.
+    /// Counts the samples of one series, which are released before the next is read.
     void read(int count) {
         loaded += count;
         if (samples + count > maxSamples) {
@@ -120,7 +117,7 @@ final class Budget implements AutoCloseable, Patience {
         return new QueryException(TOO_MANY);
     }
 
-    /// The room of a column, taken before there is one.
+    /// Reserves memory for a column before it is allocated.
     int room(int rows, int steps) {
         long cells = (long) rows * steps;
         if (samples + cells > maxSamples || cells > Integer.MAX_VALUE / 4) {
@@ -145,7 +142,7 @@ final class Budget implements AutoCloseable, Patience {
         work(count);
     }
 
-    /// Counts samples that are looked at, each as often as it is.
+    /// Counts sample accesses, including repeated ones.
     void look(long count) {
         looked += count;
         work(count);
@@ -216,7 +213,7 @@ final class Budget implements AutoCloseable, Patience {
         work(work);
     }
 
-    /// Counts the cell of a column at hand, in a loop over all of them.
+    /// Counts one iteration of a loop over a column.
     void cell(int index) {
         if ((index & (CELLS - 1)) == 0) {
             work(CELLS);
@@ -231,8 +228,8 @@ final class Budget implements AutoCloseable, Patience {
         };
     }
 
-    /// Counts work, in samples, and looks now and then whether the query should end. Whatever loops
-    /// over rows or cells says so here: a query ends within a few milliseconds wherever it is.
+    /// Counts work, in samples, and periodically checks for timeout and cancellation. Every loop
+    /// over rows or cells must call it, so that a query stops within milliseconds.
     void work(long count) {
         unchecked += (int) Math.min(count, BETWEEN_CHECKS);
         if (unchecked >= BETWEEN_CHECKS) {

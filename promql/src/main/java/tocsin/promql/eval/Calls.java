@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
 
-/// Makes nodes of calls that give a vector.
+/// Compiles function calls that return a vector.
 final class Calls {
     private final Compiler compiler;
     private final boolean delayed;

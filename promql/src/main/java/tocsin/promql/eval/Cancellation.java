@@ -4,46 +4,45 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/// Ends a query from another thread, within milliseconds.
+/// Cancels a query from another thread, within milliseconds.
 public final class Cancellation {
-    private final Set<Runnable> told = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
     private final BooleanSupplier over;
     private volatile boolean cancelled;
 
-    /// Nothing ends the query but [#cancel].
+    /// Creates one that only [#cancel] triggers.
     public Cancellation() {
         this(() -> false);
     }
 
-    /// A query that also ends once something else is over; it is asked every few milliseconds of
-    /// the query's work, and not while the query waits.
+    /// Creates one that a condition also triggers. It is polled every few milliseconds of
+    /// evaluation, but not in the queue.
     public Cancellation(BooleanSupplier over) {
         this.over = over;
     }
 
-    /// Ends the query, if it still runs or waits to.
+    /// Cancels the query if it is running or queued.
     public void cancel() {
         cancelled = true;
-        told.forEach(Runnable::run);
+        listeners.forEach(Runnable::run);
     }
 
-    /// Whether the query is to end.
+    /// Whether the query was cancelled.
     public boolean isCancelled() {
         return cancelled || over.getAsBoolean();
     }
 
-    /// Tells somebody who waits, for as long as the answer is not closed; at once when it is too
-    /// late to wait. May be told more than once.
-    Telling tell(Runnable action) {
-        told.add(action);
+    /// Registers a listener until the result is closed. It runs at once if the query is already
+    /// cancelled, and may run more than once.
+    Registration onCancel(Runnable action) {
+        listeners.add(action);
         if (cancelled) {
             action.run();
         }
-        return () -> told.remove(action);
+        return () -> listeners.remove(action);
     }
 
-    /// Ends with whoever is told.
-    interface Telling extends AutoCloseable {
+    interface Registration extends AutoCloseable {
         @Override
         void close();
     }

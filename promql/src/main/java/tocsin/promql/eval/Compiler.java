@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Makes nodes of an expression. What is written twice becomes one node.
+/// Compiles an expression to nodes. Identical subexpressions share a node.
 final class Compiler {
     private final SeriesSource source;
     private final EngineOptions options;
@@ -21,7 +21,7 @@ final class Compiler {
     private final @Nullable Sharing sharing;
     private final Map<String, Integer> occurrences;
     private final Map<String, VectorNode> shared = new HashMap<>();
-    private final List<Standing> selections = new ArrayList<>();
+    private final List<CachedSelector> selections = new ArrayList<>();
     private boolean findsResets;
 
     Compiler(
@@ -49,13 +49,13 @@ final class Compiler {
         return source;
     }
 
-    /// The selections made so far; whoever runs the nodes closes them.
-    List<Standing> selections() {
+    /// The selections created so far. The caller closes them.
+    List<CachedSelector> selections() {
         return selections;
     }
 
-    private Standing standing(Expr.VectorSelector selector) {
-        var standing = new Standing(source, selector.matchers(), findsResets);
+    private CachedSelector standing(Expr.VectorSelector selector) {
+        var standing = new CachedSelector(source, selector.matchers(), findsResets);
         selections.add(standing);
         return standing;
     }
@@ -75,7 +75,7 @@ final class Compiler {
         return found;
     }
 
-    /// A vector of which only counts and sums of histograms are asked, or all of them.
+    /// Compiles a vector. With `onlyTotals`, only the count and sum of histograms are used.
     VectorNode vector(Expr expr, boolean onlyTotals) {
         boolean before = findsResets;
         findsResets = onlyTotals;
@@ -84,7 +84,7 @@ final class Compiler {
         return node;
     }
 
-    /// What other queries have in common with this one is taken from whoever comes first.
+    /// Shares the result with other queries that contain the same expression.
     private VectorNode common(Expr expr, String key) {
         VectorNode node = wrapped(expr);
         return sharing == null ? node : sharing.share(expr, key, node, metrics);
@@ -114,7 +114,7 @@ final class Compiler {
     }
 
     private static IllegalStateException misplaced(Expr expr) {
-        return new IllegalStateException("the type check let through: " + expr);
+        return new IllegalStateException("unexpected expression after type checking: " + expr);
     }
 
     VectorNode selector(Expr.VectorSelector selector, InstantSelector.Takes takes) {
@@ -206,7 +206,7 @@ final class Compiler {
                 : new Joins.OfVectors(binary, left, right, delayed());
     }
 
-    /// A function of ranges.
+    /// Compiles a range function.
     VectorNode rangeCall(Expr.Call call, int argument, RangeCall.Function function) {
         return new RangeCall(
                 call.function().name(),
@@ -216,7 +216,6 @@ final class Compiler {
                 options);
     }
 
-    /// A function of ranges that has no other arguments.
     VectorNode rangeCall(Expr.Call call, RangeFunction function) {
         return rangeCall(call, 0, (_, _) -> function);
     }

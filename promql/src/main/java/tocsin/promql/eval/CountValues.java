@@ -17,7 +17,7 @@ import java.util.Map;
 
 /// `count_values`: a row for each value of each group.
 final class CountValues {
-    /// A value is looked up, which is worth some samples.
+    /// The cost of one lookup, in samples.
     private static final long WORK = 5;
 
     /// The text of a value, its lookup entry and its result series.
@@ -48,7 +48,7 @@ final class CountValues {
         private final List<Map<Long, Integer>> floats = new ArrayList<>();
         private final boolean inColumns;
 
-        /// @param inColumns whether each row takes room for all steps
+        /// @param inColumns whether each row reserves memory for all steps
         private Rows(boolean inColumns) {
             this.inColumns = inColumns;
             for (int group = 0; group < grouping.groups(); group++) {
@@ -56,7 +56,7 @@ final class CountValues {
             }
         }
 
-        /// A float that a group has met before costs no text and no labels.
+        /// Caches by float value, to avoid building labels again.
         private int of(int group, int index) {
             if (input.histogram(index) != null) {
                 return named(group, index);
@@ -79,7 +79,7 @@ final class CountValues {
             if (place != null) {
                 return place;
             }
-            // A column more, of which there can be as many as there are samples.
+            // There may be as many columns as samples.
             budget.room(places.size(), inColumns ? input.steps() : 1);
             return places.size() - 1;
         }
@@ -133,8 +133,7 @@ final class CountValues {
         return series;
     }
 
-    /// Where the samples of each row start when they stand one after the other; and where the last
-    /// row ends.
+    /// The start offset of each row's samples, followed by the total.
     private int[] starts(int[] places, int rows) {
         int[] starts = new int[rows + 1];
         inOrderOfTime(places, (place, _, isNew) -> starts[place + 1] += isNew ? 1 : 0);

@@ -8,13 +8,13 @@ import tocsin.labels.Quoting;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Rows of which a rate is taken though they do not look like counters. Found once for a shape, so
-/// that nobody looks at labels while series are read.
+/// Finds the rows of a rate that do not look like counters. Computed once per shape, so that
+/// reading samples needs no labels.
 final class CounterNames {
     private final Shape shape;
     private final List<Suspect> suspects = new ArrayList<>();
 
-    /// A row, and what is said if it gives a rate.
+    /// A row and its annotation.
     private record Suspect(int row, String remark) {}
 
     private CounterNames(Shape shape, boolean typed, Budget budget) {
@@ -35,7 +35,7 @@ final class CounterNames {
         }
     }
 
-    /// Those of a shape; the ones known already if they are.
+    /// Reuses `known` if it has the same shape.
     static CounterNames of(
             Shape shape, @Nullable CounterNames known, boolean typed, Budget budget) {
         return known != null && known.shape == shape
@@ -66,7 +66,7 @@ final class CounterNames {
                         + Quoting.quote(metric);
     }
 
-    /// Says so of those that gave a float.
+    /// Annotates the rows that produced a float.
     void remark(Vector rates, Annotations notes, int position) {
         String said = "";
         for (Suspect each : suspects) {

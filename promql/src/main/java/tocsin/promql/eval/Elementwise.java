@@ -6,7 +6,7 @@ import tocsin.promql.value.FloatHistogram;
 
 import java.util.function.ToDoubleFunction;
 
-/// Functions that look at each sample by itself.
+/// Functions that apply to each sample independently.
 final class Elementwise {
     private Elementwise() {}
 
@@ -15,7 +15,7 @@ final class Elementwise {
         double value(double value, int step);
     }
 
-    /// The function for an evaluation: its other arguments are numbers by step.
+    /// Binds the scalar arguments for one evaluation.
     interface Bound {
         Of of(Run run, Grid grid);
     }
@@ -68,7 +68,7 @@ final class Elementwise {
         };
     }
 
-    /// `timestamp` of what is no bare selector: the time of evaluation.
+    /// `timestamp` of anything but a selector is the evaluation time.
     static VectorNode evaluationTime(VectorNode argument, boolean delayed) {
         var unnamed = new Relabel.Cache(Relabel.unnamed(delayed));
         return (run, grid) -> {

@@ -21,13 +21,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/// Evaluates PromQL over a source of series. May be called from many threads; a query runs on the
-/// thread that asks for it.
+/// Evaluates PromQL over a source of series. Thread-safe; a query runs on the calling thread.
 public final class Engine {
-    /// An answer of less than this part of all is small.
+    /// A response is small if it needs less than the global budget divided by this.
     private static final long SMALL = 100;
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
 
     private final SeriesSource source;
     private final EngineOptions options;
@@ -35,12 +34,12 @@ public final class Engine {
     private final EngineMetrics metrics;
     private final QuerySlots slots;
 
-    /// For queries that found no memory beside others: one at a time.
+    /// Serializes the retries of queries that exceeded the global budget.
     private final QuerySlots large;
 
     private final AtomicLong samples = new AtomicLong();
 
-    /// Those of them that are answers on their way.
+    /// The samples in responses that are being written.
     private final AtomicLong written = new AtomicLong();
 
     private final PendingResponses responses = new PendingResponses(System::nanoTime);
@@ -56,7 +55,7 @@ public final class Engine {
         this.large = new QuerySlots(1, limits.maxWaiting(), metrics);
     }
 
-    /// The engine that users' queries go through, whose limits are those shown.
+    /// Creates the engine for user queries, whose limits are exported as metrics.
     public static Engine watched(
             SeriesSource source, EngineOptions options, Limits limits, EngineMetrics metrics) {
         var engine = new Engine(source, options, limits, metrics);
@@ -64,13 +63,13 @@ public final class Engine {
         return engine;
     }
 
-    /// Another engine over the same series, with as many slots and as much memory of its own, which
-    /// the queries of this one cannot take from it: for rules.
+    /// Creates an engine over the same source with separate slots and memory, so that user queries
+    /// cannot starve rules.
     public Engine apart() {
         return new Engine(source, options, limits, metrics);
     }
 
-    /// Another engine over other series, within the same limits for each.
+    /// Creates an engine with the same limits over another source.
     public Engine over(SeriesSource other) {
         return new Engine(other, options, limits, metrics);
     }
@@ -80,12 +79,12 @@ public final class Engine {
         return new Engine(other, options, otherLimits, metrics);
     }
 
-    /// How many samples queries have held so far, each of them when it held most.
+    /// The sum of the peak sample counts of all queries so far.
     public long samplesHeld() {
         return metrics.held();
     }
 
-    /// What it reads.
+    /// The source of series.
     public SeriesSource source() {
         return source;
     }
@@ -119,7 +118,7 @@ public final class Engine {
                 MemoryBudget.unlimited().pool(MemoryUse.QUERIES);
         private static final long OF_HEAP = 4;
 
-        /// As a server without flags has it.
+        /// The server's defaults.
         public static final Limits SERVER =
                 new Limits(2_000_000, 50_000_000, 200_000_000, Duration.ofMinutes(2), 20, 1_000);
 
@@ -155,7 +154,7 @@ public final class Engine {
                     forPlans);
         }
 
-        /// The same with no more samples than a quarter of the heap holds, for alerts need it too.
+        /// Caps samples at a quarter of the heap, which alerting also needs.
         public Limits withinHeap() {
             long room = Runtime.getRuntime().maxMemory() / OF_HEAP / Double.BYTES;
             return new Limits(
@@ -169,7 +168,7 @@ public final class Engine {
                     plans);
         }
 
-        /// The same with a time limit that a caller asks for, which can only be shorter.
+        /// Applies a caller's timeout if it is shorter.
         public Limits within(Duration shorter) {
             return shorter.compareTo(timeout) < 0
                     ? new Limits(
@@ -214,20 +213,20 @@ public final class Engine {
         }
     }
 
-    /// Evaluates a query at an instant.
+    /// Evaluates an instant query.
     ///
-    /// @throws tocsin.promql.parse.ParseException when it is not well formed
-    /// @throws QueryException when it has no answer
+    /// @throws tocsin.promql.parse.ParseException if it is malformed
+    /// @throws QueryException if evaluation fails
     public Result instant(String query, long atMillis, Wishes wishes) {
         try (Prepared prepared = prepare(query)) {
             return prepared.instant(atMillis, wishes);
         }
     }
 
-    /// Evaluates a query at each step from a start to an end, both included.
+    /// Evaluates a range query, including both ends.
     ///
-    /// @throws tocsin.promql.parse.ParseException when it is not well formed
-    /// @throws QueryException when it has no answer
+    /// @throws tocsin.promql.parse.ParseException if it is malformed
+    /// @throws QueryException if evaluation fails
     public Result range(
             String query, long startMillis, long endMillis, long stepMillis, Wishes wishes) {
         try (Prepared prepared = prepare(query)) {
@@ -242,10 +241,10 @@ public final class Engine {
         return new Prepared(this, query, Parser.parse(query, options.parser()), null);
     }
 
-    /// What queries that are asked at the same instants have in common.
+    /// Finds the common subexpressions of queries that run at the same timestamps.
     ///
-    /// @param written names of metrics that their results are written under
-    /// @throws tocsin.promql.parse.ParseException when one of them is not well formed
+    /// @param written the metric names that the queries record
+    /// @throws tocsin.promql.parse.ParseException if a query is malformed
     public Sharing sharing(Collection<String> queries, Set<String> written) {
         return new Sharing(queries, written, options.parser());
     }
@@ -264,16 +263,15 @@ public final class Engine {
                 limits.plans().lease());
     }
 
-    /// One evaluation, on a grid.
     private interface Evaluation {
         Result.Value of(Plan plan, Run run);
     }
 
     Result instant(Prepared prepared, long atMillis, Wishes wishes) {
-        return evaluate(prepared, Asked.instant(atMillis), wishes, Plan::instant);
+        return evaluate(prepared, QueryRange.instant(atMillis), wishes, Plan::instant);
     }
 
-    Result range(Prepared prepared, Asked asked, Wishes wishes) {
+    Result range(Prepared prepared, QueryRange asked, Wishes wishes) {
         ValueType type = prepared.expr().type();
         if (type != ValueType.SCALAR && type != ValueType.VECTOR) {
             throw ParseException.inRange(type);
@@ -281,7 +279,8 @@ public final class Engine {
         return evaluate(prepared, asked, wishes, Plan::range);
     }
 
-    private Result evaluate(Prepared prepared, Asked time, Wishes wishes, Evaluation evaluation) {
+    private Result evaluate(
+            Prepared prepared, QueryRange time, Wishes wishes, Evaluation evaluation) {
         Duration timeout = wishes.timeout();
         Limits own = timeout == null ? limits : limits.within(timeout);
         long asked = System.nanoTime();
@@ -299,20 +298,20 @@ public final class Engine {
                         }
                     };
             try {
-                Result result = besideOthers(query, deadline, wishes.cancellation());
+                Result result = retryingForMemory(query, deadline, wishes.cancellation());
                 metrics.evaluated(began - asked, System.nanoTime() - began, result.stats());
                 return result;
             } finally {
-                slots.giveBack();
+                slots.release();
             }
         } finally {
             metrics.ended();
         }
     }
 
-    /// Runs a query; when there is no memory for it beside others, again as soon as there is. So
-    /// the panels of a large dashboard are slow together, and none of them fails.
-    private Result besideOthers(
+    /// Runs a query, and retries when memory becomes available. The panels of a large dashboard
+    /// then slow down instead of failing.
+    private Result retryingForMemory(
             Supplier<Result> query, long deadlineNanos, Cancellation cancellation) {
         Optional<Result> result = ifThereIsRoom(query);
         if (result.isPresent()) {
@@ -326,13 +325,13 @@ public final class Engine {
                         && !cancellation.isCancelled()
                         && !Thread.currentThread().isInterrupted()) {
                     responses.abortSlow();
-                    LockSupport.parkNanos(this, BETWEEN_LOOKS.toNanos());
+                    LockSupport.parkNanos(this, CHECK_INTERVAL.toNanos());
                 }
                 result = ifThereIsRoom(query);
             }
             return result.get();
         } finally {
-            large.giveBack();
+            large.release();
         }
     }
 
@@ -354,8 +353,7 @@ public final class Engine {
         }
     }
 
-    /// Counts a value that a query gave among the samples that all hold, until that is closed: for
-    /// as long as it is written to somebody who may read slowly.
+    /// Counts a result against the global budget until closed, while a client reads it.
     public Holding holding(Result.Value value) {
         long weight = Weight.of(value);
         samples.addAndGet(weight);
@@ -380,8 +378,8 @@ public final class Engine {
         };
     }
 
-    /// Whether a value may be written to whoever asked. Clients that read slowly may hold half of
-    /// what all queries have; small answers are always given.
+    /// Whether a response may be written. Slow clients may hold half the global budget; small
+    /// responses are always allowed.
     public boolean hasRoomToWrite(Result.Value value) {
         long weight = Weight.of(value);
         long most = limits.maxSamplesOfAll();
@@ -395,7 +393,11 @@ public final class Engine {
     }
 
     private Result evaluate(
-            Prepared prepared, Asked time, Wishes wishes, Budget budget, Evaluation evaluation) {
+            Prepared prepared,
+            QueryRange time,
+            Wishes wishes,
+            Budget budget,
+            Evaluation evaluation) {
         budget.check();
         budget.room(1, time.steps().steps());
         var notes = new Annotations(prepared.text());

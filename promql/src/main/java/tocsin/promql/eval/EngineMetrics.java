@@ -8,7 +8,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import java.util.function.LongSupplier;
 
-/// The instruments of an engine, under upstream's names, and what its global budget holds.
+/// The engine's metrics, with Prometheus's names where they exist.
 public final class EngineMetrics {
     private static final double NANOS = 1e9;
 
@@ -23,26 +23,20 @@ public final class EngineMetrics {
     private final Counter shared;
     private final Summary seconds;
 
-    /// Instruments in a registry.
+    /// Registers the metrics.
     public EngineMetrics(PrometheusRegistry registry) {
         this.registry = registry;
-        running = gauge("prometheus_engine_queries", "Queries that run or wait until they may.");
-        most =
-                gauge(
-                        "prometheus_engine_queries_concurrent_max",
-                        "How many queries may run at once.");
-        waiting =
-                gauge(
-                        "tocsin_promql_queries_waiting",
-                        "Queries that wait until others have ended.");
+        running = gauge("prometheus_engine_queries", "Queries that are running or queued.");
+        most = gauge("prometheus_engine_queries_concurrent_max", "Limit on concurrent queries.");
+        waiting = gauge("tocsin_promql_queries_waiting", "Queries waiting in the queue.");
         refused =
                 counter(
                         "tocsin_promql_queries_refused_total",
-                        "Queries refused because too many were waiting already.");
+                        "Queries rejected because the queue was full.");
         looked =
                 counter(
                         "prometheus_engine_query_samples_total",
-                        "Samples looked at by queries, each as often as it was.");
+                        "Samples processed by queries, including repeated accesses.");
         read =
                 counter(
                         "prometheus_engine_query_samples_read_total",
@@ -50,18 +44,18 @@ public final class EngineMetrics {
         held =
                 counter(
                         "tocsin_promql_samples_held_at_peaks_total",
-                        "Samples that queries held when they held most.");
+                        "Sum of the peak sample counts of all queries.");
         shared =
                 counter(
                         "tocsin_promql_shared_results_total",
-                        "Expressions whose result another rule of the group had found.");
+                        "Subexpression results reused from another rule of the group.");
         seconds = seconds(registry);
     }
 
     private static Summary seconds(PrometheusRegistry registry) {
         return Summary.builder()
                 .name("prometheus_engine_query_duration_seconds")
-                .help("How long queries took, by part.")
+                .help("Query duration by phase.")
                 .labelNames("slice")
                 .quantile(0.5)
                 .quantile(0.9)
@@ -79,11 +73,11 @@ public final class EngineMetrics {
 
     void watch(Engine.Limits limits, LongSupplier held) {
         most.set(limits.maxConcurrency());
-        gauge("tocsin_promql_samples_held_max", "Samples that all queries together may hold.")
+        gauge("tocsin_promql_samples_held_max", "Limit on samples in memory across all queries.")
                 .set((double) limits.maxSamplesOfAll());
         GaugeWithCallback.builder()
                 .name("tocsin_promql_samples_held")
-                .help("Samples that all queries hold together, answers under way included.")
+                .help("Samples in memory across all queries and pending responses.")
                 .callback(callback -> callback.call((double) held.getAsLong()))
                 .register(registry);
     }

@@ -20,7 +20,7 @@ public record EngineOptions(
         boolean delayedNameRemoval,
         boolean startTimestamps,
         boolean typeAndUnitLabels) {
-    /// As a server without flags has it.
+    /// The server's defaults.
     public static final EngineOptions SERVER =
             new EngineOptions(
                     ParserOptions.SERVER,

@@ -14,7 +14,7 @@ import tocsin.promql.value.FloatHistogram;
 
 import java.util.Arrays;
 
-/// Folds the rows of each group into one, each step by itself, rows in their order.
+/// Aggregates the rows of each group at each step, in row order.
 final class Fold {
     private static final long MEAN_BYTES = 64;
 
@@ -101,7 +101,6 @@ final class Fold {
         return result(out);
     }
 
-    /// What is done with a float of a cell.
     private interface Cell {
         void add(double value, int cell);
     }

@@ -5,22 +5,21 @@ package tocsin.promql.eval;
 /// @param start of the first, in milliseconds
 /// @param step between two, in milliseconds; 0 when there is one
 record Grid(long start, long step, int steps) {
-    /// The times that can be asked about, in milliseconds before and after 1970. Beyond, a `long`
-    /// has room for some two thousand of the longest durations: as many as ranges, offsets and
-    /// steps of subqueries within each other can add up to. So nobody below counts over its edge.
-    private static final long FARTHEST = 9_200_000_000_000_000_000L;
+    /// The largest absolute query time, in milliseconds. It leaves room in a `long` for about 2,000
+    /// maximal durations, so nested ranges, offsets and steps cannot overflow.
+    private static final long MAX_TIME = 9_200_000_000_000_000_000L;
 
-    private static final int MOST_STEPS = Integer.MAX_VALUE / 2;
+    private static final int MAX_STEPS = Integer.MAX_VALUE / 2;
 
     static Grid instant(long at) {
         return new Grid(at, 0, 1);
     }
 
-    /// A time that a user named.
+    /// Validates a requested time.
     ///
-    /// @throws QueryException when it is too far away
+    /// @throws QueryException if it is out of range
     static long asked(long millis) {
-        if (millis < -FARTHEST || millis > FARTHEST) {
+        if (millis < -MAX_TIME || millis > MAX_TIME) {
             throw new QueryException("time " + millis + " ms is out of range");
         }
         return millis;
@@ -34,7 +33,7 @@ record Grid(long start, long step, int steps) {
     /// @throws QueryException when there are too many
     static Grid between(long start, long end, long step) {
         long more = Long.divideUnsigned(end - start, step);
-        if (Long.compareUnsigned(more, MOST_STEPS) >= 0) {
+        if (Long.compareUnsigned(more, MAX_STEPS) >= 0) {
             throw Budget.tooMany();
         }
         return new Grid(start, step, (int) more + 1);

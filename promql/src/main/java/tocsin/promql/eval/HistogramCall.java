@@ -10,9 +10,9 @@ import tocsin.promql.value.FloatHistogram;
 
 import java.util.List;
 
-/// A function that asks each histogram, classic or native, for a number at each step.
+/// Computes a number from each classic or native histogram at each step.
 final class HistogramCall {
-    /// A bucket is sorted among the others.
+    /// The cost of sorting one bucket, in samples.
     private static final long BUCKET = 5;
 
     private final boolean delayed;
@@ -29,20 +29,19 @@ final class HistogramCall {
                         unnamed.name(labels.without(List.of(HistogramGroups.BUCKET)), drops));
     }
 
-    /// What is asked.
-    interface Question {
+    interface Statistic {
         double ofClassic(ClassicHistogram histogram, int step, String metric);
 
         double ofNative(FloatHistogram histogram, int step, NativeHistograms.Remarks remarks);
     }
 
-    /// The words that name the metric of a row, when its name is still there.
+    /// The annotation suffix that names the metric, if the row has a name.
     private String metric(Labels labels) {
         String name = labels.get(Labels.METRIC_NAME);
         return name.isEmpty() ? "" : " for metric name " + Quoting.quote(name);
     }
 
-    Vector ask(Run run, Vector input, String function, Question question) {
+    Vector ask(Run run, Vector input, String function, Statistic question) {
         HistogramGroups found = groups;
         if (found == null || !found.areOf(input.shape())) {
             found = new HistogramGroups(input.shape(), run.budget());
@@ -50,7 +49,7 @@ final class HistogramCall {
         }
         int steps = input.steps();
         double[] out = Vector.none(run.budget().room(found.count(), steps));
-        var asking = new Asking(run, input, found, function, question);
+        var asking = new Evaluation(run, input, found, function, question);
         asking.checkBounds();
         for (int group = 0; group < found.count(); group++) {
             asking.of(group, out);
@@ -59,18 +58,17 @@ final class HistogramCall {
         return names.apply(run, run.held(answers), !delayed);
     }
 
-    /// One evaluation.
-    private final class Asking {
+    private final class Evaluation {
         private final Run run;
         private final Vector input;
         private final HistogramGroups found;
         private final String function;
-        private final Question question;
+        private final Statistic question;
         private final int steps;
         private final ClassicHistogram classic = new ClassicHistogram();
 
-        private Asking(
-                Run run, Vector input, HistogramGroups found, String function, Question question) {
+        private Evaluation(
+                Run run, Vector input, HistogramGroups found, String function, Statistic question) {
             this.run = run;
             this.input = input;
             this.found = found;
@@ -100,8 +98,7 @@ final class HistogramCall {
                             position);
         }
 
-        /// The buckets of a group lie side by side in time, so that a group is done with before the
-        /// next.
+        /// Processes one group at a time, because its samples are adjacent in memory.
         private void of(int group, double[] out) {
             int[] buckets = found.buckets(group);
             int whole = found.nativeRow(group);

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/// `histogram_quantile` and its kin.
+/// `histogram_quantile` and related functions.
 final class HistogramCalls {
     private HistogramCalls() {}
 
@@ -27,9 +27,9 @@ final class HistogramCalls {
         };
     }
 
-    /// Asks for quantiles, one for each step.
+    /// Computes one quantile for each step.
     private record Quantile(double[] quantiles, Run run, Grid grid, int position)
-            implements HistogramCall.Question {
+            implements HistogramCall.Statistic {
         @Override
         public double ofClassic(ClassicHistogram histogram, int step, String metric) {
             double value = histogram.quantile(quantiles[step]);
@@ -84,7 +84,7 @@ final class HistogramCalls {
             double[] from = lower.scalar(run, grid);
             double[] to = upper.scalar(run, grid);
             var question =
-                    new HistogramCall.Question() {
+                    new HistogramCall.Statistic() {
                         @Override
                         public double ofClassic(
                                 ClassicHistogram histogram, int step, String metric) {
@@ -104,7 +104,7 @@ final class HistogramCalls {
         };
     }
 
-    /// `histogram_quantiles`: several at once, told apart by a label.
+    /// `histogram_quantiles`, which distinguishes its results by a label.
     static VectorNode quantiles(
             Expr.Call call, VectorNode argument, List<ScalarNode> quantiles, boolean delayed) {
         String label = LabelCalls.text(call, 1);

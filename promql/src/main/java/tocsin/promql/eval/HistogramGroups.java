@@ -24,7 +24,6 @@ final class HistogramGroups {
     private final int[][] buckets;
     private final int[] natives;
 
-    /// The groups while they are found.
     private static final class Finding {
         private final Shape.Builder keys = new Shape.Builder();
         private final Map<Labels, Integer> places = new HashMap<>();
@@ -61,7 +60,7 @@ final class HistogramGroups {
         buckets = sorted(ofBucket);
     }
 
-    /// The buckets of each group by their bounds; equal ones as they stand.
+    /// Sorts the buckets of each group by bound, stably.
     private int[][] sorted(int[] groups) {
         List<List<Integer>> rows = new ArrayList<>();
         for (int group = 0; group < shape.size(); group++) {

@@ -91,7 +91,7 @@ final class InfoCall implements VectorNode {
         InfoTime time = InfoTime.of(argument, run);
         var selector =
                 new Expr.VectorSelector("", matchers, time.modifiers(), Expr.Extension.NONE, 0);
-        try (var standing = new Standing(compiler.source(), matchers, false)) {
+        try (var standing = new CachedSelector(compiler.source(), matchers, false)) {
             Vector samples =
                     new InstantSelector(selector, standing, InstantSelector.Takes.VALUE)
                             .vector(run, time.shift(grid));
@@ -102,7 +102,7 @@ final class InfoCall implements VectorNode {
         }
     }
 
-    /// By which info metrics are found: the values of the identifying labels.
+    /// The identifying labels, by which info metrics are matched.
     private static Labels identity(Labels labels) {
         return labels.retain(IDENTIFYING);
     }

@@ -9,9 +9,9 @@ import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.value.StaleMarker;
 
-/// Series by their newest sample within the lookback.
+/// Selects the newest sample of each series within the lookback.
 final class InstantSelector implements VectorNode {
-    /// What is taken of a sample.
+    /// The part of a sample to return.
     enum Takes {
         /// Its value.
         VALUE,
@@ -22,17 +22,16 @@ final class InstantSelector implements VectorNode {
     }
 
     private final Expr.VectorSelector selector;
-    private final Standing standing;
+    private final CachedSelector standing;
     private final Takes takes;
     private final SampleBuffer samples = new SampleBuffer();
 
-    InstantSelector(Expr.VectorSelector selector, Standing standing, Takes takes) {
+    InstantSelector(Expr.VectorSelector selector, CachedSelector standing, Takes takes) {
         this.selector = selector;
         this.standing = standing;
         this.takes = takes;
     }
 
-    /// The column that is being filled.
     private static final class Column {
         private final int steps;
         private final double[] values;
@@ -93,7 +92,7 @@ final class InstantSelector implements VectorNode {
                 run.budget().look(grid.steps());
             }
         } catch (SourceException e) {
-            throw Standing.failure(e);
+            throw CachedSelector.failure(e);
         }
         return run.held(
                 new Vector(standing.shape(), grid.steps(), column.values, column.histograms, null));

@@ -4,7 +4,7 @@ import tocsin.promql.ast.Expr;
 
 import java.util.Set;
 
-/// Which expressions give the same at each step, and so are evaluated once.
+/// Finds step-invariant expressions, which are evaluated once.
 final class Invariance {
     private static final Set<String> BY_TIME =
             Set.of(
@@ -44,7 +44,7 @@ final class Invariance {
         };
     }
 
-    /// Whether it is worth evaluating once: not for what costs nothing.
+    /// Whether the expression is step-invariant and not trivial.
     static boolean pays(Expr expr) {
         boolean literal = expr instanceof Expr.NumberLiteral || expr instanceof Expr.StringLiteral;
         return !literal && holds(expr);

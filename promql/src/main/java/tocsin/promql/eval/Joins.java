@@ -19,7 +19,7 @@ final class Joins {
         private final VectorNode left;
         private final VectorNode right;
         private final boolean delayed;
-        private @Nullable Partners partners;
+        private @Nullable JoinTable partners;
 
         OfVectors(Expr.Binary node, VectorNode left, VectorNode right, boolean delayed) {
             this.node = node;
@@ -35,9 +35,9 @@ final class Joins {
             boolean swapped = node.matching().cardinality() == Cardinality.ONE_TO_MANY;
             Vector many = swapped ? b : a;
             Vector one = swapped ? a : b;
-            Partners found = partners;
+            JoinTable found = partners;
             if (found == null || !found.areOf(many.shape(), one.shape())) {
-                found = new Partners(node, delayed, many.shape(), one.shape(), run.budget());
+                found = new JoinTable(node, delayed, many.shape(), one.shape(), run.budget());
                 partners = found;
             }
             return run.held(new VectorJoin(node, run, found, many, one).join());
@@ -100,7 +100,7 @@ final class Joins {
             return input.with(out, null);
         }
 
-        /// A comparison keeps the value of the vector, whichever side it stands on.
+        /// A comparison keeps the vector's value, on either side.
         private double kept(double result, double value) {
             boolean filters = node.operator().isComparison() && !node.bool();
             return filters && !Vector.isNone(result) ? value : result;

@@ -13,15 +13,15 @@ import tocsin.promql.ast.Expr;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `label_replace` and `label_join`: rules that give rows other labels, worked out once for a
-/// shape. What is wrong with their arguments is told when they are evaluated, as upstream does.
+/// `label_replace` and `label_join`, computed once per shape. Invalid arguments fail at evaluation,
+/// as in Prometheus.
 final class LabelCalls {
     private static final String ANYTHING = "(.*)";
     private static final String SOMETHING = "(.+)";
 
-    /// Characters of one value. Calls within each other can double a value each time, so that
-    /// thirty of them make gigabytes of ten letters; no value of a series comes near this.
-    private static final int LONGEST_VALUE = 1 << 20;
+    /// Limits a value's length. Nested calls can double it each time, so thirty would produce
+    /// gigabytes.
+    private static final int MAX_VALUE_LENGTH = 1 << 20;
 
     private LabelCalls() {}
 
@@ -69,7 +69,7 @@ final class LabelCalls {
 
     private static String expanded(String replacement, Matcher matcher, Pattern pattern) {
         try {
-            return GroupTemplate.expand(replacement, matcher, pattern, LONGEST_VALUE);
+            return GroupTemplate.expand(replacement, matcher, pattern, MAX_VALUE_LENGTH);
         } catch (IllegalArgumentException e) {
             throw tooLong("label_replace");
         }
@@ -78,16 +78,16 @@ final class LabelCalls {
     private static QueryException tooLong(String function) {
         return new QueryException(
                 "%s() would make a label value of more than %d characters"
-                        .formatted(function, LONGEST_VALUE));
+                        .formatted(function, MAX_VALUE_LENGTH));
     }
 
-    /// Whether the value is copied as it stands, as most do: that needs no expression.
+    /// Whether the value is copied unchanged, which needs no regular expression.
     private static boolean copies(String regex, String replacement) {
         return (regex.equals(ANYTHING) || regex.equals(SOMETHING))
                 && (replacement.equals("$1") || replacement.equals("${1}"));
     }
 
-    /// The labels with a value that is a text of its own, and takes room.
+    /// Sets a newly allocated value, which counts against the budget.
     private static Relabel.Named made(Labels labels, boolean drops, String name, String value) {
         Relabel.Named named = with(labels, drops, name, value);
         return new Relabel.Named(named.labels(), named.drops(), value.length());
@@ -118,7 +118,7 @@ final class LabelCalls {
             for (int i = 0; i < sources.size(); i++) {
                 String between = i == 0 ? "" : separator;
                 String value = labels.get(sources.get(i));
-                if ((long) text.length() + between.length() + value.length() > LONGEST_VALUE) {
+                if ((long) text.length() + between.length() + value.length() > MAX_VALUE_LENGTH) {
                     throw tooLong("label_join");
                 }
                 text.append(between).append(value);

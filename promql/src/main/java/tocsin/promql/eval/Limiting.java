@@ -26,7 +26,6 @@ final class Limiting {
         this.steps = input.steps();
     }
 
-    /// The samples that were chosen.
     private final class Chosen {
         private final double[] values = Vector.none(input.values().length);
         private final @Nullable FloatHistogram @Nullable [] histograms =

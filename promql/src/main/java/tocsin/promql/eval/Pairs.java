@@ -11,7 +11,7 @@ import tocsin.promql.maths.GoMath;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.FloatHistogram.CounterResetHint;
 
-/// What an operator gives for two samples, in the order of the source.
+/// Applies a binary operator to two samples.
 final class Pairs {
     private final Operator operator;
     private final boolean bool;
@@ -26,14 +26,14 @@ final class Pairs {
         this.notes = notes;
     }
 
-    /// The histogram of the last answer, if it was one.
+    /// Returns and clears the last result, if it was a histogram.
     @Nullable FloatHistogram takeHistogram() {
         FloatHistogram taken = histogram;
         histogram = null;
         return taken;
     }
 
-    /// Whether the last answer said nothing because the samples do not go together.
+    /// Whether the last pair was incompatible.
     private boolean refused;
 
     boolean refused() {
@@ -81,7 +81,7 @@ final class Pairs {
             case MOD -> left % right;
             case POW -> GoMath.pow(left, right);
             case ATAN2 -> Math.atan2(left, right);
-            default -> throw new IllegalStateException("no arithmetic: " + operator);
+            default -> throw new IllegalStateException("not an arithmetic operator: " + operator);
         };
     }
 
@@ -93,7 +93,7 @@ final class Pairs {
             case LTE -> left <= right;
             case GTR -> left > right;
             case GTE -> left >= right;
-            default -> throw new IllegalStateException("no comparison: " + operator);
+            default -> throw new IllegalStateException("not a comparison operator: " + operator);
         };
     }
 
@@ -132,7 +132,7 @@ final class Pairs {
             return Vector.NONE;
         }
         if (Histograms.collide(left, right)) {
-            // As upstream, which takes the warning for a failure of this pair.
+            // Prometheus also drops the pair after this warning.
             refused = true;
             notes.warn("conflicting counter resets during histogram " + word, position);
             return Vector.NONE;

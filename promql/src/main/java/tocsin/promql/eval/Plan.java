@@ -25,12 +25,11 @@ final class Plan implements AutoCloseable {
     private long peakSeries;
     private final Expr expr;
     private final Root root;
-    private final List<Standing> selections;
+    private final List<CachedSelector> selections;
     private final Relabel.Cache cleanup =
             new Relabel.Cache((labels, drops) ->
                     new Relabel.Named(drops ? Relabel.withoutMetadata(labels) : labels, false));
 
-    /// What stands at the top.
     private sealed interface Root {
         record OfVector(VectorNode node) implements Root {}
 
@@ -93,7 +92,7 @@ final class Plan implements AutoCloseable {
         };
     }
 
-    /// Names that were kept for matching go in the end.
+    /// Drops the metric names whose removal was delayed.
     private Vector cleaned(Run run, Vector vector) {
         Vector clean = cleanup.apply(run, vector, false);
         return clean.order() == null && vector.order() != null && clean.rows() == vector.rows()
@@ -181,7 +180,7 @@ final class Plan implements AutoCloseable {
 
     @Override
     public void close() {
-        selections.forEach(Standing::close);
+        selections.forEach(CachedSelector::close);
         retained.close();
     }
 }

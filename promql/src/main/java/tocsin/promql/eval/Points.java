@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.RandomAccess;
 
-/// The samples of a series in columns, which series of one result share: a sample becomes an object
-/// only for those who ask for one.
+/// The samples of a series, as a view of columns shared within a result. Point objects are created
+/// on demand.
 public final class Points extends AbstractList<Result.Point> implements RandomAccess {
     private final long[] times;
     private final int timesFrom;
@@ -154,8 +154,7 @@ public final class Points extends AbstractList<Result.Point> implements RandomAc
         return histograms != null;
     }
 
-    /// The times that the samples share with those of other series; this series' begin at
-    /// [#sharedFrom]. For whoever writes them, and not to be changed.
+    /// The shared timestamp array, which must not be modified. This series starts at [#sharedFrom].
     public long[] sharedTimes() {
         return times;
     }

@@ -9,9 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/// A compiled query, to be evaluated again and again. It remembers the series of its selectors, the
-/// groups of its aggregations and the partners of its joins until series are born or die. May be
-/// used from many threads; evaluations that overlap do not share what is remembered.
+/// A compiled query for repeated evaluation. It caches selections, groups and join tables until the
+/// set of series changes. Thread-safe; concurrent evaluations use separate caches.
 public final class Prepared implements AutoCloseable {
     private final Engine engine;
     private final String text;
@@ -32,7 +31,7 @@ public final class Prepared implements AutoCloseable {
         return text;
     }
 
-    /// The query as it was understood.
+    /// The parsed query.
     public Expr expr() {
         return expr;
     }
@@ -44,19 +43,20 @@ public final class Prepared implements AutoCloseable {
 
     /// Evaluates at an instant.
     ///
-    /// @throws QueryException when there is no answer
+    /// @throws QueryException if evaluation fails
     public Result instant(long atMillis, Engine.Wishes wishes) {
         return engine.instant(this, atMillis, wishes);
     }
 
-    /// Evaluates at each step from a start to an end, both included.
+    /// Evaluates a range, including both ends.
     ///
-    /// @throws QueryException when there is no answer
+    /// @throws QueryException if evaluation fails
     public Result range(long startMillis, long endMillis, long stepMillis, Engine.Wishes wishes) {
         if (stepMillis <= 0 || endMillis < startMillis) {
-            throw new QueryException("a range query needs a step above zero and an end");
+            throw new QueryException(
+                    "a range query needs a positive step and an end that is not before its start");
         }
-        return engine.range(this, Asked.range(startMillis, endMillis, stepMillis), wishes);
+        return engine.range(this, QueryRange.range(startMillis, endMillis, stepMillis), wishes);
     }
 
     /// Lends the plan to one evaluation.

@@ -1,6 +1,6 @@
 package tocsin.promql.eval;
 
-/// A query has no answer.
+/// The evaluation of a query failed.
 public final class QueryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -10,17 +10,17 @@ public final class QueryException extends RuntimeException {
         EXECUTION,
         /// It took too long.
         TIMEOUT,
-        /// Nobody waits for it any more.
+        /// The query was cancelled.
         CANCELED,
         /// The storage failed.
         STORAGE,
-        /// Others need what it takes; later there may be an answer.
+        /// Other queries hold the resources; a retry may succeed.
         BUSY
     }
 
     private final Kind kind;
 
-    /// An execution error in upstream's words.
+    /// Creates an execution error.
     public QueryException(String message) {
         this(Kind.EXECUTION, message);
     }

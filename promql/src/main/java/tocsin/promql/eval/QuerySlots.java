@@ -5,30 +5,28 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// The queries that may run at once, and the queue of those that wait until they may: first come,
-/// first served, no longer than its bound, and left by a query that nobody waits for any more.
+/// Limits concurrent queries, with a bounded FIFO queue. Cancelled queries leave the queue.
 final class QuerySlots {
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
-    private final int mostWaiting;
+    private final int maxWaiting;
     private final EngineMetrics metrics;
     private int free;
 
-    QuerySlots(int most, int mostWaiting, EngineMetrics metrics) {
+    QuerySlots(int most, int maxWaiting, EngineMetrics metrics) {
         this.free = most;
-        this.mostWaiting = mostWaiting;
+        this.maxWaiting = maxWaiting;
         this.metrics = metrics;
     }
 
-    /// A query in the queue.
     private static final class Waiting {
         private final Thread thread = Thread.currentThread();
         private volatile boolean mayRun;
     }
 
-    /// Takes a slot, and waits for one if there is none; whoever has taken it gives it back.
+    /// Waits for a slot, which the caller must release.
     ///
-    /// @param deadlineNanos on the clock of `System.nanoTime`
+    /// @param deadlineNanos by `System.nanoTime`
     void take(long deadlineNanos, Cancellation cancellation) {
         Waiting waiting;
         lock.lock();
@@ -37,12 +35,12 @@ final class QuerySlots {
                 free--;
                 return;
             }
-            if (queue.size() >= mostWaiting) {
+            if (queue.size() >= maxWaiting) {
                 metrics.refused();
                 throw new QueryException(
                         QueryException.Kind.BUSY,
-                        "too many queries wait already: %d of %d; try again later"
-                                .formatted(queue.size(), mostWaiting));
+                        "too many queries are queued: %d of %d; try again later"
+                                .formatted(queue.size(), maxWaiting));
             }
             waiting = new Waiting();
             queue.add(waiting);
@@ -58,7 +56,8 @@ final class QuerySlots {
     }
 
     private void await(Waiting waiting, long deadlineNanos, Cancellation cancellation) {
-        try (Cancellation.Telling _ = cancellation.tell(() -> LockSupport.unpark(waiting.thread))) {
+        try (Cancellation.Registration _ =
+                cancellation.onCancel(() -> LockSupport.unpark(waiting.thread))) {
             while (!waiting.mayRun) {
                 long left = deadlineNanos - System.nanoTime();
                 if (cancellation.isCancelled() || Thread.currentThread().isInterrupted()) {
@@ -86,11 +85,10 @@ final class QuerySlots {
             lock.unlock();
         }
         if (given) {
-            giveBack();
+            release();
         }
     }
 
-    /// How many wait.
     int waiting() {
         lock.lock();
         try {
@@ -100,7 +98,7 @@ final class QuerySlots {
         }
     }
 
-    void giveBack() {
+    void release() {
         Waiting next;
         lock.lock();
         try {

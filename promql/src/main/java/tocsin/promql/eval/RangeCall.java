@@ -7,7 +7,7 @@ import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.window.RangeFunction;
 import tocsin.promql.window.Window;
 
-/// A function of ranges: each series is read once, and its windows slide over what was read.
+/// A range function. Each series is read once, and a window slides over its samples.
 final class RangeCall implements VectorNode {
     private final RangeNode argument;
     private final Function function;
@@ -18,7 +18,7 @@ final class RangeCall implements VectorNode {
     private final Relabel.Cache unnamed;
     private @Nullable CounterNames counterNames;
 
-    /// The function of windows for an evaluation: its other arguments are numbers by step.
+    /// Binds the scalar arguments for one evaluation.
     interface Function {
         RangeFunction of(Run run, Grid grid);
     }
@@ -69,7 +69,6 @@ final class RangeCall implements VectorNode {
         return unnamed.apply(run, vector, !options.delayedNameRemoval());
     }
 
-    /// Where the values of a row go.
     private record Target(
             RangeFunction function,
             int row,

@@ -5,15 +5,14 @@ import org.jspecify.annotations.Nullable;
 import tocsin.promql.ast.Expr.Extension;
 import tocsin.promql.value.SampleBuffer;
 
-/// An expression that gives ranges of samples.
+/// An expression that returns a range vector.
 interface RangeNode {
     /// The ranges for each step of a grid.
     Ranges ranges(Run run, Grid grid);
 
-    /// What kind of ranges these are.
     Extension extension();
 
-    /// Series with their samples, read one after another, and where the windows lie on them.
+    /// Reads series one at a time, and locates their windows.
     interface Ranges {
         Shape shape();
 

@@ -9,10 +9,10 @@ import tocsin.promql.value.SampleBuffer;
 /// Series by ranges of their samples.
 final class RangeSelector implements RangeNode {
     private final Expr.MatrixSelector matrix;
-    private final Standing standing;
+    private final CachedSelector standing;
     private final SampleBuffer samples = new SampleBuffer();
 
-    RangeSelector(Expr.MatrixSelector matrix, Standing standing) {
+    RangeSelector(Expr.MatrixSelector matrix, CachedSelector standing) {
         this.matrix = matrix;
         this.standing = standing;
     }
@@ -61,7 +61,7 @@ final class RangeSelector implements RangeNode {
         try {
             standing.read(series, from, to, samples);
         } catch (SourceException e) {
-            throw Standing.failure(e);
+            throw CachedSelector.failure(e);
         }
         samples.removeStale();
         if (standing.findsResets()) {

@@ -31,7 +31,7 @@ final class Ranking {
         this.sign = node.aggregator() == Aggregator.TOPK ? -1 : 1;
     }
 
-    /// How many rows are wanted, by the parameter.
+    /// Converts the parameter to a number of rows.
     static int wanted(double parameter, int rows) {
         if (Double.isNaN(parameter)) {
             throw new QueryException("Parameter value is NaN");
@@ -96,9 +96,9 @@ final class Ranking {
         return count == wanted ? best : Arrays.copyOf(best, count);
     }
 
-    /// The same for many rows wanted, which would be put in their places too often.
+    /// Sorts instead of inserting, which is faster for large k.
     private int[] sorted(int[] rows, int step, int wanted) {
-        best(rows, step, 0); // Says what is ignored.
+        best(rows, step, 0); // Annotates ignored histograms.
         List<Integer> floats = new ArrayList<>(rows.length);
         for (int row : rows) {
             if (input.isFloat(row * steps + step)) {

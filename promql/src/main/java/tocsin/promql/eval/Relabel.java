@@ -9,15 +9,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Gives rows other labels. Rows that come to have the same labels become one, as long as they
-/// never have a sample at the same step. Kept while the input's shape stays.
+/// Relabels rows, and merges those with equal labels unless they overlap in time. Cached per input
+/// shape.
 final class Relabel {
     private static final List<String> METADATA =
             List.of(Labels.METRIC_NAME, "__type__", "__unit__");
     private static final String SAME_LABELS =
             "vector cannot contain metrics with the same labelset";
 
-    /// As many take the room of a sample.
+    /// The number of characters that count as one sample.
     private static final int CHARACTERS = 16;
 
     private final Shape input;
@@ -30,16 +30,15 @@ final class Relabel {
         this.targets = targets;
     }
 
-    /// What a row becomes.
+    /// The new labels of a row.
     ///
-    /// @param characters of text that was made for it
+    /// @param characters the length of newly allocated values
     record Named(Labels labels, boolean drops, int characters) {
         Named(Labels labels, boolean drops) {
             this(labels, drops, 0);
         }
     }
 
-    /// How rows get their labels.
     interface Rule {
         Named name(Labels labels, boolean drops);
     }

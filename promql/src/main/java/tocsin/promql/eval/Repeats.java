@@ -9,8 +9,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/// What is evaluated once though it is needed more often: expressions that give the same at each
-/// step, and expressions that are written more than once.
+/// Avoids repeated evaluation of step-invariant and duplicate expressions.
 final class Repeats {
     private Repeats() {}
 
@@ -48,7 +47,7 @@ final class Repeats {
         };
     }
 
-    /// Keeps the result for the others that ask for it in the same evaluation.
+    /// Caches the result within one evaluation.
     static VectorNode shared(VectorNode inner) {
         return new VectorNode() {
             private @Nullable Run run;
@@ -56,7 +55,7 @@ final class Repeats {
             private @Nullable Vector result;
 
             @Override
-            @SuppressWarnings("ReferenceEquality") // an evaluation is itself only
+            @SuppressWarnings("ReferenceEquality") // evaluations compare by identity
             public Vector vector(Run newRun, Grid newGrid) {
                 Vector found = result;
                 if (found == null || run != newRun || !newGrid.equals(grid)) {

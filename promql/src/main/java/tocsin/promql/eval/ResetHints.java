@@ -5,8 +5,8 @@ import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.FloatHistogram.CounterResetHint;
 import tocsin.promql.value.SampleBuffer;
 
-/// Finds out where native counters were reset. Upstream does so where only counts and sums are
-/// asked for, since it reads no buckets then; elsewhere histograms keep the hints they came with.
+/// Recomputes the counter reset hints of native histograms. Prometheus does so only when a query
+/// uses just counts and sums.
 final class ResetHints {
     private ResetHints() {}
 

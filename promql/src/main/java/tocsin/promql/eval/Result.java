@@ -7,22 +7,19 @@ import tocsin.promql.value.FloatHistogram;
 
 import java.util.List;
 
-/// What a query gives, and what was said about it.
-///
-/// @param warnings all of them; the API shows the first ten
-/// @param infos all of them; the API shows the first ten
+/// A query's value and annotations. The API shows the first ten warnings and infos.
 public record Result(Value value, List<String> warnings, List<String> infos, Stats stats) {
-    /// Copies what was said.
+    /// Copies the annotations.
     public Result {
         warnings = List.copyOf(warnings);
         infos = List.copyOf(infos);
     }
 
-    /// What a query cost.
+    /// Query statistics.
     ///
-    /// @param queryableSamples samples looked at, each as often as it was
-    /// @param samplesRead samples read from the storage
-    /// @param peakSamples the most held at once
+    /// @param queryableSamples sample accesses, including repeated ones
+    /// @param samplesRead samples read from storage
+    /// @param peakSamples the most samples in memory at once
     public record Stats(long queryableSamples, long samplesRead, long peakSamples) {}
 
     /// A value of one of PromQL's types.
@@ -30,7 +27,7 @@ public record Result(Value value, List<String> warnings, List<String> infos, Sta
         /// A number at a time.
         record Scalar(long timestampMillis, double value) implements Value {}
 
-        /// A text at a time.
+        /// A string with a timestamp.
         record Text(long timestampMillis, String value) implements Value {}
 
         /// One sample for each series; in order, where the query asked for one.

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 /// @param lookback how old a sample may be, in milliseconds
 /// @param view replaces each selected series; null for none
 record Run(
-        Asked asked,
+        QueryRange asked,
         long lookback,
         Budget budget,
         Annotations notes,

@@ -7,7 +7,7 @@ import tocsin.promql.maths.GoMath;
 
 import java.util.Arrays;
 
-/// Functions that give a number.
+/// Functions that return a scalar.
 final class Scalars {
     private Scalars() {}
 
@@ -28,7 +28,7 @@ final class Scalars {
             case "start" -> ofQuery(asked -> asked.steps().start() / 1e3);
             case "end" -> ofQuery(asked -> asked.end() / 1e3);
             case "step" -> ofQuery(asked -> asked.steps().step() / 1e3);
-            case "range" -> ofQuery(Asked::seconds);
+            case "range" -> ofQuery(QueryRange::seconds);
             case "max_of" ->
                     extreme(
                             true,
@@ -54,7 +54,7 @@ final class Scalars {
     }
 
     private interface OfQuery {
-        double of(Asked asked);
+        double of(QueryRange asked);
     }
 
     private static ScalarNode ofQuery(OfQuery value) {

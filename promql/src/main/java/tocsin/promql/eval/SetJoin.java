@@ -52,7 +52,7 @@ final class SetJoin implements VectorNode {
             int[] found = new int[shape.size()];
             for (int row = 0; row < found.length; row++) {
                 budget.labels(1);
-                Labels key = Partners.signature(matching, shape.labels(row));
+                Labels key = JoinTable.signature(matching, shape.labels(row));
                 Integer place = signatures.putIfAbsent(key, signatures.size());
                 found[row] = place == null ? signatures.size() - 1 : place;
             }
@@ -99,7 +99,8 @@ final class SetJoin implements VectorNode {
                         yield union(found.both, a, rest);
                     }
                     default ->
-                            throw new IllegalStateException("no set operator: " + node.operator());
+                            throw new IllegalStateException(
+                                    "not a set operator: " + node.operator());
                 });
     }
 

@@ -5,9 +5,8 @@ import tocsin.labels.Labels;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The labels of a vector's rows. **The same instance means the same rows**: whatever is derived
-/// from labels (groups, partners, names left out) is kept as long as the instance stays, which is
-/// until a series is born or dies.
+/// The labels of a vector's rows. **The same instance means the same rows**, so groups, join tables
+/// and relabelings are cached by identity until the set of series changes.
 final class Shape {
     static final Shape EMPTY = new Shape(new Labels[0], new boolean[0]);
 
@@ -40,7 +39,6 @@ final class Shape {
         return drops[row];
     }
 
-    /// Gathers rows.
     static final class Builder {
         private final List<Labels> labels = new ArrayList<>();
         private final List<Boolean> drops = new ArrayList<>();

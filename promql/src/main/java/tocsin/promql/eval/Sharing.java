@@ -17,14 +17,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// What several queries have in common, and are asked at the same instant: evaluated by the first
-/// of them, and kept until another instant is asked. Made for the rules of a group.
+/// Caches the common subexpressions of a rule group for one timestamp.
 ///
-/// Only what reads series by metric names that none of the queries' results are written under is
-/// shared, for a rule must see what those before it have written.
+/// Expressions that may read a metric recorded by the group are not shared, because a rule must see
+/// the output of earlier rules.
 public final class Sharing {
-    /// Values of a result that is kept; larger ones are evaluated again.
-    private static final int MOST = 1_000_000;
+    /// Results with more values are not cached.
+    private static final int MAX_VALUES = 1_000_000;
 
     private final Set<String> written;
     private final Map<String, Integer> occurrences = new HashMap<>();
@@ -51,8 +50,7 @@ public final class Sharing {
         queries.forEach(query -> count(Parser.parse(query, options), seen));
     }
 
-    /// Counts the largest expressions that are written more than once: within what was met before,
-    /// nothing is counted again.
+    /// Counts repeated expressions, without descending into one that was already seen.
     private void count(Expr given, Set<String> seen) {
         Expr expr = Expr.bare(given);
         if (isShareable(expr)) {
@@ -67,7 +65,7 @@ public final class Sharing {
             case Expr.StringLiteral _ -> {}
             case Expr.VectorSelector _ -> {}
             case Expr.MatrixSelector _ -> {}
-            // On a grid of its own, never at the instant.
+            // A subquery is evaluated at other timestamps.
             case Expr.Subquery _ -> {}
             case Expr.Call call -> call.arguments().forEach(each -> count(each, seen));
             case Expr.Aggregate aggregate -> {
@@ -114,7 +112,7 @@ public final class Sharing {
                                 && !written.contains(matcher.value()));
     }
 
-    /// The node, or one that asks first whether another query has evaluated it at this instant.
+    /// Wraps the node in a cache lookup if the expression is shared.
     VectorNode share(Expr expr, String key, VectorNode node, EngineMetrics metrics) {
         if (occurrences.getOrDefault(Repeats.key(expr), 0) < 2) {
             return node;
@@ -130,7 +128,7 @@ public final class Sharing {
                 return known;
             }
             Vector found = node.vector(run, grid);
-            if (found.values().length <= MOST) {
+            if (found.values().length <= MAX_VALUES) {
                 results.put(key, found);
             }
             return found;

@@ -18,14 +18,14 @@ import tocsin.promql.window.ExtendedRanges.Edge;
 /// Series by a value interpolated between the samples before and after.
 final class SmoothedSelector implements VectorNode {
     private final Expr.VectorSelector selector;
-    private final Standing standing;
+    private final CachedSelector standing;
     private final SampleBuffer samples = new SampleBuffer();
     private @Nullable FloatHistogram histogram;
 
-    /// The first sample of the series at hand that is newer than the step at hand.
+    /// The index of the first sample after the current step.
     private int next;
 
-    SmoothedSelector(Expr.VectorSelector selector, Standing standing) {
+    SmoothedSelector(Expr.VectorSelector selector, CachedSelector standing) {
         this.selector = selector;
         this.standing = standing;
     }
@@ -45,7 +45,7 @@ final class SmoothedSelector implements VectorNode {
             try {
                 series[row].read(from, to, samples);
             } catch (SourceException e) {
-                throw Standing.failure(e);
+                throw CachedSelector.failure(e);
             }
             samples.removeStale();
             run.budget().read(samples.size());

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/// `sort` and its kin: the order in which an instant result is shown.
+/// `sort` and related functions, which order an instant result.
 final class Sorting {
     private Sorting() {}
 
@@ -52,7 +52,7 @@ final class Sorting {
         }
     }
 
-    /// By labels, in the order that people expect.
+    /// Sorts by labels in natural order.
     static VectorNode byLabels(Expr.Call call, VectorNode argument, boolean descending) {
         List<String> names = new ArrayList<>();
         for (int i = 1; i < call.arguments().size(); i++) {

@@ -51,7 +51,7 @@ final class Subquery implements RangeNode {
             return new Computed(run, Vector.empty(1), new Grid(start, step, 1), place);
         }
         Grid own = Grid.between(start, end, step);
-        // Numbers have a column of all steps too, and no series to be counted by.
+        // Reserve the column even if the subquery selects no series.
         run.budget().room(1, own.steps());
         return new Computed(run, inner.vector(run, own), own, place);
     }

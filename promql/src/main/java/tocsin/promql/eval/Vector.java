@@ -7,11 +7,10 @@ import tocsin.promql.value.SampleBuffer;
 
 import java.util.Arrays;
 
-/// Rows of samples, one for each step, in one column: that of `row` at `step` stands at `row *
-/// steps + step`. Where there is no sample stands [#NONE]; a histogram has 0 beside it. Not changed
-/// once it was handed on.
+/// Samples in one array, indexed by `row * steps + step`. A missing sample is [#NONE], and a
+/// histogram has the value 0. Immutable once returned.
 ///
-/// @param order in which an instant result shows its rows; null when as they stand
+/// @param order the row order of an instant result, or null for the stored order
 record Vector(
         Shape shape,
         int steps,

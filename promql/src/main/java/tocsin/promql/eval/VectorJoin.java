@@ -20,7 +20,7 @@ final class VectorJoin {
     private final Expr.Binary node;
     private final Budget budget;
     private final Pairs pairs;
-    private final Partners partners;
+    private final JoinTable partners;
     private final Vector many;
     private final Vector one;
     private final boolean swapped;
@@ -31,7 +31,7 @@ final class VectorJoin {
     private final boolean[] @Nullable [] claims;
     private final boolean[] @Nullable [] matched;
 
-    VectorJoin(Expr.Binary node, Run run, Partners partners, Vector many, Vector one) {
+    VectorJoin(Expr.Binary node, Run run, JoinTable partners, Vector many, Vector one) {
         this.node = node;
         this.budget = run.budget();
         this.pairs = new Pairs(node, run.notes());
@@ -67,8 +67,8 @@ final class VectorJoin {
         return new Vector(output, steps, values, histograms, null);
     }
 
-    /// Two rows of the one side at one step are an error even where nobody matches them, unless the
-    /// other side has nothing at all then.
+    /// Duplicates on the "one" side are an error even if unmatched, unless the other side is empty
+    /// at that step.
     private void checkUnique() {
         boolean[] present = null;
         for (int signature = 0; signature < partners.count(); signature++) {

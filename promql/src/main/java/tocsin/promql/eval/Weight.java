@@ -8,7 +8,7 @@ import java.util.List;
 final class Weight {
     private static final int FIELDS = 7;
 
-    /// An object with its labels, which the store has anyway.
+    /// The overhead of a series. Its labels are shared with the store.
     private static final int SERIES = 8;
 
     private Weight() {}
@@ -45,7 +45,7 @@ final class Weight {
         };
     }
 
-    /// Points keep the whole of the columns that they are part of.
+    /// Points retain their entire backing columns.
     private static long of(Points points) {
         long all = points.cells();
         for (int i = 0; points.mayHoldHistograms() && i < points.size(); i++) {

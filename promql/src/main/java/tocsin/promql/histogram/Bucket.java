@@ -5,10 +5,10 @@ import tocsin.promql.value.FloatHistogram;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A bucket of a native histogram by its bounds.
+/// A native histogram bucket.
 ///
-/// @param custom whether it is one of explicit bounds, in which observations lie evenly; in others
-///   they lie evenly by their logarithm
+/// @param custom whether it has explicit bounds, and so interpolates linearly instead of
+///   exponentially
 record Bucket(double lower, double upper, double count, boolean custom) {
     boolean holdsZero() {
         return lower <= 0 && upper >= 0;
@@ -18,7 +18,7 @@ record Bucket(double lower, double upper, double count, boolean custom) {
         return new Bucket(newLower, newUpper, count, custom);
     }
 
-    /// A bucket around zero reaches to zero only, where all observations are on one side of it.
+    /// Clamps a bucket to zero if all other buckets are on one side of it.
     Bucket atZero(FloatHistogram histogram) {
         if (!holdsZero()) {
             return this;

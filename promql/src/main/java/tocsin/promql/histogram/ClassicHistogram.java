@@ -2,7 +2,7 @@ package tocsin.promql.histogram;
 
 import java.util.Arrays;
 
-/// A classic histogram: cumulative counts by upper bound. Filled, asked, and used again.
+/// A reusable buffer for a classic histogram: cumulative counts by upper bound.
 public final class ClassicHistogram {
     private static final double TOLERANCE = 1e-12;
 
@@ -14,7 +14,7 @@ public final class ClassicHistogram {
     private double forcedHighest;
     private double forcedMost;
 
-    /// Forgets all buckets.
+    /// Removes all buckets.
     public void clear() {
         size = 0;
     }
@@ -41,8 +41,7 @@ public final class ClassicHistogram {
         return size;
     }
 
-    /// Whether the last quantile needed counts to be raised, and between which bounds and by how
-    /// much at most.
+    /// Whether the last quantile had to raise counts to make them monotonic.
     public boolean forced() {
         return forced;
     }
@@ -79,38 +78,40 @@ public final class ClassicHistogram {
         size = kept;
     }
 
-    private void ensureMonotonic() {
-        forced = false;
-        double before = counts[0];
+    /// Replaces the counts with their running maximum, ignoring differences due to rounding.
+    private void flattenDips() {
         for (int i = 1; i < size; i++) {
-            double count = counts[i];
-            if (count == before) {
-                continue;
+            double dip = counts[i - 1] - counts[i];
+            boolean noise = dip != 0 && isRoundingError(counts[i - 1], counts[i]);
+            if (dip > 0 && !noise) {
+                recordDip(bounds[i], dip);
             }
-            if (almostEqual(before, count)) {
-                counts[i] = before;
-            } else if (count < before) {
-                forcedLowest = forced ? Math.min(forcedLowest, bounds[i]) : bounds[i];
-                forcedHighest = forced ? Math.max(forcedHighest, bounds[i]) : bounds[i];
-                forcedMost = forced ? Math.max(forcedMost, before - count) : before - count;
-                forced = true;
-                counts[i] = before;
-            } else {
-                before = count;
+            if (dip > 0 || noise) {
+                counts[i] = counts[i - 1];
             }
         }
     }
 
-    private static boolean almostEqual(double a, double b) {
-        double sum = Math.abs(a) + Math.abs(b);
-        double difference = Math.abs(a - b);
-        if (a == 0 || b == 0 || sum < Double.MIN_NORMAL) {
-            return difference < TOLERANCE * Double.MIN_NORMAL;
+    private void recordDip(double bound, double dip) {
+        if (!forced) {
+            forced = true;
+            forcedLowest = bound;
+            forcedMost = 0;
         }
-        return difference / Math.min(sum, Double.MAX_VALUE) < TOLERANCE;
+        forcedHighest = bound;
+        forcedMost = Math.max(forcedMost, dip);
     }
 
-    /// The φ-quantile. Changes the buckets to what they must have been.
+    /// The tolerance is relative, except next to zero.
+    private static boolean isRoundingError(double a, double b) {
+        double scale = a == 0 || b == 0 ? 0 : Math.min(Math.abs(a) + Math.abs(b), Double.MAX_VALUE);
+        double gap = Math.abs(a - b);
+        return scale < Double.MIN_NORMAL
+                ? gap < TOLERANCE * Double.MIN_NORMAL
+                : gap / scale < TOLERANCE;
+    }
+
+    /// Returns the φ-quantile. Merges equal bounds and makes the counts monotonic, in place.
     public double quantile(double quantile) {
         forced = false;
         if (Double.isNaN(quantile)) {
@@ -126,7 +127,7 @@ public final class ClassicHistogram {
             return Double.NaN;
         }
         joinEqual();
-        ensureMonotonic();
+        flattenDips();
         double total = counts[size - 1];
         if (size < 2 || total == 0 || Double.isNaN(total)) {
             return Double.NaN;

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.FloatHistogram.CounterResetHint;
 
-/// Sums histograms, or takes their mean, and remembers what was odd about them.
+/// Sums or averages histograms, and records conditions that need an annotation.
 public final class HistogramSum {
     private final boolean mean;
     private @Nullable Tally total;
@@ -15,14 +15,12 @@ public final class HistogramSum {
     private boolean reset;
     private boolean noReset;
 
-    /// A sum of nothing yet, or a mean.
+    /// Creates an empty sum or mean.
     public HistogramSum(boolean mean) {
         this.mean = mean;
     }
 
-    /// Adds one. Once histograms of both kinds of buckets have met there is no answer.
-    ///
-    /// @return false when this one does not fit
+    /// Adds a histogram. Returns false once exponential and custom buckets are mixed.
     public boolean add(FloatHistogram histogram) {
         reset |= histogram.counterResetHint() == CounterResetHint.COUNTER_RESET;
         noReset |= histogram.counterResetHint() == CounterResetHint.NOT_COUNTER_RESET;
@@ -63,7 +61,7 @@ public final class HistogramSum {
         return total == null;
     }
 
-    /// Whether exponential and custom buckets met.
+    /// Whether exponential and custom buckets were mixed.
     public boolean incompatible() {
         return incompatible;
     }

@@ -3,7 +3,7 @@ package tocsin.promql.histogram;
 import tocsin.promql.maths.GoFloat;
 import tocsin.promql.value.FloatHistogram;
 
-/// Histograms as upstream writes them in texts.
+/// Formats histograms as Prometheus does.
 public final class HistogramText {
     private HistogramText() {}
 

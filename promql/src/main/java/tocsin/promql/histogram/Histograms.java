@@ -6,7 +6,7 @@ import tocsin.promql.value.FloatHistogram.Spans;
 
 import java.util.Arrays;
 
-/// Questions and small changes of native histograms.
+/// Predicates and small transformations for native histograms.
 public final class Histograms {
     private static final int HEADER_BYTES = 176;
     private static final int SAMPLE_BYTES = 16;
@@ -66,7 +66,7 @@ public final class Histograms {
                 from.customValues());
     }
 
-    /// What a histogram counts for in limits, in float samples.
+    /// The size of a histogram for limits, in float samples.
     public static int samples(FloatHistogram histogram) {
         int numbers =
                 histogram.positiveSpans().offsets().length

@@ -12,7 +12,7 @@ public final class NativeHistograms {
 
     private NativeHistograms() {}
 
-    /// What is to be said about observations that are no numbers.
+    /// Receives annotations about NaN observations.
     public interface Remarks {
         /// The quantile fell among them.
         void resultIsNaN();
@@ -64,7 +64,7 @@ public final class NativeHistograms {
                 : within(bucket, seen, rank, ascending, histogram);
     }
 
-    /// Where some observations are no numbers: they count as above all buckets.
+    /// NaN observations rank above all buckets.
     private static double amongNaN(
             Bucket bucket, double seen, double rank, FloatHistogram histogram, Remarks remarks) {
         if (seen < rank) {
@@ -159,7 +159,7 @@ public final class NativeHistograms {
         return total;
     }
 
-    /// The population variance, as well as buckets tell it.
+    /// Estimates the population variance from the buckets.
     public static double variance(FloatHistogram histogram) {
         double mean = histogram.sum() / histogram.count();
         var total = new Kahan();

@@ -4,8 +4,8 @@ import tocsin.promql.value.FloatHistogram.Spans;
 
 import java.util.Arrays;
 
-/// The buckets of one side of a histogram: indices ascending, each with its count and with what
-/// rounding lost of it.
+/// The positive or negative buckets of a histogram, by ascending index, with counts and
+/// compensation terms.
 final class Side {
     int[] index;
     double[] count;
@@ -156,7 +156,7 @@ final class Side {
         size = kept;
     }
 
-    /// Adds what rounding lost to the counts.
+    /// Adds the compensation terms to the counts.
     void settle() {
         for (int i = 0; i < size; i++) {
             if (!Double.isInfinite(count[i])) {

@@ -5,8 +5,8 @@ import tocsin.promql.value.FloatHistogram.CounterResetHint;
 
 import java.util.Arrays;
 
-/// A native histogram to compute with. What rounding loses is kept beside each number, so that it
-/// can be added in the end, where upstream does; where it does not, it is left out.
+/// A mutable native histogram. Compensation terms are tracked throughout, but applied only by
+/// operations for which Prometheus applies them.
 public final class Tally {
     private CounterResetHint hint;
     private int schema;
@@ -89,7 +89,7 @@ public final class Tally {
         return reconciled;
     }
 
-    /// Says what is known of a reset.
+    /// Sets the counter reset hint.
     public Tally hint(CounterResetHint newHint) {
         hint = newHint;
         return this;
@@ -211,8 +211,8 @@ public final class Tally {
         }
     }
 
-    /// Takes what lies within a wider threshold into the zero bucket; where the threshold cuts a
-    /// bucket that holds something, it moves to that bucket's far bound.
+    /// Widens the zero bucket. A threshold inside a populated bucket moves to that bucket's outer
+    /// bound.
     void widenZero(double threshold) {
         double wanted = beyond(positive, threshold);
         double settled = beyond(negative, wanted);
@@ -245,7 +245,7 @@ public final class Tally {
         side.dropFirst(within);
     }
 
-    /// Adds what rounding lost.
+    /// Applies the compensation terms.
     Tally settle() {
         for (int i = 0; i < numbers.length; i++) {
             if (!Double.isInfinite(numbers[i])) {
@@ -267,7 +267,7 @@ public final class Tally {
         return positive.hasInfinite() || negative.hasInfinite();
     }
 
-    /// What trimming left: new counts, of which count and sum are made.
+    /// Sets the totals after trimming.
     void replaceTotals(double zero, double count, double sum) {
         numbers[ZERO] = zero;
         numbers[COUNT] = count;

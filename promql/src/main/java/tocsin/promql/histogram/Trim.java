@@ -2,8 +2,8 @@ package tocsin.promql.histogram;
 
 import tocsin.promql.value.FloatHistogram;
 
-/// Keeps the observations of a histogram on one side of a value. Buckets that the value cuts are
-/// divided as observations are taken to lie in them; the sum is estimated anew, from the middles.
+/// Keeps the observations on one side of a value. Split buckets are interpolated, and the sum is
+/// estimated from bucket midpoints.
 public final class Trim {
     private final FloatHistogram histogram;
     private final double at;
@@ -91,7 +91,6 @@ public final class Trim {
         return false;
     }
 
-    /// The count that remains of a bucket.
     private double trimmed(Bucket bucket) {
         if (bucket.count() == 0) {
             return 0;

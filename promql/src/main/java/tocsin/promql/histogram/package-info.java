@@ -1,4 +1,4 @@
-/// What is computed with histograms, native and classic.
+/// Operations on native and classic histograms.
 @NullMarked
 package tocsin.promql.histogram;
 

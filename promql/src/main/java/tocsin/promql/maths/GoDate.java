@@ -36,7 +36,7 @@ record GoDate(long year, LocalDate likeDate, int secondOfDay, int dayOfWeek) {
         return secondOfDay / 60 % 60;
     }
 
-    /// A float as a whole number, as processors of upstream's kind convert it.
+    /// Converts as x86-64 does, where out-of-range values become the minimum.
     private static long whole(double value) {
         boolean fits = value >= Long.MIN_VALUE && value < 0x1p63;
         return fits ? (long) value : Long.MIN_VALUE;

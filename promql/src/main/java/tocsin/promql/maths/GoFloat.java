@@ -17,7 +17,7 @@ public final class GoFloat {
         return special != null ? special : text(new BigDecimal(Double.toString(value)), SHORTEST);
     }
 
-    /// `%.4g` and the like: so many digits at most.
+    /// Formats with at most `digits` significant digits, like `%.4g`.
     public static String general(double value, int digits) {
         String special = special(value);
         if (special != null) {

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.DoubleUnaryOperator;
 
-/// Functions of single floats, with Go's answers where Java's differ.
+/// Math functions, with Go's results where Java's differ.
 public final class GoMath {
     private static final double LN_2 = Math.log(2);
 
@@ -59,7 +59,7 @@ public final class GoMath {
         return exact ? exponent : Math.log(value) / LN_2;
     }
 
-    /// Go's `Pow`, which knows 1 to anything and anything to 0.
+    /// Like Go's `Pow`, returns 1 for a base of 1 or an exponent of 0, even with NaN.
     public static double pow(double base, double exponent) {
         if (base == 1 || exponent == 0 || (base == -1 && Double.isInfinite(exponent))) {
             return 1;

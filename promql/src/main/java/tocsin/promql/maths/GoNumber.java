@@ -8,7 +8,7 @@ import java.util.Locale;
 public final class GoNumber {
     private GoNumber() {}
 
-    /// The number, or null when it is none.
+    /// Returns the number, or null if the text is invalid.
     public static @Nullable Double parse(String text) {
         boolean signed = text.startsWith("+") || text.startsWith("-");
         String size = (signed ? text.substring(1) : text).toLowerCase(Locale.ROOT);

@@ -1,12 +1,12 @@
 package tocsin.promql.maths;
 
-/// A sum that loses nothing to rounding (Neumaier's variant of Kahan's), as upstream sums. Never
-/// fused or re-associated: the digits are upstream's.
+/// Kahan-Neumaier compensated summation. Operations must not be fused or reordered, so that results
+/// match Prometheus bit for bit.
 public final class Kahan {
     private double sum;
     private double lost;
 
-    /// A sum of nothing.
+    /// Creates an empty sum.
     public Kahan() {}
 
     /// A sum of one number.
@@ -21,9 +21,8 @@ public final class Kahan {
         sum = total;
     }
 
-    /// The sum of the numbers from one up to another, that one left out: the same digits as adding
-    /// one after another. A sum that is finite was finite all the way, so that only others need the
-    /// care for what is infinite on the way.
+    /// Sums `[from, to)` with the same result as repeated [#add]. A finite total had no infinite
+    /// intermediate, so only other totals need the slower pass.
     public static double sum(double[] values, int from, int to) {
         double sum = 0;
         double lost = 0;
@@ -44,10 +43,10 @@ public final class Kahan {
         return sum.value();
     }
 
-    /// What rounding loses of the sum of two numbers: exactly, so that these six operations give
-    /// the same digits as a comparison of the two, which processors cannot predict.
+    /// Returns the exact rounding error of `a + b` (Knuth's TwoSum), without an unpredictable
+    /// branch.
     ///
-    /// @param total their sum, finite or not a number
+    /// @param total their sum, finite or NaN
     public static double lost(double a, double b, double total) {
         double added = total - a;
         return (a - (total - added)) + (b - added);
@@ -65,12 +64,12 @@ public final class Kahan {
         lost /= divisor;
     }
 
-    /// The sum without what rounding lost.
+    /// The uncompensated sum.
     public double raw() {
         return sum;
     }
 
-    /// What rounding lost.
+    /// The accumulated rounding error.
     public double compensation() {
         return lost;
     }

@@ -1,6 +1,6 @@
 package tocsin.promql.maths;
 
-/// A mean that goes over to incremental computation where the sum would overflow.
+/// A mean that switches to incremental computation if the sum would overflow.
 public final class Mean {
     private final Kahan sum;
     private double count = 1;

@@ -1,6 +1,6 @@
 package tocsin.promql.maths;
 
-/// Texts in the order that people expect: runs of digits by their number.
+/// Natural sort order: runs of digits compare numerically.
 public final class NaturalOrder {
     private NaturalOrder() {}
 

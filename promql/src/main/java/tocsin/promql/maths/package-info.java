@@ -1,4 +1,4 @@
-/// Arithmetic with upstream's exact answers: sums that lose nothing, quantiles, Go's functions and
+/// Arithmetic with Prometheus's exact results: compensated sums, quantiles, Go's functions and
 /// number formats.
 @NullMarked
 package tocsin.promql.maths;

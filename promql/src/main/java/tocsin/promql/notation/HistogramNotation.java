@@ -18,7 +18,7 @@ public final class HistogramNotation {
 
     private HistogramNotation() {}
 
-    /// Reads what stands between the braces.
+    /// Parses the text between the braces.
     static SeriesNotation.Value parse(String inside) {
         Map<String, String> fields = new HashMap<>();
         Matcher field = FIELD.matcher(inside);
@@ -55,7 +55,7 @@ public final class HistogramNotation {
             case "reset" -> CounterResetHint.COUNTER_RESET;
             case "not_reset" -> CounterResetHint.NOT_COUNTER_RESET;
             case "gauge" -> CounterResetHint.GAUGE;
-            default -> throw new IllegalArgumentException("no counter reset hint: " + word);
+            default -> throw new IllegalArgumentException("invalid counter reset hint: " + word);
         };
     }
 

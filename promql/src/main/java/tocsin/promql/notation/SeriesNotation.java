@@ -163,14 +163,14 @@ public final class SeriesNotation {
     private String quoted() {
         char quote = peek();
         if (!isQuote(quote)) {
-            throw error("a text between quotes");
+            throw error("a quoted string");
         }
         int end = at + 1;
         while (end < text.length() && text.charAt(end) != quote) {
             end += text.charAt(end) == '\\' && quote != '`' ? 2 : 1;
         }
         if (end >= text.length()) {
-            throw error("the end of a text");
+            throw error("a closing quote");
         }
         String literal = text.substring(at, end + 1);
         at = end + 1;

@@ -24,7 +24,7 @@ final class Cursor {
         return peek(0);
     }
 
-    /// A later token; at the lexer's error, that error.
+    /// Looks ahead. Throws the lexer's error on reaching it.
     Token peek(int ahead) {
         if (next + ahead < tokens.size()) {
             return tokens.get(next + ahead);

@@ -18,7 +18,7 @@ final class DurationParser {
         this.options = options;
     }
 
-    /// What stands in brackets: positive.
+    /// Parses a positive duration in brackets.
     Durations positive(String context, String expected) {
         parts = 0;
         Durations duration = expression(0, context, expected);
@@ -93,9 +93,9 @@ final class DurationParser {
     }
 
     private void count(Token token) {
-        if (++parts > Parser.DEEPEST) {
+        if (++parts > Parser.MAX_DEPTH) {
             throw cursor.error(
-                    token.position(), "duration nests deeper than " + Parser.DEEPEST + " levels");
+                    token.position(), "duration nests deeper than " + Parser.MAX_DEPTH + " levels");
         }
     }
 

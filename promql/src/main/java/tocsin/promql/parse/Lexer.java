@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// Cuts a query into tokens. An error ends the stream; the parser meets it when it gets there, so
-/// that of two errors the first in the text is told.
+/// Splits a query into tokens. A lexical error is deferred until the parser reaches it, so that the
+/// earliest error is reported.
 final class Lexer {
     private static final Set<String> KEYWORDS =
             Set.of(
@@ -42,9 +42,7 @@ final class Lexer {
     private boolean bracketNumber;
     private int bracketDepth;
 
-    /// What was read.
-    ///
-    /// @param error that follows the tokens, if there is one
+    /// The tokens, and the error that follows them, if any.
     record Result(List<Token> tokens, @Nullable ParseException error) {}
 
     private Lexer(String query) {
@@ -375,7 +373,7 @@ final class Lexer {
         add(Kind.STRING, end + 1 - at);
     }
 
-    /// Checks the escape at an index, and says how long it is.
+    /// Validates an escape sequence and returns its length.
     private int escape(int index, char quote) {
         if (index + 1 >= query.length()) {
             throw error(at, "escape sequence not terminated");

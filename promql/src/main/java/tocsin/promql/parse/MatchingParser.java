@@ -10,7 +10,7 @@ import tocsin.promql.parse.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What stands between a binary operator and its right side.
+/// Parses the modifiers of a binary operator.
 final class MatchingParser {
     private static final String CONTEXT = "grouping opts";
 

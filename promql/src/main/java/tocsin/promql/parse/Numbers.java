@@ -12,8 +12,7 @@ final class Numbers {
 
     private Numbers() {}
 
-    /// The end of the number that begins at an index; negative, the place of the offence, when none
-    /// does.
+    /// Returns the end of a number, or a negative value that locates the syntax error.
     static int scanNumber(String text, int start) {
         int i = start;
         boolean hex = false;

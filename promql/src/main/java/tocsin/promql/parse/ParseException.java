@@ -4,7 +4,7 @@ import tocsin.promql.ast.ValueType;
 
 import java.nio.charset.StandardCharsets;
 
-/// An expression is not well formed; the message has its place, in upstream's words.
+/// A malformed expression. The message and position match Prometheus's.
 public final class ParseException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
@@ -12,7 +12,7 @@ public final class ParseException extends IllegalArgumentException {
         super(message);
     }
 
-    /// What is wrong at an offset, in characters, of a query.
+    /// Creates an error at a character offset.
     static ParseException at(String query, int position, String message) {
         if (query.isEmpty()) {
             return new ParseException("unknown position: parse error: " + message);
@@ -20,7 +20,7 @@ public final class ParseException extends IllegalArgumentException {
         return new ParseException(place(query, position) + ": parse error: " + message);
     }
 
-    /// An expression of a type that cannot be asked for over a range.
+    /// Creates the error for a type that range queries do not support.
     public static ParseException inRange(ValueType type) {
         return new ParseException(
                 "invalid expression type \"%s\" for range query, must be Scalar or instant Vector"

@@ -18,11 +18,11 @@ import java.util.Set;
 
 /// Reads PromQL by recursive descent.
 public final class Parser {
-    /// How deep expressions may nest: the stack has an end, and queries are untrusted.
-    static final int DEEPEST = 500;
+    /// Limits nesting, so that untrusted queries cannot overflow the stack.
+    static final int MAX_DEPTH = 500;
 
     /// How long queries may be, in characters.
-    static final int LONGEST = 1_000_000;
+    static final int MAX_LENGTH = 1_000_000;
 
     private static final Set<String> NO_METRICS =
             Set.of("on", "ignoring", "group_left", "group_right", "bool", "atan2");
@@ -34,12 +34,12 @@ public final class Parser {
     private final MatchingParser matchings;
     private int depth;
 
-    /// Of the last expression read.
+    /// The height of the last expression parsed.
     private int height;
 
     private Parser(String query, ParserOptions options) {
-        if (query.length() > LONGEST) {
-            throw ParseException.at(query, 0, "query is longer than " + LONGEST + " characters");
+        if (query.length() > MAX_LENGTH) {
+            throw ParseException.at(query, 0, "query is longer than " + MAX_LENGTH + " characters");
         }
         this.cursor = new Cursor(query);
         this.options = options;
@@ -64,9 +64,9 @@ public final class Parser {
         return expr;
     }
 
-    /// Reads a selector alone, as `match[]` has it.
+    /// Parses a `match[]` selector.
     ///
-    /// @throws ParseException when it is none
+    /// @throws ParseException if it is malformed
     public static List<Matcher> selector(String text) {
         var parser = new Parser(text, ParserOptions.SERVER);
         Token first = parser.cursor.peek();
@@ -116,10 +116,10 @@ public final class Parser {
     }
 
     private void rise(int to) {
-        if (to > DEEPEST) {
+        if (to > MAX_DEPTH) {
             throw cursor.error(
                     cursor.peek().position(),
-                    "expression nests deeper than " + DEEPEST + " levels");
+                    "expression nests deeper than " + MAX_DEPTH + " levels");
         }
         height = to;
     }

@@ -11,7 +11,7 @@ public record ParserOptions(
         boolean durationExpressions,
         boolean extendedSelectors,
         boolean fillModifiers) {
-    /// As a server without feature flags has it.
+    /// The server's defaults.
     public static final ParserOptions SERVER = new ParserOptions(false, true, false, false);
 
     /// Everything.

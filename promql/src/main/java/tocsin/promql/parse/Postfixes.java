@@ -170,7 +170,7 @@ final class Postfixes {
                     new Expr.MatrixSelector(with(selector, modifiers), range);
             case Expr.Subquery(var inner, var range, var step, var _, var extension) ->
                     new Expr.Subquery(inner, range, step, modifiers, extension);
-            default -> throw new IllegalStateException("no selection: " + expr);
+            default -> throw new IllegalStateException("not a selector: " + expr);
         };
     }
 

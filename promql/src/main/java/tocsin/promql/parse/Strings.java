@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/// Quoted texts, with Go's escapes.
+/// String literals with Go's escapes.
 final class Strings {
     private static final String SIMPLE = "abfnrtv\\";
     private static final String MEANING = "\u0007\b\f\n\r\t\u000b\\";
@@ -17,9 +17,9 @@ final class Strings {
 
     private Strings() {}
 
-    /// The length of the escape that begins with the backslash at an index.
+    /// Returns the length of the escape sequence at an index.
     ///
-    /// @throws IllegalArgumentException in upstream's words when it is none
+    /// @throws IllegalArgumentException if it is invalid
     static int escapeLength(String text, int index, char quote) {
         char c = text.charAt(index + 1);
         if (SIMPLE.indexOf(c) >= 0 || c == quote) {
@@ -86,8 +86,7 @@ final class Strings {
         return decoded(out.toByteArray());
     }
 
-    /// The text of bytes. A byte that is no UTF-8 becomes a lone surrogate, which no name and no
-    /// label may have, rather than a mark that looks like text.
+    /// Decodes UTF-8. An invalid byte becomes a lone surrogate, which label validation rejects.
     private static String decoded(byte[] bytes) {
         var out = new StringBuilder();
         int i = 0;
@@ -107,7 +106,7 @@ final class Strings {
         return out.toString();
     }
 
-    /// How many bytes a character has, by its first; 0 when it can be no first one.
+    /// The length of a UTF-8 sequence, or 0 for an invalid lead byte.
     private static int length(int lead) {
         if (lead < 0x80) {
             return 1;

@@ -6,12 +6,9 @@ import tocsin.promql.ast.Operator;
 
 import java.util.Locale;
 
-/// A word of the language.
-///
-/// @param text as written
-/// @param position where it begins, in characters
+/// A token, with its source text and character offset.
 record Token(Kind kind, String text, int position) {
-    private static final int LONGEST_SHOWN = 10;
+    private static final int MAX_SHOWN = 10;
 
     enum Kind {
         EOF,
@@ -74,9 +71,8 @@ record Token(Kind kind, String text, int position) {
     }
 
     private String quoted() {
-        return text.codePointCount(0, text.length()) > LONGEST_SHOWN
-                ? Quoting.quote(text.substring(0, text.offsetByCodePoints(0, LONGEST_SHOWN)))
-                        + "..."
+        return text.codePointCount(0, text.length()) > MAX_SHOWN
+                ? Quoting.quote(text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN))) + "..."
                 : Quoting.quote(text);
     }
 }

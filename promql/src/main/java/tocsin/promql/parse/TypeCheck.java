@@ -8,8 +8,7 @@ import tocsin.promql.ast.ValueType;
 
 import java.util.List;
 
-/// Checks what the grammar cannot: types, arity, matching. The first error in depth-first order is
-/// told.
+/// Checks types, arity and vector matching. Reports the first error in depth-first order.
 final class TypeCheck {
     private final String query;
 

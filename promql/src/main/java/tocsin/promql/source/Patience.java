@@ -1,18 +1,16 @@
 package tocsin.promql.source;
 
-/// How long somebody waits for what a source does. Whatever takes long says so as it goes on, and
-/// ends where it stands once nobody waits any more.
+/// Lets a query cancel a source's work. Long operations report their progress to it.
 @FunctionalInterface
 public interface Patience {
-    /// Never ends.
+    /// Never cancels.
     Patience ENDLESS = _ -> {};
 
-    /// Says that work was done, in units of what reading a sample costs: a few nanoseconds. Throws
-    /// an unchecked exception when nobody waits any more: a source passes it on, and stays as good
-    /// as it was.
+    /// Reports work, in units of reading one sample (a few nanoseconds). Throws an unchecked
+    /// exception on cancellation, which the source must propagate while staying consistent.
     void spend(long work);
 
-    /// Asks whether somebody waits still, after something that may have taken any time.
+    /// Checks for cancellation after an operation of unknown duration.
     default void ask() {
         spend(Integer.MAX_VALUE);
     }

@@ -23,31 +23,28 @@ public interface SeriesSource {
         return Optional.empty();
     }
 
-    /// The same of the values of a label.
+    /// Like [#names], for the values of a label.
     ///
-    /// @throws SourceException when the storage fails
+    /// @throws SourceException if the storage fails
     default Optional<Set<String>> values(String name, long fromExclusive, long toInclusive)
             throws SourceException {
         return Optional.empty();
     }
 
-    /// A standing selection of series.
+    /// A reusable selector.
     interface Selector extends AutoCloseable {
-        /// The series that match and may have samples in `(fromExclusive, toInclusive]`,
-        /// milliseconds since 1970, sorted by labels, without duplicates.
+        /// Returns the distinct matching series that may have samples in `(fromExclusive,
+        /// toInclusive]`, in Unix milliseconds, sorted by labels. The range is only a hint.
         ///
-        /// **The same `Selection` instance** comes back as long as no matching series was born or
-        /// dropped: a caller may keep whatever it has derived from the labels (groups, join tables)
-        /// until it sees another instance. The range is a hint: a selection may hold series without
-        /// samples in it.
+        /// **The same `Selection` instance** is returned until a matching series is added or
+        /// dropped, so callers may cache by identity.
         ///
-        /// @param patience may end it with an exception of its own; the next selection is then as
-        ///   good as if this one had not been asked for
-        /// @throws SourceException when the storage fails; a failure is never an empty answer
+        /// @param patience may cancel the call by throwing, which does not affect later calls
+        /// @throws SourceException if the storage fails; a failure is never an empty result
         Selection select(long fromExclusive, long toInclusive, Patience patience)
                 throws SourceException;
 
-        /// The same for those who wait as long as it takes.
+        /// Selects without cancellation.
         default Selection select(long fromExclusive, long toInclusive) throws SourceException {
             return select(fromExclusive, toInclusive, Patience.ENDLESS);
         }
@@ -56,9 +53,9 @@ public interface SeriesSource {
         void close();
     }
 
-    /// Series in order of their labels, and what the storage had to say.
+    /// Series sorted by labels.
     ///
-    /// @param warnings partial answers and the like, for the user
+    /// @param warnings for the user, such as partial responses
     record Selection(List<Series> series, List<String> warnings) {
         /// No series.
         public static final Selection EMPTY = new Selection(List.of(), List.of());
@@ -70,8 +67,8 @@ public interface SeriesSource {
         /// The labels, metric name included; the same object each time.
         Labels labels();
 
-        /// Whether it may have samples in `(fromExclusive, toInclusive]`, from a storage that knows
-        /// this without reading them. For those who ask which series there were.
+        /// Whether it may have samples in `(fromExclusive, toInclusive]`, without reading them.
+        /// Used by metadata queries.
         default boolean mayHold(long fromExclusive, long toInclusive) {
             return true;
         }
@@ -80,16 +77,15 @@ public interface SeriesSource {
         /// included.
         void read(long fromExclusive, long toInclusive, SampleBuffer into) throws SourceException;
 
-        /// The same for those who will soon ask for a range that is a little later, again and
-        /// again, as rules do: a storage may keep what it found.
+        /// Like [#read], for callers such as rules that will soon read a slightly later range. The
+        /// storage may cache the samples.
         default void readAgain(long fromExclusive, long toInclusive, SampleBuffer into)
                 throws SourceException {
             read(fromExclusive, toInclusive, into);
         }
 
-        /// Appends at most one sample: the last in `(fromExclusive, toInclusive]`, which may be a
-        /// stale marker. The way of instant selectors; storages answer it from the end of the
-        /// newest chunk.
+        /// Appends the last sample in `(fromExclusive, toInclusive]`, if any, which may be a stale
+        /// marker. Used by instant selectors.
         default void last(long fromExclusive, long toInclusive, SampleBuffer into)
                 throws SourceException {
             var all = new SampleBuffer();

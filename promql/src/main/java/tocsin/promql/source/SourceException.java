@@ -1,10 +1,10 @@
 package tocsin.promql.source;
 
-/// The storage could not answer: told to the user, and never taken for "no data".
+/// A storage failure. It is reported to the user and never treated as an empty result.
 public final class SourceException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /// A failure in the storage's words.
+    /// Creates a failure with the storage's message.
     public SourceException(String message) {
         super(message);
     }

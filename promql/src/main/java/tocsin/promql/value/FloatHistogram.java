@@ -4,11 +4,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Arrays;
 
-/// A native histogram with float counts: exponential buckets of a schema from -4 to 8, or custom
-/// buckets (schema -53) with explicit upper bounds. Buckets are absolute counts, sparse by spans.
+/// A native histogram with float counts: exponential buckets (schemas -4 to 8) or custom buckets
+/// (schema -53). Counts are absolute, and spans locate them.
 ///
-/// Immutable by convention: the arrays are not copied, for histograms are made in hot paths; nobody
-/// writes to an array once it was handed to a constructor.
+/// The arrays are not copied, for speed, and must not be modified.
 public record FloatHistogram(
         CounterResetHint counterResetHint,
         int schema,

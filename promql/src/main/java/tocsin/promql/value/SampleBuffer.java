@@ -18,7 +18,7 @@ public final class SampleBuffer {
     private @Nullable FloatHistogram @Nullable [] histograms;
     private int size;
 
-    /// Forgets the samples, and keeps the room.
+    /// Removes the samples and keeps the capacity.
     public void clear() {
         if (histograms != null) {
             Arrays.fill(histograms, 0, Math.min(size, histograms.length), null);
@@ -38,9 +38,9 @@ public final class SampleBuffer {
         values[size++] = value;
     }
 
-    /// Adds float samples from one up to another, that one left out, as [#add(long, double)] does.
+    /// Adds the float samples in `[from, to)`.
     ///
-    /// @param base what their times are counted from
+    /// @param base the origin of `times`
     public void add(long base, int[] times, double[] added, int from, int to) {
         int end = size + to - from;
         while (end > timestamps.length) {
@@ -66,7 +66,7 @@ public final class SampleBuffer {
         Objects.requireNonNull(histograms)[size - 1] = histogram;
     }
 
-    /// Says when the counter of the last sample added began; 0 when not known.
+    /// Sets the start timestamp of the last sample; 0 if unknown.
     public void startedAt(long startTimestampMillis) {
         if (startTimestamps == null || startTimestamps.length < timestamps.length) {
             startTimestamps =
@@ -80,7 +80,7 @@ public final class SampleBuffer {
     /// Puts another histogram in the place of one.
     public void replace(int index, FloatHistogram histogram) {
         if (histogram(index) == null) {
-            throw new IllegalArgumentException("sample " + index + " is no histogram");
+            throw new IllegalArgumentException("sample " + index + " is not a histogram");
         }
         Objects.requireNonNull(histograms)[index] = histogram;
     }
@@ -151,7 +151,7 @@ public final class SampleBuffer {
                 : startTimestamps[index];
     }
 
-    /// Whether any sample says when its counter began.
+    /// Whether any sample has a start timestamp.
     public boolean hasStartTimestamps() {
         for (int i = 0; startTimestamps != null && i < size; i++) {
             if (startTimestamp(i) != 0) {
@@ -174,14 +174,12 @@ public final class SampleBuffer {
         return false;
     }
 
-    /// The timestamps themselves, valid up to `size()` and until the next `add`; for loops that
-    /// must not call.
+    /// The backing array of timestamps, valid up to `size()` and until the next `add`.
     public long[] timestamps() {
         return timestamps;
     }
 
-    /// The values themselves, valid up to `size()` and until the next `add`; for loops that must
-    /// not call.
+    /// The backing array of values, valid up to `size()` and until the next `add`.
     public double[] values() {
         return values;
     }

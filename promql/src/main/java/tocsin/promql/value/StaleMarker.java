@@ -1,6 +1,6 @@
 package tocsin.promql.value;
 
-/// The one NaN that says "this series has ended". It is told from other NaNs by its bits.
+/// The NaN bit pattern that marks the end of a series.
 public final class StaleMarker {
     /// The bits, as Prometheus writes them.
     public static final long BITS = 0x7ff0000000000002L;

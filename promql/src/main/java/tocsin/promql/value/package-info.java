@@ -1,4 +1,4 @@
-/// What PromQL computes with: floats, native histograms, columns of samples.
+/// PromQL's values: floats, native histograms, columns of samples.
 @NullMarked
 package tocsin.promql.value;
 

@@ -13,7 +13,6 @@ final class Changes {
         return count(window, window.from, resets);
     }
 
-    /// Counts from a sample on.
     static double count(Window window, int first, boolean resets) {
         if (resets) {
             Counters.checkOverlaps(window);

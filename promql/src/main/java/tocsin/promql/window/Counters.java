@@ -2,13 +2,12 @@ package tocsin.promql.window;
 
 import tocsin.promql.histogram.Histograms;
 
-/// When a counter began anew: where it fell, or where a sample says that it began after the one
-/// before.
+/// Detects counter resets from decreasing values and start timestamps.
 final class Counters {
     private Counters() {}
 
-    /// Whether the sample at `index` says that its counter began after the one before it.
-    static boolean beganAnew(Window window, int index) {
+    /// Whether the start timestamp at `index` implies a reset since the previous sample.
+    static boolean restarted(Window window, int index) {
         long begun = window.startTimestamp(index);
         long time = window.times[index];
         long previous = window.times[index - 1];
@@ -24,15 +23,15 @@ final class Counters {
 
     static boolean isFloatReset(Window window, int index, boolean starts) {
         return window.values[index] < window.values[index - 1]
-                || (starts && beganAnew(window, index));
+                || (starts && restarted(window, index));
     }
 
     static boolean isHistogramReset(Window window, int index) {
-        return beganAnew(window, index)
+        return restarted(window, index)
                 || Histograms.isReset(window.histogramAt(index), window.histogramAt(index - 1));
     }
 
-    /// Says so where samples claim to have begun before the one before them was taken.
+    /// Warns if a start timestamp overlaps the previous sample.
     static void checkOverlaps(Window window) {
         if (!window.hasStartTimestamps()) {
             return;

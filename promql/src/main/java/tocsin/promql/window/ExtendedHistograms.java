@@ -69,12 +69,12 @@ public final class ExtendedHistograms {
                         share(window.times[index], window.times[index + 1], time),
                         counter);
         if (found == null) {
-            throw new IllegalStateException("buckets were checked");
+            throw new IllegalStateException("incompatible buckets after validation");
         }
         return found;
     }
 
-    /// How far a time is on the way between two others.
+    /// The relative position of `time` between two timestamps.
     public static double share(long from, long to, long time) {
         return (double) (time - from) / (to - from);
     }
@@ -115,9 +115,9 @@ public final class ExtendedHistograms {
                 && Histograms.isReset(window.histogramAt(index), window.histogramAt(index - 1));
     }
 
-    /// The histogram between two others; null when their buckets do not go together.
+    /// Interpolates between two histograms. Returns null if they are incompatible.
     ///
-    /// @param share how far it is on the way, from 0 to 1
+    /// @param share the position, from 0 to 1
     public static @Nullable FloatHistogram interpolated(
             FloatHistogram a, FloatHistogram b, double share, boolean counter) {
         if (share == 0) {

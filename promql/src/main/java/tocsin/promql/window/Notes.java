@@ -1,13 +1,13 @@
 package tocsin.promql.window;
 
-/// Where functions say what was odd about a series; the position in the query is known behind it.
+/// Receives a function's annotations and adds the position in the query.
 public interface Notes {
     /// A warning.
     void warn(String message);
 
-    /// A remark.
+    /// An info annotation.
     void info(String message);
 
-    /// A warning that says how often it was given.
+    /// A warning with an occurrence count.
     void warnCounted(String message);
 }

@@ -16,7 +16,7 @@ final class OverTime {
 
     private OverTime() {}
 
-    /// A function that looks at floats only: histograms among them are left out, which is said.
+    /// Restricts a function to floats, and annotates ignored histograms.
     static RangeFunction floats(RangeFunction function) {
         return window -> {
             int histograms = window.histogramCount();
@@ -106,8 +106,8 @@ final class OverTime {
         return window.times[extremeAt(window, max, true)] / 1e3;
     }
 
-    /// Where the extreme stands: any number rather than NaN, and of equal ones the first or the
-    /// last. Looks at samples that came into the window only, unless the last extreme left it.
+    /// The index of the minimum or maximum, preferring numbers to NaN. Scans only new samples while
+    /// the previous extreme is in the window.
     private static int extremeAt(Window window, boolean max, boolean last) {
         double[] values = window.values;
         boolean stays = window.extremeAt >= window.from;

@@ -8,6 +8,6 @@ public interface RangeFunction {
     /// No value: a NaN that no computation gives.
     double NONE = SampleBuffer.NO_VALUE;
 
-    /// The value; [#NONE] without one. A histogram is given to the window, beside 0.
+    /// Returns the value or [#NONE]. A histogram result is stored in the window, and 0 is returned.
     double apply(Window window);
 }

@@ -58,7 +58,7 @@ final class Rates {
         double[] values = window.values;
         double increase = values[window.to - 1] - values[window.from];
         if (window.isPlain() || !window.hasStartTimestamps()) {
-            return window.addFalls(increase);
+            return window.addResetValues(increase);
         }
         for (int i = window.from + 1; i < window.to; i++) {
             if (Counters.isFloatReset(window, i, true)) {
@@ -68,7 +68,7 @@ final class Rates {
         return increase;
     }
 
-    /// Whether the first sample says that its counter began within the window.
+    /// Whether the first sample's start timestamp is inside the window.
     private static boolean beganWithin(Window window) {
         long begun = window.startTimestamp(window.from);
         return begun != 0 && window.start < begun && begun < window.times[window.from];
@@ -146,7 +146,7 @@ final class Rates {
         return result;
     }
 
-    /// The coarsest schema of those that take part; the smallest number when they do not fit.
+    /// The coarsest schema, or `Integer.MIN_VALUE` if the histograms are incompatible.
     private static int coarsest(Window window, FloatHistogram first, boolean counter) {
         FloatHistogram last = window.histogramAt(window.to - 1);
         if (!Histograms.compatible(first, last)) {
@@ -171,8 +171,8 @@ final class Rates {
         boolean before = result.reconciled();
         for (int i = window.from + 1; i < window.to; i++) {
             FloatHistogram current = window.histogramAt(i);
-            boolean anew = Counters.beganAnew(window, i) && i > window.from + 1;
-            if (anew || Histograms.isReset(current, previous)) {
+            boolean restarted = Counters.restarted(window, i) && i > window.from + 1;
+            if (restarted || Histograms.isReset(current, previous)) {
                 result.add(previous);
             }
             previous = current;

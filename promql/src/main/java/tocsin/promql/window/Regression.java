@@ -7,7 +7,7 @@ record Regression(double slope, double intercept) {
     static Regression of(Window window, long origin) {
         int from = window.from;
         int to = window.to;
-        WholeLines lines = window.lines();
+        RegressionSums lines = window.lines();
         if (!lines.holdsTimes(origin)) {
             return summed(window, origin);
         }
@@ -92,17 +92,13 @@ record Regression(double slope, double intercept) {
         if (window.count() < 2) {
             return RangeFunction.NONE;
         }
-        double before = 0;
+
         double level = window.values[window.from];
         double trend = window.values[window.from + 1] - level;
         for (int i = window.from + 1; i < window.to; i++) {
-            double scaled = factor * window.values[i];
-            if (i > window.from + 1) {
-                trend = trendFactor * (level - before) + (1 - trendFactor) * trend;
-            }
-            double rest = (1 - factor) * (level + trend);
-            before = level;
-            level = scaled + rest;
+            double next = factor * window.values[i] + (1 - factor) * (level + trend);
+            trend = trendFactor * (next - level) + (1 - trendFactor) * trend;
+            level = next;
         }
         return level;
     }

@@ -7,8 +7,7 @@ import tocsin.labels.Quoting;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.SampleBuffer;
 
-/// The samples that a range function sees at one step: those from `from` up to `to`, `to` left out.
-/// One window serves a series at all steps, then the next series.
+/// The samples `[from, to)` that a range function sees at one step. Reused across steps and series.
 public final class Window {
     private static final long[] NO_TIMES = {};
     private static final double[] NO_VALUES = {};
@@ -16,9 +15,9 @@ public final class Window {
 
     private final Notes notes;
     private final boolean startTimestamps;
-    private final WholeSums sums = new WholeSums();
-    private final Falls falls = new Falls();
-    private final WholeLines lines = new WholeLines();
+    private final PrefixSums sums = new PrefixSums();
+    private final ResetIndex falls = new ResetIndex();
+    private final RegressionSums lines = new RegressionSums();
     private SampleBuffer samples = new SampleBuffer();
     private Labels labels = Labels.EMPTY;
     private boolean histograms;
@@ -34,21 +33,20 @@ public final class Window {
     long evaluatedAt;
     int step;
 
-    /// Where the extreme of this series stood at the last step, if it was looked for, and up to
-    /// where it was looked for: while it stays in the window only newer samples can beat it.
+    /// The index of the previous step's extreme, and the end of the range scanned for it.
     int extremeAt = NOWHERE;
 
     int extremeOf;
 
-    /// A window for a function.
+    /// Creates a window.
     ///
-    /// @param startTimestamps whether counters may say when they began
+    /// @param startTimestamps whether to use start timestamps
     public Window(Notes notes, boolean startTimestamps) {
         this.notes = notes;
         this.startTimestamps = startTimestamps;
     }
 
-    /// Looks at another series.
+    /// Switches to another series.
     public void open(SampleBuffer newSamples, Labels newLabels) {
         samples = newSamples;
         labels = newLabels;
@@ -70,7 +68,7 @@ public final class Window {
         end = newEnd;
     }
 
-    /// Says which samples are seen.
+    /// Sets the index range of the samples.
     public void see(int newFrom, int newTo) {
         from = newFrom;
         to = newTo;
@@ -81,7 +79,7 @@ public final class Window {
         return to - from;
     }
 
-    /// Whether the series has floats only, of which nothing says when they began.
+    /// Whether the series has only floats and no start timestamps.
     boolean isPlain() {
         return plain;
     }
@@ -95,14 +93,14 @@ public final class Window {
         return sums.between(from, to);
     }
 
-    /// What is known of lines through this series.
-    WholeLines lines() {
+    /// The regression prefix sums of this series.
+    RegressionSums lines() {
         lines.cover(times, values, samples.size());
         return lines;
     }
 
-    /// Adds the values before each fall within the window to a sum, in their order.
-    double addFalls(double sum) {
+    /// Adds the value before each counter reset to `sum`.
+    double addResetValues(double sum) {
         return falls.add(values, from, to, sum);
     }
 
@@ -130,7 +128,7 @@ public final class Window {
         return histogram;
     }
 
-    /// When the counter of a sample began; 0 when not known or not asked for.
+    /// The start timestamp, or 0 if unknown or disabled.
     long startTimestamp(int index) {
         return startTimestamps ? samples.startTimestamp(index) : 0;
     }
@@ -152,7 +150,7 @@ public final class Window {
         return count;
     }
 
-    /// Whether floats and histograms meet, which is said.
+    /// Warns and returns true if floats and histograms are mixed.
     boolean isMixed(int histogramsSeen) {
         if (histogramsSeen == 0 || histogramsSeen == count()) {
             return false;
@@ -166,7 +164,7 @@ public final class Window {
         notes.warn(message + Quoting.quote(labels.get(Labels.METRIC_NAME)));
     }
 
-    /// A remark that ends with the name of the metric.
+    /// An info annotation that ends with the metric name.
     void info(String message) {
         notes.info(message + Quoting.quote(labels.get(Labels.METRIC_NAME)));
     }

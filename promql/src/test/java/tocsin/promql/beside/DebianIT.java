@@ -32,10 +32,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/// Random queries answered by us and by a real Prometheus over the same samples. Windows lie so
-/// that it makes no difference that its version 2.42 closes them on the left.
+/// Compares random queries with a real Prometheus. No sample lies on a window's edge, because
+/// version 2.42 includes the left one.
 ///
-/// `-Dtocsin.promql.beside=…` asks that many, `-Dtocsin.promql.seed=…` begins at another seed.
+/// `-Dtocsin.promql.beside` sets the count, and `-Dtocsin.promql.seed` the first seed.
 @Tag("peers")
 final class DebianIT {
     private static final long START = 1_700_000_000_000L;
@@ -94,7 +94,7 @@ final class DebianIT {
 
     private static String difference(Debian.Answer ours, Debian.Answer theirs) {
         if (ours.error().contains("many-to-one matching must be explicit")) {
-            // Since then said also when a comparison does not hold.
+            // Newer versions also fail when the comparison is false.
             return "";
         }
         if (ours.error().isEmpty() != theirs.error().isEmpty()) {
@@ -120,7 +120,7 @@ final class DebianIT {
     }
 
     @Test
-    void queriesAreAnsweredAsPrometheusAnswersThem(@TempDir Path folder) throws Exception {
+    void resultsMatchPrometheus(@TempDir Path folder) throws Exception {
         var differences = new ArrayList<String>();
         int empty = 0;
         try (var debian = new Debian(folder)) {

@@ -21,16 +21,15 @@ import tocsin.promql.parse.ParserOptions;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A query that is to end ends wherever it is: every part of its work looks, often enough, whether
-/// anybody waits still. Counted in looks and not in time.
+/// Every phase of a query checks for cancellation often enough. The tests count checks, not time.
 final class CancellationTest {
     private static final int SERIES = 20_000;
     private static final int STEPS = 21;
     private static final long STEP = 15_000;
     private static final long END = (STEPS - 1) * STEP;
 
-    /// What one look may leave undone, in cells of a column: well below a millisecond's work.
-    private static final long CELLS_A_LOOK = Budget.BETWEEN_CHECKS;
+    /// The maximum number of cells between checks: well below a millisecond.
+    private static final long CELLS_PER_CHECK = Budget.BETWEEN_CHECKS;
 
     private static final MemorySource MEMORY = series();
 
@@ -51,18 +50,18 @@ final class CancellationTest {
         return memory;
     }
 
-    /// The looks of a whole query.
-    private long looks(String query) {
-        var looks = new AtomicLong();
-        var counting = new Cancellation(() -> looks.incrementAndGet() < 0);
+    /// Counts the checks of a whole query.
+    private long checks(String query) {
+        var checks = new AtomicLong();
+        var counting = new Cancellation(() -> checks.incrementAndGet() < 0);
         engine.range(query, 0, END, STEP, new Wishes(null, null, counting));
-        return looks.get();
+        return checks.get();
     }
 
-    /// The looks of an expression, up to where its result stands in a column.
-    private static long looksOfNode(String query) {
-        var looks = new AtomicLong();
-        var counting = new Cancellation(() -> looks.incrementAndGet() < 0);
+    /// Counts the checks of an expression, without building the response.
+    private static long checksOfNode(String query) {
+        var checks = new AtomicLong();
+        var counting = new Cancellation(() -> checks.incrementAndGet() < 0);
         var metrics = new EngineMetrics(new PrometheusRegistry());
         var grid = new Grid(0, STEP, STEPS);
         long lookback = Duration.ofMinutes(5).toMillis();
@@ -74,15 +73,15 @@ final class CancellationTest {
                 new Budget(Engine.Limits.SERVER, new AtomicLong(), 1L << 40, deadline, counting)) {
             node.vector(
                     new Run(
-                            new Asked(grid, grid.end()),
+                            new QueryRange(grid, grid.end()),
                             lookback,
                             budget,
                             new Annotations(query),
                             null),
                     grid);
         }
-        compiler.selections().forEach(Standing::close);
-        return looks.get();
+        compiler.selections().forEach(CachedSelector::close);
+        return checks.get();
     }
 
     /// Each line: a query, what of it is evaluated first, and how many rows its own work is about.
@@ -116,9 +115,9 @@ final class CancellationTest {
                 "sum_over_time(m[1m]); m; 20000",
                 "count_over_time(m[5m:15s]); m; 20000"
             })
-    void everyOperationLooksByItself(String query, String first, long rows) {
-        long own = looksOfNode(query) - looksOfNode(first);
-        assertThat(own).as(query).isGreaterThanOrEqualTo(rows * STEPS / CELLS_A_LOOK - 1);
+    void everyOperationChecksForCancellation(String query, String first, long rows) {
+        long own = checksOfNode(query) - checksOfNode(first);
+        assertThat(own).as(query).isGreaterThanOrEqualTo(rows * STEPS / CELLS_PER_CHECK - 1);
     }
 
     @ParameterizedTest
@@ -133,11 +132,11 @@ final class CancellationTest {
                 "count_values by (le) ('v', m)",
                 "max_over_time(sum by (le) (m)[1m:15s])"
             })
-    void aPlanThatWasCancelledAnywhereGivesWhatItGave(String query) {
+    void aCancelledPlanCanBeReused(String query) {
         try (Prepared prepared = engine.prepare(query)) {
             Result.Value whole = run(prepared, new Cancellation()).value();
-            long looks = looks(query);
-            for (long at = 1; at <= looks; at += 1 + at / 4) {
+            long checks = checks(query);
+            for (long at = 1; at <= checks; at += 1 + at / 4) {
                 long last = at;
                 try (Prepared cold = engine.prepare(query)) {
                     assertCancelled(cold, last);
@@ -150,12 +149,12 @@ final class CancellationTest {
     }
 
     private static void assertCancelled(Prepared prepared, long atLook) {
-        var looks = new AtomicLong();
-        var cancellation = new Cancellation(() -> looks.incrementAndGet() >= atLook);
+        var checks = new AtomicLong();
+        var cancellation = new Cancellation(() -> checks.incrementAndGet() >= atLook);
         assertThatThrownBy(() -> run(prepared, cancellation))
                 .isInstanceOfSatisfying(
                         QueryException.class, e -> assertThat(e.kind()).isEqualTo(Kind.CANCELED));
-        assertThat(looks.get()).isEqualTo(atLook);
+        assertThat(checks.get()).isEqualTo(atLook);
     }
 
     private static Result run(Prepared prepared, Cancellation cancellation) {
@@ -163,8 +162,8 @@ final class CancellationTest {
     }
 
     @Test
-    void anAnswerIsMadeWithLooks() {
-        long making = looks("m") - looksOfNode("m");
-        assertThat(making).isGreaterThanOrEqualTo((long) SERIES * STEPS / CELLS_A_LOOK - 1);
+    void buildingTheResultChecksForCancellation() {
+        long making = checks("m") - checksOfNode("m");
+        assertThat(making).isGreaterThanOrEqualTo((long) SERIES * STEPS / CELLS_PER_CHECK - 1);
     }
 }

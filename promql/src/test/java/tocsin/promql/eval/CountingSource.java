@@ -9,7 +9,7 @@ import tocsin.promql.value.SampleBuffer;
 
 import java.util.List;
 
-/// Another source's series, whose reads are counted, and may set something off.
+/// Wraps a source to count reads and run a hook on them.
 public final class CountingSource implements SeriesSource {
     private final SeriesSource inner;
     private Runnable onRead = () -> {};

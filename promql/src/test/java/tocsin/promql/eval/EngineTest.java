@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Queries over a few series, and what ends them.
+/// Basic queries, limits and cancellation.
 final class EngineTest {
     private final MemorySource source = new MemorySource();
     private final Engine engine = engine(Engine.Limits.SERVER);
@@ -60,7 +60,7 @@ final class EngineTest {
     }
 
     @Test
-    void partnersAreFoundByLabels() {
+    void vectorsAreMatchedByLabels() {
         assertThat(ask("hits_total / on () group_left () sum (hits_total) > 0.5"))
                 .isEqualTo("{job=\"api\"} 0.6666666666666666");
     }
@@ -98,7 +98,7 @@ final class EngineTest {
     }
 
     @Test
-    void aQueryThatHoldsTooMuchEnds() {
+    void aQueryOverTheSampleLimitFails() {
         Engine small = engine(new Engine.Limits(10_000, 50, 1_000, Duration.ofMinutes(1), 1, 1));
         assertThatThrownBy(() -> small.range("hits_total", 0, 600_000, 15_000, Wishes.none()))
                 .isInstanceOf(QueryException.class)
@@ -110,7 +110,7 @@ final class EngineTest {
     }
 
     @Test
-    void aQueryMayNotHoldMoreThanAllTogether() {
+    void aQueryOverTheGlobalLimitFails() {
         Engine small = engine(new Engine.Limits(10_000, 1_000, 50, Duration.ofMinutes(1), 1, 1));
         for (int i = 0; i < 3; i++) {
             assertThatThrownBy(() -> small.range("hits_total", 0, 600_000, 15_000, Wishes.none()))
@@ -132,7 +132,7 @@ final class EngineTest {
     }
 
     @Test
-    void noTimeMeansNoAnswer() {
+    void anExpiredDeadlineFailsTheQuery() {
         assertThatThrownBy(() ->
                         engine.instant(
                                 "hits_total",
@@ -144,7 +144,7 @@ final class EngineTest {
     }
 
     @Test
-    void remarksSayWhereTheyAreMeant() {
+    void annotationsHavePositions() {
         source.add(Labels.of("__name__", "heat", "room", "a"), 590_000, 1);
         source.add(Labels.of("__name__", "heat", "room", "a"), 600_000, 2);
         Result result = engine.instant("1 + rate(heat[1m])", 600_000, Wishes.none());

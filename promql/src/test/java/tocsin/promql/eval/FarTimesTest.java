@@ -13,7 +13,7 @@ import tocsin.labels.Labels;
 import tocsin.promql.MemorySource;
 import tocsin.promql.eval.Engine.Wishes;
 
-/// Times, steps and durations as far away as they can be written.
+/// Extreme times, steps and durations.
 final class FarTimesTest {
     /// The last second that JavaScript knows as a whole number.
     private static final long ALL_TIME = 9_007_199_254_740_991_000L;
@@ -47,7 +47,7 @@ final class FarTimesTest {
     }
 
     @Test
-    void allOfTimeCanBeAskedAboutInLargeSteps() {
+    void theWidestRangeWorksWithLargeSteps() {
         long step = 9_000_000_000_000L;
         Result result = engine.range("time()", -ALL_TIME, ALL_TIME, step, Wishes.none());
         var times = ((Result.Value.Matrix) result.value()).series().getFirst().points();
@@ -69,27 +69,27 @@ final class FarTimesTest {
                 "max_over_time(max_over_time(m[292y:100y])[292y:100y])",
                 "timestamp(m)"
             })
-    void farAwayIsNothing(String query) {
+    void distantTimesHaveNoSamples(String query) {
         assertThat(count(query, -ALL_TIME)).isZero();
         assertThat(count(query, ALL_TIME)).isZero();
     }
 
     @Test
-    void longRangesHoldWhatThereIs() {
+    void longRangesIncludeAllSamples() {
         assertThat(count("count_over_time(m[292y])", 600_000)).isOne();
         assertThat(count("m offset -292y", 600_000 - 292L * 31_536_000_000L)).isOne();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, Long.MAX_VALUE})
-    void whatNoDurationCanBeAddedToIsRefused(long at) {
+    void timesThatCouldOverflowAreRejected(long at) {
         assertThatThrownBy(() -> engine.instant("m", at, Wishes.none()))
                 .isInstanceOf(QueryException.class)
                 .hasMessage("time " + at + " ms is out of range");
     }
 
     @Test
-    void subqueriesOfNumbersTakeNoMoreRoomThanOthers() {
+    void subqueriesWithoutSeriesRespectTheSampleLimit() {
         assertThatThrownBy(() -> count("sum_over_time(vector(1)[5w:1ms])", 600_000))
                 .isInstanceOf(QueryException.class)
                 .hasMessageContaining("too many samples");

@@ -23,14 +23,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What a query may use, and how soon it ends when it is to end.
+/// Resource limits and cancellation latency.
 final class LimitsTest {
     private static final int SERIES = 300;
     private static final int SAMPLES = 400;
     private static final long END = SAMPLES * 15_000L;
 
-    /// Samples that may still be read once a query is to end: less than a tenth of a second's work.
-    private static final int BETWEEN_LOOKS = 50_000;
+    /// Samples that may be read after cancellation: less than 100 ms of work.
+    private static final int CHECK_INTERVAL = 50_000;
 
     private static final MemorySource MEMORY = series();
 
@@ -71,7 +71,7 @@ final class LimitsTest {
     }
 
     @Test
-    void whatAQueryWasRefusedIsNotGivenBack() {
+    void rejectedSamplesAreNotReleased() {
         var all = new AtomicLong();
         try (var budget = budget(all, 1_000)) {
             budget.hold(60);
@@ -94,7 +94,7 @@ final class LimitsTest {
     }
 
     @Test
-    void roomIsTakenBeforeAColumnIsMade() {
+    void memoryIsReservedBeforeAllocation() {
         var all = new AtomicLong();
         try (var first = budget(all, 150);
                 var second = budget(all, 150)) {
@@ -112,9 +112,9 @@ final class LimitsTest {
         assertThat(all).hasValue(0);
     }
 
-    /// Each needs three fifths of what all may have.
+    /// Each query needs three fifths of the global budget.
     @Test
-    void queriesThatFindNoMemoryBesideOthersWaitForThem() throws Exception {
+    void queriesWaitForMemory() throws Exception {
         int steps = 100;
         long each = (long) SERIES * steps;
         var limits = new Engine.Limits(1_000, 5 * each, 5 * each, Duration.ofMinutes(1), 8, 8);
@@ -140,7 +140,7 @@ final class LimitsTest {
     }
 
     @Test
-    void whatIsBeingWrittenCounts() {
+    void pendingResponsesCountAgainstTheBudget() {
         Engine engine =
                 engine(new Engine.Limits(1_000, 50_000, 50_000, Duration.ofSeconds(1), 1, 1));
         var value = engine.range("m", END - 1_485_000, END, 15_000, Wishes.none()).value();
@@ -165,7 +165,7 @@ final class LimitsTest {
                 "abs(count_values by (i) (\"v\", m))",
                 "count(max_over_time(sum_over_time(m[1m])[100d:10ms]))"
             })
-    void noRoomIsTakenBeforeItIsAllowed(String query) {
+    void limitsAreCheckedBeforeAllocation(String query) {
         Engine small = engine(limits(1_000_000, 250_000));
         assertThatThrownBy(() -> small.range(query, 0, END, 15_000, Wishes.none()))
                 .isInstanceOf(QueryException.class)
@@ -202,7 +202,7 @@ final class LimitsTest {
                 .isInstanceOfSatisfying(
                         QueryException.class,
                         e -> assertThat(e.kind()).isEqualTo(QueryException.Kind.CANCELED));
-        assertThat((source.reads - after) * SAMPLES).isLessThanOrEqualTo(BETWEEN_LOOKS);
+        assertThat((source.reads - after) * SAMPLES).isLessThanOrEqualTo(CHECK_INTERVAL);
     }
 
     @Test

@@ -24,10 +24,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// What plans remember, and what ranges do in one pass, changes no answer: random queries over
-/// random series that come and go, against plans made afresh and against one instant after another.
+/// Compares cached plans with new ones, and range queries with instant queries, over random series
+/// with churn.
 ///
-/// `-Dtocsin.promql.seeds=…` runs more of them, `-Dtocsin.promql.seed=…` begins at another.
+/// `-Dtocsin.promql.seeds` sets the count, and `-Dtocsin.promql.seed` the first seed.
 final class PlanTest {
     private static final long START = 1_700_000_000_000L;
     private static final long STEP = RandomSeries.INTERVAL;
@@ -92,7 +92,7 @@ final class PlanTest {
     }
 
     @Test
-    void rememberedPlansAnswerAsFreshOnes() {
+    void cachedPlansMatchNewOnes() {
         for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
             var random = new Random(seed);
             var series = new RandomSeries(random, true);
@@ -119,7 +119,7 @@ final class PlanTest {
     }
 
     @Test
-    void rangesAnswerAsOneInstantAfterAnother() {
+    void rangeQueriesMatchInstantQueries() {
         int compared = 0;
         for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
             var random = new Random(seed);
@@ -142,8 +142,8 @@ final class PlanTest {
         return query.contains("start()") || query.contains("end()");
     }
 
-    /// Of equal values the first are chosen, and sums depend on the order in their last digit;
-    /// these have rows that stand in the order in which they were first seen.
+    /// Ties and rounding depend on row order, which for these queries is the order of first
+    /// appearance.
     private static boolean dependsOnOrder(String query) {
         return ORDERLESS.matcher(query).find() && SENSITIVE.matcher(query).find();
     }

@@ -74,7 +74,7 @@ final class PointsTest {
     }
 
     @Test
-    void histogramsStandBesideFloats() {
+    void histogramsAndFloatsCanBeMixed() {
         var histogram =
                 new FloatHistogram(
                         CounterResetHint.UNKNOWN,

@@ -68,7 +68,7 @@ final class QuerySlotsTest {
     }
 
     @Test
-    void theFirstThatCameIsServedFirstAndTheQueueIsBounded() throws Exception {
+    void theQueueIsFifoAndBounded() throws Exception {
         var slots = new QuerySlots(1, 3, metrics);
         slots.take(soon(), new Cancellation());
         var served = new LinkedBlockingQueue<Integer>();
@@ -79,24 +79,24 @@ final class QuerySlotsTest {
                         threads.submit(() -> {
                             slots.take(soon(), new Cancellation());
                             served.add(number);
-                            slots.giveBack();
+                            slots.release();
                         });
                 untilWaiting(slots, i + 1);
             }
             assertThatThrownBy(() -> slots.take(soon(), new Cancellation()))
                     .isInstanceOfSatisfying(
                             QueryException.class, e -> assertThat(e.kind()).isEqualTo(Kind.BUSY))
-                    .hasMessage("too many queries wait already: 3 of 3; try again later");
+                    .hasMessage("too many queries are queued: 3 of 3; try again later");
             assertThat(waiting()).isEqualTo(3);
             assertThat(refused()).isEqualTo(1);
-            slots.giveBack();
+            slots.release();
         }
         assertThat(served).containsExactly(0, 1, 2);
         assertThat(waiting()).isZero();
     }
 
     @Test
-    void whoIsCancelledLeavesTheQueueAndTheOthersAreServed() throws Exception {
+    void aCancelledQueryLeavesTheQueue() throws Exception {
         var slots = new QuerySlots(1, 2, metrics);
         slots.take(soon(), new Cancellation());
         var cancellation = new Cancellation();
@@ -108,14 +108,14 @@ final class QuerySlotsTest {
             cancellation.cancel();
             assertThat(failure(left)).isEqualTo(Kind.CANCELED);
             untilWaiting(slots, 1);
-            slots.giveBack();
+            slots.release();
             stays.get();
             Future<?> late =
                     threads.submit(() -> slots.take(System.nanoTime(), new Cancellation()));
             assertThat(failure(late)).isEqualTo(Kind.TIMEOUT);
             Future<?> gone = threads.submit(() -> slots.take(soon(), cancellation));
             assertThat(failure(gone)).isEqualTo(Kind.CANCELED);
-            slots.giveBack();
+            slots.release();
         }
         assertThat(slots.waiting()).isZero();
     }
@@ -133,7 +133,7 @@ final class QuerySlotsTest {
                         threads.submit(() -> {
                             slots.take(soon(), cancellation);
                             Thread.yield();
-                            slots.giveBack();
+                            slots.release();
                         });
                 if (random.nextBoolean()) {
                     var _ = threads.submit(cancellation::cancel);

@@ -25,7 +25,7 @@ final class KahanTest {
         Double.NEGATIVE_INFINITY
     };
 
-    /// As upstream writes it.
+    /// Neumaier's algorithm in its branching form.
     private static double[] compared(double[] numbers) {
         double sum = 0;
         double lost = 0;
@@ -53,7 +53,7 @@ final class KahanTest {
     }
 
     @Test
-    void whatIsLostIsFoundWithoutComparing() {
+    void branchFreeCompensationGivesTheSameBits() {
         for (int seed = 0; seed < 20_000; seed++) {
             var random = new Random(seed);
             double[] numbers = new double[random.nextInt(1, 12)];

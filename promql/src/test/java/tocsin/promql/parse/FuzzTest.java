@@ -17,10 +17,9 @@ import tocsin.promql.random.Sentences;
 import java.util.List;
 import java.util.Random;
 
-/// Whatever is written, the parser answers with an expression or a `ParseException`, and what it
-/// understood is printed so that it is understood the same again.
+/// Every input parses or throws `ParseException`, and printed expressions round-trip.
 ///
-/// `-Dtocsin.fuzz=10000000` tries that many inputs, `-Dtocsin.fuzz.seed=…` begins at another seed.
+/// `-Dtocsin.fuzz` sets the count, and `-Dtocsin.fuzz.seed` the first seed.
 final class FuzzTest {
     private static final int INPUTS = Integer.getInteger("tocsin.fuzz", 10_000);
     private static final long SEED = Long.getLong("tocsin.fuzz.seed", 1);
@@ -95,9 +94,9 @@ final class FuzzTest {
         return new Sentences(random).sentence(random.nextInt(5));
     }
 
-    /// Sentences that the grammar made; refused are those whose types or numbers do not fit.
+    /// Generated expressions are rejected only for invalid types or numbers.
     @Test
-    void sentencesOfTheGrammarAreUnderstood() {
+    void generatedExpressionsParse() {
         int understood = 0;
         for (int i = 0; i < SENTENCES; i++) {
             random.setSeed(SEED + i);
@@ -112,7 +111,7 @@ final class FuzzTest {
     }
 
     @Test
-    void everyInputIsUnderstoodOrRefused() {
+    void everyInputIsParsedOrRejected() {
         int understood = 0;
         for (int i = 0; i < INPUTS; i++) {
             random.setSeed(SEED + i);
@@ -129,7 +128,7 @@ final class FuzzTest {
         assertThat(understood).isBetween(INPUTS / 10, INPUTS * 9 / 10);
     }
 
-    /// Whether it was understood.
+    /// Returns whether the text parsed.
     private static boolean check(String text) {
         Expr expr;
         try {
@@ -147,7 +146,7 @@ final class FuzzTest {
         return true;
     }
 
-    /// What longer runs have found.
+    /// A regression found by a longer run.
     @Test
     void aPowerOfInfinityIsPrintedOverSeveralLinesToo() {
         assertThat(check("Inf ^ " + "avg(up{a=\"" + "x".repeat(120) + "\"})")).isTrue();
@@ -174,14 +173,14 @@ final class FuzzTest {
                 "((a)[1m:",
                 "abs(-"
             })
-    void whatNestsTooDeepIsRefused(String repeated) {
+    void deepNestingIsRejected(String repeated) {
         assertThatThrownBy(() -> Parser.parse(repeated.repeat(100_000) + "1", ParserOptions.ALL))
                 .isInstanceOf(ParseException.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"+a", " or a", "^a", "*on(x)a", ">a", "- a"})
-    void whatGoesOnTooLongIsRefused(String repeated) {
+    void longOperatorChainsAreRejected(String repeated) {
         assertThatThrownBy(() -> Parser.parse("a" + repeated.repeat(100_000), ParserOptions.ALL))
                 .isInstanceOf(ParseException.class)
                 .hasMessageContaining("nests deeper");
@@ -197,7 +196,7 @@ final class FuzzTest {
     }
 
     @Test
-    void durationsThatGoOnTooLongAreRefused() {
+    void longDurationExpressionsAreRejected() {
         assertThatThrownBy(
                         () -> Parser.parse("a[1" + "+1".repeat(100_000) + "]", ParserOptions.ALL))
                 .isInstanceOf(ParseException.class)
@@ -205,8 +204,8 @@ final class FuzzTest {
     }
 
     @Test
-    void whatIsTooLongIsRefused() {
-        String longest = "sum(a{b=\"" + "c".repeat(Parser.LONGEST) + "\"})";
+    void oversizedQueriesAreRejected() {
+        String longest = "sum(a{b=\"" + "c".repeat(Parser.MAX_LENGTH) + "\"})";
         assertThatThrownBy(() -> Parser.parse(longest, ParserOptions.ALL))
                 .isInstanceOf(ParseException.class)
                 .hasMessageContaining("longer than");

@@ -197,7 +197,7 @@ final class ParserErrorsTest {
 
     @ParameterizedTest
     @MethodSource("golden")
-    void anErrorIsToldInUpstreamsWords(String query, String message) {
+    void errorsMatchPrometheus(String query, String message) {
         assertThatThrownBy(() -> Parser.parse(query, ParserOptions.ALL))
                 .as(query)
                 .isInstanceOf(ParseException.class)

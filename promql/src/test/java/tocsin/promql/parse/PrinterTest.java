@@ -31,7 +31,7 @@ final class PrinterTest {
                 "a==bool b|a == bool b",
                 "x[300]|x[5m]",
             })
-    void whatIsReadIsWrittenAsUpstreamWritesIt(String query, String printed) {
+    void printingMatchesPrometheus(String query, String printed) {
         assertThat(Printer.print(Parser.parse(query, ParserOptions.ALL))).isEqualTo(printed);
         assertThat(Printer.print(Parser.parse(printed, ParserOptions.ALL))).isEqualTo(printed);
         assertThat(Pretty.print(Parser.parse(query, ParserOptions.ALL))).isEqualTo(printed);

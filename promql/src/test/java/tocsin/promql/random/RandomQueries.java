@@ -38,7 +38,7 @@ public final class RandomQueries {
     private final Random random;
     private final Dialect dialect;
 
-    /// Whose language it is.
+    /// The PromQL version to generate.
     public enum Dialect {
         /// Ours, all of it.
         CURRENT,
@@ -48,7 +48,7 @@ public final class RandomQueries {
         DEBIAN
     }
 
-    /// Queries by chance.
+    /// Creates a generator.
     public RandomQueries(Random random, Dialect dialect) {
         this.random = random;
         this.dialect = dialect;
@@ -259,7 +259,7 @@ public final class RandomQueries {
         return "histogram_quantile(" + quantileNumber() + ", " + inner + ")";
     }
 
-    /// Which of equal values are chosen is not said anywhere: values that are hardly ever equal.
+    /// Tie-breaking is unspecified, so use values that are rarely equal.
     private String chosen(int depth) {
         String among = isCurrent() ? vector(depth) : any(List.of("c_total", "sum by (job) (g)"));
         String name = once(2) ? "topk" : "bottomk";

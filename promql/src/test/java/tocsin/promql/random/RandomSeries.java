@@ -26,7 +26,6 @@ public final class RandomSeries {
     private final boolean histograms;
     private final List<Track> tracks = new ArrayList<>();
 
-    /// What makes the next value of a series.
     private enum Kind {
         COUNTER,
         GAUGE,
@@ -56,7 +55,7 @@ public final class RandomSeries {
         void add(Labels labels, long timestampMillis, Value value);
     }
 
-    /// Series by chance; `histograms` for native ones too.
+    /// Creates a generator, optionally with native histograms.
     public RandomSeries(Random random, boolean histograms) {
         this.random = random;
         this.histograms = histograms;

@@ -46,7 +46,7 @@ public final class Sentences {
     private final Random random;
     private final StringBuilder out = new StringBuilder();
 
-    /// Sentences by chance.
+    /// Creates a generator.
     public Sentences(Random random) {
         this.random = random;
     }
@@ -71,7 +71,7 @@ public final class Sentences {
         return random.nextInt(in) == 0;
     }
 
-    /// Adds a token, with space where it is needed, and by chance where it is not.
+    /// Adds a token, with required or random white space.
     private Sentences put(String token) {
         boolean needed =
                 !out.isEmpty() && isWord(out.charAt(out.length() - 1)) && isWord(token.charAt(0));

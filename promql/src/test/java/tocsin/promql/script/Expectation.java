@@ -12,21 +12,21 @@ import java.util.List;
 
 /// What a script expects of an evaluation.
 final class Expectation {
-    final List<Said> warnings = new ArrayList<>();
-    final List<Said> infos = new ArrayList<>();
+    final List<ExpectedMessage> warnings = new ArrayList<>();
+    final List<ExpectedMessage> infos = new ArrayList<>();
     final List<SeriesNotation.Described> series = new ArrayList<>();
     boolean noWarnings;
     boolean noInfos;
     boolean ordered;
     boolean fails;
-    @Nullable Said failure;
+    @Nullable ExpectedMessage failure;
     @Nullable Double number;
     @Nullable String text;
     Script.@Nullable Range range;
     long rangeStart;
 
-    /// Words that are expected: exactly, as a pattern, or any.
-    record Said(@Nullable String message, @Nullable Pattern pattern) {
+    /// An expected message: exact, a pattern, or any.
+    record ExpectedMessage(@Nullable String message, @Nullable Pattern pattern) {
         boolean fits(String actual) {
             if (message != null) {
                 return message.equals(actual.strip());
@@ -34,23 +34,23 @@ final class Expectation {
             return pattern == null || pattern.matcher(actual).find();
         }
 
-        static Said of(String rest) {
+        static ExpectedMessage of(String rest) {
             String words = rest.strip();
             if (words.startsWith("msg:")) {
-                return new Said(words.substring(4).strip(), null);
+                return new ExpectedMessage(words.substring(4).strip(), null);
             }
             if (words.startsWith("regex:")) {
-                return new Said(null, Pattern.compile(words.substring(6).strip()));
+                return new ExpectedMessage(null, Pattern.compile(words.substring(6).strip()));
             }
-            return new Said(null, null);
+            return new ExpectedMessage(null, null);
         }
     }
 
     Expectation(Script.Eval eval) {
         switch (eval.flavour()) {
             case "fail" -> fails = true;
-            case "warn" -> warnings.add(Said.of(""));
-            case "info" -> infos.add(Said.of(""));
+            case "warn" -> warnings.add(ExpectedMessage.of(""));
+            case "info" -> infos.add(ExpectedMessage.of(""));
             case "ordered" -> ordered = true;
             default -> {}
         }
@@ -61,12 +61,14 @@ final class Expectation {
 
     private void read(String line) {
         if (line.startsWith("expected_fail_message")) {
-            failure = new Said(line.substring("expected_fail_message".length()).strip(), null);
+            failure =
+                    new ExpectedMessage(
+                            line.substring("expected_fail_message".length()).strip(), null);
             return;
         }
         if (line.startsWith("expected_fail_regexp")) {
             String pattern = line.substring("expected_fail_regexp".length()).strip();
-            failure = new Said(null, Pattern.compile(pattern));
+            failure = new ExpectedMessage(null, Pattern.compile(pattern));
             return;
         }
         if (line.startsWith("expect ")) {
@@ -87,10 +89,10 @@ final class Expectation {
         switch (words[0]) {
             case "fail" -> {
                 fails = true;
-                failure = Said.of(rest);
+                failure = ExpectedMessage.of(rest);
             }
-            case "warn" -> warnings.add(Said.of(rest));
-            case "info" -> infos.add(Said.of(rest));
+            case "warn" -> warnings.add(ExpectedMessage.of(rest));
+            case "info" -> infos.add(ExpectedMessage.of(rest));
             case "no_warn" -> noWarnings = true;
             case "no_info" -> noInfos = true;
             case "ordered" -> ordered = true;

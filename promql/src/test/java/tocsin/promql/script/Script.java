@@ -38,7 +38,6 @@ record Script(List<Command> commands) {
             List<String> lines)
             implements Command {}
 
-    /// The rest of a range.
     record Range(long end, long step) {}
 
     static Script parse(List<String> source) {

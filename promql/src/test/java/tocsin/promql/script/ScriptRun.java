@@ -183,7 +183,7 @@ final class ScriptRun {
         if (!expected.fails) {
             return "failed: " + message;
         }
-        Expectation.Said said = expected.failure;
+        Expectation.ExpectedMessage said = expected.failure;
         return said == null || said.fits(message)
                 ? null
                 : "failed with " + message + " instead of " + said;
@@ -198,7 +198,10 @@ final class ScriptRun {
     }
 
     private static @Nullable String ofNotes(
-            String kind, List<String> actual, List<Expectation.Said> expected, boolean none) {
+            String kind,
+            List<String> actual,
+            List<Expectation.ExpectedMessage> expected,
+            boolean none) {
         if (none && !actual.isEmpty()) {
             return kind + " where none were expected: " + actual;
         }

@@ -11,9 +11,8 @@ import tocsin.promql.value.SampleBuffer;
 import java.util.Objects;
 import java.util.Random;
 
-/// A window that slides gives what one gives that looks at its samples for the first time, to the
-/// last bit: the sign of a zero included, and of extremes the payload of a NaN, which in sums is
-/// the processor's affair.
+/// A sliding window matches a new window bit for bit, including the sign of zero. NaN payloads are
+/// compared only for extremes, because in sums they depend on the processor.
 final class SlidingTest {
     private static final int SEEDS = 2_000;
 
@@ -51,7 +50,8 @@ final class SlidingTest {
                 : Objects.requireNonNull(RangeFunctions.find(name));
     }
 
-    private static double anew(RangeFunction function, SampleBuffer samples, int from, int to) {
+    private static double restarted(
+            RangeFunction function, SampleBuffer samples, int from, int to) {
         var window = new Window(SILENT, false);
         window.open(samples, Labels.EMPTY);
         return at(window, function, samples, from, to);
@@ -101,7 +101,7 @@ final class SlidingTest {
                 "ts_of_max_over_time",
                 "ts_of_min_over_time"
             })
-    void windowsThatSlideGiveWhatNewOnesGive(String name) {
+    void slidingWindowsMatchNewOnes(String name) {
         RangeFunction function = function(name);
         var random = new Random(7);
         var sliding = new Window(SILENT, false);
@@ -115,7 +115,7 @@ final class SlidingTest {
                 from = Math.min(to - 1, from + random.nextInt(9));
                 assertThat(bits(name, at(sliding, function, samples, from, to)))
                         .as("%s over [%d, %d) of series %d", name, from, to, seed)
-                        .isEqualTo(bits(name, anew(function, samples, from, to)));
+                        .isEqualTo(bits(name, restarted(function, samples, from, to)));
             }
         }
     }

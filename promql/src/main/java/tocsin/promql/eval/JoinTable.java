@@ -16,7 +16,7 @@ import java.util.Map;
 
 /// The join table of two sides: which rows have the same signature, and what labels a pair gives.
 /// Made when one of the two shapes changes.
-final class Partners {
+final class JoinTable {
     private final Expr.Binary node;
     private final boolean delayed;
     private final Shape many;
@@ -33,7 +33,7 @@ final class Partners {
     private final int[] single;
     private @Nullable Shape output;
 
-    Partners(Expr.Binary node, boolean delayed, Shape many, Shape one, Budget budget) {
+    JoinTable(Expr.Binary node, boolean delayed, Shape many, Shape one, Budget budget) {
         this.node = node;
         this.delayed = delayed;
         this.many = many;
@@ -113,7 +113,8 @@ final class Partners {
         return manySignatures[row];
     }
 
-    /// The rows of the one side with a signature: more than one, if they take turns.
+    /// The rows of the "one" side with a signature. Several are valid if they never overlap in
+    /// time.
     int[] ones(int signature) {
         return ones[signature];
     }

@@ -1,13 +1,12 @@
 package tocsin.promql.window;
 
-/// What a line through samples needs, if the samples lie whole seconds apart and their values are
-/// whole numbers, with sums that a double holds exactly: nothing is then lost to rounding, and what
-/// adding one sample after another gives is, to the last bit, a difference of sums up to each of
-/// them. Where only the times are whole, only what the times need is known.
+/// Prefix sums for linear regression. They are exact, and so equal to sequential summation, if
+/// samples are whole seconds apart and values are small enough integers. The sums of times are
+/// usable on their own.
 ///
-/// As [WholeSums], for series that are asked more than once.
-final class WholeLines {
-    /// Up to here every whole number is a double.
+/// Like [PrefixSums], it is built only for series with several windows.
+final class RegressionSums {
+    /// Doubles represent all integers up to this one.
     private static final double EXACT = 0x1p53;
 
     private static final double SECOND = 1e3;
@@ -20,7 +19,7 @@ final class WholeLines {
     /// Four sums up to each sample.
     private double[] sums = new double[WIDTH];
 
-    /// Where the stretch of equal values begins that a sample belongs to.
+    /// The start of each sample's run of equal values.
     private int[] since = {};
 
     private int asked;
@@ -28,18 +27,17 @@ final class WholeLines {
     private long begin;
     private boolean wholeTimes;
     private boolean wholeValues;
-    private double mostOfValues;
-    private double mostOfProducts;
+    private double valueMagnitude;
+    private double productMagnitude;
     private double seconds;
 
-    /// Goes on to another series.
     void forget() {
         asked = 0;
         wholeTimes = false;
         wholeValues = false;
     }
 
-    /// Looks at a series when it is asked for the second time.
+    /// Builds the sums on the second call for a series.
     void cover(long[] times, double[] values, int count) {
         if (++asked != 2) {
             return;
@@ -51,8 +49,8 @@ final class WholeLines {
             sums = new double[2 * WIDTH * (count + 1)];
             since = new int[2 * (count + 1)];
         }
-        mostOfValues = 0;
-        mostOfProducts = 0;
+        valueMagnitude = 0;
+        productMagnitude = 0;
         wholeTimes = true;
         wholeValues = true;
         for (int i = 0; i < count && wholeTimes; i++) {
@@ -65,8 +63,8 @@ final class WholeLines {
         double x = millis / SECOND;
         wholeTimes = x == Math.rint(x);
         wholeValues &= value == Math.rint(value) && !Double.isInfinite(value);
-        mostOfValues += Math.abs(value);
-        mostOfProducts += Math.abs(x * value);
+        valueMagnitude += Math.abs(value);
+        productMagnitude += Math.abs(x * value);
         int at = WIDTH * index;
         sums[at + WIDTH + X] = sums[at + X] + x;
         sums[at + WIDTH + SQUARE] = sums[at + SQUARE] + x * x;
@@ -84,7 +82,7 @@ final class WholeLines {
     /// Whether those of values are, too.
     boolean holdsValues(long origin) {
         double shift = Math.abs((origin - begin) / SECOND);
-        return wholeValues && mostOfProducts + shift * mostOfValues < EXACT;
+        return wholeValues && productMagnitude + shift * valueMagnitude < EXACT;
     }
 
     boolean isConstant(int from, int to) {

@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// A standing selection, and the shape of what it gave last.
-final class Standing implements AutoCloseable {
+/// A reusable selector with the shape of its last selection.
+final class CachedSelector implements AutoCloseable {
     private final SeriesSource.Selector selector;
     private final boolean findsResets;
     private @Nullable Selection selection;
@@ -24,13 +24,13 @@ final class Standing implements AutoCloseable {
     private Shape shape = Shape.EMPTY;
     private Series[] series = {};
 
-    /// @param findsResets whether resets of native counters are looked for
-    Standing(SeriesSource source, List<Matcher> matchers, boolean findsResets) {
+    /// @param findsResets whether to recompute counter reset hints
+    CachedSelector(SeriesSource source, List<Matcher> matchers, boolean findsResets) {
         this.findsResets = findsResets;
         this.selector = source.prepare(matchers);
     }
 
-    @SuppressWarnings("ReferenceEquality") // the port's promise: same instance, same series
+    @SuppressWarnings("ReferenceEquality") // the same instance means the same series
     Series[] select(Run run, long from, long to) {
         returns |= last != null && last != run;
         last = run;
@@ -61,7 +61,7 @@ final class Standing implements AutoCloseable {
         return shape.labels(row);
     }
 
-    /// Appends the samples of a series. Those who come back for later ones say so.
+    /// Appends the samples of a series. Repeated evaluations let the storage cache them.
     void read(Series series, long from, long to, SampleBuffer into) throws SourceException {
         if (returns) {
             series.readAgain(from, to, into);

@@ -1,12 +1,9 @@
 package tocsin.promql.window;
 
-/// What the samples of a series come to up to each of them, if all are whole numbers whose sums a
-/// double holds exactly: nothing is then lost to rounding, in whatever order they are added, and
-/// the sum of any window is the difference of two of these, to the last bit. Counters mostly are.
-///
-/// A series that is summed once only is left to be summed as it stands.
-final class WholeSums {
-    /// Up to here every whole number is a double.
+/// Prefix sums for series of integers, such as most counters. While the sums are exact, a window's
+/// sum is the difference of two of them. They are built only for series with several windows.
+final class PrefixSums {
+    /// Doubles represent all integers up to this one.
     private static final double EXACT = 0x1p53;
 
     private static final long NEGATIVE_ZERO = Double.doubleToRawLongBits(-0.0);
@@ -21,7 +18,6 @@ final class WholeSums {
         NOT_WHOLE
     }
 
-    /// Goes on to another series.
     void forget() {
         state = State.NOT_ASKED;
     }
@@ -62,7 +58,7 @@ final class WholeSums {
         return true;
     }
 
-    /// The sum of the values from one up to another, that one left out.
+    /// The sum of `[from, to)`.
     double between(int from, int to) {
         return sums[to] - sums[from];
     }

@@ -2,16 +2,14 @@ package tocsin.promql.window;
 
 import java.util.Arrays;
 
-/// Where the values of a series fall, which for a counter means that it began anew. Windows that
-/// slide forward look at each value once, and meet again only what fell.
-final class Falls {
+/// Indexes the counter resets of a series, so that a sliding window scans each value once.
+final class ResetIndex {
     private int[] at = new int[16];
     private int first;
     private int end;
     private int looked;
     private int lastFrom;
 
-    /// Goes on to another series.
     void forget() {
         first = 0;
         end = 0;
@@ -19,8 +17,7 @@ final class Falls {
         lastFrom = 0;
     }
 
-    /// Adds to a sum, one after another, the values before each fall between two samples, those two
-    /// included as the first that is fallen from and the last that is fallen to.
+    /// Adds the value before each reset in `[from, to)` to `sum`, in order.
     double add(double[] values, int from, int to, double sum) {
         if (from < lastFrom) {
             forget();
