@@ -10,11 +10,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/// The functions of the language.
+/// The built-in functions of the template language.
 public final class Builtins {
     private static final GoType REFLECTED = GoType.REFLECTED;
 
-    /// Evaluated by the evaluator itself, for they may leave arguments unevaluated.
+    /// The evaluator implements `and` and `or`, because they short-circuit.
     static final GoFunction AND = GoFunction.variadic(args -> args[0], REFLECTED, REFLECTED);
 
     static final GoFunction OR = GoFunction.variadic(args -> args[0], REFLECTED, REFLECTED);
@@ -30,7 +30,6 @@ public final class Builtins {
         return function.body().equals(OR.body());
     }
 
-    /// How text is escaped.
     private interface Escape {
         String apply(String text);
     }
@@ -68,7 +67,6 @@ public final class Builtins {
                 Map.entry("ge", comparing(args -> !Comparisons.less(args))));
     }
 
-    /// A comparison of two values.
     private interface Comparison {
         boolean holds(Value[] args) throws FunctionException;
     }
@@ -109,7 +107,7 @@ public final class Builtins {
         return Value.of(Format.sprintf(format, Arrays.asList(args).subList(1, args.length)));
     }
 
-    /// There are no values that are functions, so every call is of something else.
+    /// Always fails, because template data contains no functions.
     private static Value call(Value[] args) throws FunctionException {
         Value function = Value.unbox(args[0]);
         throw new FunctionException(

@@ -12,7 +12,7 @@ import java.util.List;
 final class Collections {
     private Collections() {}
 
-    /// What a map has under a key; the zero of its elements' type when it has nothing.
+    /// Returns a map's entry, or the element type's zero value.
     static Value entry(Value.Dict dict, String key) {
         GoType element = dict.type().element();
         Value value = dict.get(key);
@@ -22,7 +22,7 @@ final class Collections {
         return value instanceof Value.Nothing ? zero(element) : value;
     }
 
-    private static Value zero(GoType type) {
+    static Value zero(GoType type) {
         return switch (type.kind()) {
             case BOOL -> Value.FALSE;
             case INT, UINT -> new Value.Int(0, type);
@@ -78,7 +78,7 @@ final class Collections {
         throw new FunctionException("value has type " + index.type() + "; should be string");
     }
 
-    /// An index; one behind the last is allowed where slices end.
+    /// Validates an index. A slice bound may equal the length.
     private static int indexWithin(Value index, int length, boolean end) throws FunctionException {
         if (index instanceof Value.Nothing) {
             throw new FunctionException("cannot index slice/array with nil");
@@ -133,7 +133,6 @@ final class Collections {
         return new Value.Seq(seq.items().subList(bounds[0], bounds[1]), seq.type());
     }
 
-    /// The length of what has one.
     static Value length(Value value) throws FunctionException {
         return switch (Value.unbox(value)) {
             case Value.Str(String text, _) -> Value.of((long) Bytes.length(text));

@@ -4,7 +4,7 @@ import tocsin.gotemplate.value.FunctionException;
 import tocsin.gotemplate.value.Numbers;
 import tocsin.gotemplate.value.Quotes;
 
-/// What Go says of text that is no number.
+/// Go's error messages for invalid numbers.
 final class Conversions {
     private Conversions() {}
 

@@ -3,11 +3,11 @@ package tocsin.gotemplate;
 import tocsin.gotemplate.value.Bytes;
 import tocsin.gotemplate.value.Quotes;
 
-/// The escaping functions that the language has by itself.
+/// The built-in escaping functions.
 public final class Escapes {
     private Escapes() {}
 
-    /// Text that stands for itself in HTML.
+    /// Escapes text for HTML.
     public static String html(String text) {
         var out = new StringBuilder(text.length() + 16);
         for (int i = 0; i < text.length(); i++) {
@@ -25,7 +25,7 @@ public final class Escapes {
         return out.toString();
     }
 
-    /// Text that stands for itself in a string of JavaScript.
+    /// Escapes text for a JavaScript string.
     public static String js(String text) {
         var out = new StringBuilder(text.length() + 16);
         text.codePoints().forEach(c -> js(out, c));
@@ -48,7 +48,7 @@ public final class Escapes {
         }
     }
 
-    /// Text for the query of a URL: blanks become `+`.
+    /// Escapes a URL query parameter. Spaces become `+`.
     public static String urlQuery(String text) {
         var out = new StringBuilder(text.length() + 16);
         for (byte b : Bytes.encode(text)) {

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /// The functions that templates may call, by name: those of the language and those added to them.
 public final class Functions {
-    /// What the language has by itself.
+    /// The built-in functions.
     public static final Functions BUILT_IN = new Functions(null, Builtins.all());
 
     private final @Nullable Functions under;
@@ -19,7 +19,7 @@ public final class Functions {
         this.functions = Map.copyOf(functions);
     }
 
-    /// These functions and more; of two of one name the added one counts.
+    /// Adds functions, which override those with the same name.
     public Functions with(Map<String, GoFunction> more) {
         return new Functions(this, more);
     }

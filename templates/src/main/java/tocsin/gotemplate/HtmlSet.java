@@ -7,7 +7,7 @@ import tocsin.gotemplate.parse.Tree;
 
 import java.util.Map;
 
-/// A set of templates that write HTML: what they write from data is escaped by where it stands.
+/// Templates whose output is escaped according to its HTML context.
 public final class HtmlSet {
     private final TemplateSet templates;
 
@@ -16,7 +16,7 @@ public final class HtmlSet {
         this.templates = templates;
     }
 
-    /// A set in which the template of a text, and all that it invokes, escape what they write.
+    /// Parses a template, and escapes it and all that it calls.
     public TemplateSet with(String name, String text) throws TemplateException {
         TemplateSet parsed = templates.with(name, text);
         try {

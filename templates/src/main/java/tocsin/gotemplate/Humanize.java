@@ -1,14 +1,16 @@
 package tocsin.gotemplate;
 
 import tocsin.gotemplate.value.Floats;
+import tocsin.gotemplate.value.Format;
 import tocsin.gotemplate.value.FunctionException;
 import tocsin.gotemplate.value.Numbers;
 import tocsin.gotemplate.value.Times;
 import tocsin.gotemplate.value.Value;
 
+import java.time.Instant;
 import java.util.List;
 
-/// Numbers for people, as the functions of both Prometheus and Alertmanager write them.
+/// The `humanize` functions of Prometheus and Alertmanager.
 public final class Humanize {
     private static final List<String> LARGE = List.of("k", "M", "G", "T", "P", "E", "Z", "Y");
     private static final List<String> SMALL = List.of("m", "u", "n", "p", "f", "a", "z", "y");
@@ -17,7 +19,7 @@ public final class Humanize {
 
     private Humanize() {}
 
-    /// A number given as one, as text, or as a duration.
+    /// Converts a number, a numeric string or a duration in seconds.
     public static double number(Value given) throws FunctionException {
         Value value = Value.unbox(given);
         return switch (value) {
@@ -79,7 +81,7 @@ public final class Humanize {
         return four(rest) + prefix;
     }
 
-    /// `1d 2h 3m 4s` of seconds, `12.3ms` of parts of one.
+    /// Formats seconds as `1d 2h 3m 4s` or `12.3ms`.
     public static String duration(double seconds) {
         if (isSpecial(seconds)) {
             return four(seconds);
@@ -104,6 +106,26 @@ public final class Humanize {
             return sign + hours + "h " + minutes + "m " + rest + "s";
         }
         return sign + (minutes > 0 ? minutes + "m " + rest : four(size)) + "s";
+    }
+
+    /// Formats Unix seconds as a time in UTC.
+    public static String timestamp(double seconds) throws FunctionException {
+        return isSpecial(seconds) ? four(seconds) : Format.shown(Times.of(instant(seconds)));
+    }
+
+    /// Converts Unix seconds, with millisecond precision.
+    public static Instant instant(double seconds) throws FunctionException {
+        if (isSpecial(seconds)) {
+            throw new FunctionException("value is NaN or Inf");
+        }
+        double nanos = seconds * 1e9;
+        if (nanos >= 0x1p63 || nanos < -0x1p63) {
+            throw new FunctionException(
+                    Floats.format(seconds, 'g', Floats.SHORTEST)
+                            + " cannot be represented as a nanoseconds timestamp since it overflows"
+                            + " int64");
+        }
+        return Instant.ofEpochMilli(Math.floorDiv((long) nanos, 1_000_000L));
     }
 
     /// `95.9%` of 0.959.

@@ -28,8 +28,8 @@ public final class TemplateSet {
         return new TemplateSet(functions, Map.of());
     }
 
-    /// This set and what a text defines: itself under its name, and its definitions. They replace
-    /// those of the same names, unless they are empty and the others are not.
+    /// Returns a set that also has `text`, under `name`, and its definitions. An empty template
+    /// does not replace an existing one.
     public TemplateSet with(String name, String text) throws TemplateException {
         Map<String, Tree> parsed;
         try {
@@ -50,7 +50,7 @@ public final class TemplateSet {
         return new TemplateSet(with, all);
     }
 
-    /// The first template that a template invokes, itself or through others, and that is not there.
+    /// The first undefined template that `name` calls, directly or indirectly.
     public Optional<String> missing(String name) {
         Set<String> seen = new HashSet<>(Set.of(name));
         var left = new ArrayDeque<>(List.of(name));
@@ -80,19 +80,18 @@ public final class TemplateSet {
         return functions;
     }
 
-    /// What a template makes of data.
+    /// Renders a template.
     public String execute(String name, Value data, Limits limits) throws TemplateException {
         return execute(name, data, functions, limits);
     }
 
-    /// What a template makes of data, with functions that know more of this execution than those it
-    /// was parsed with.
+    /// Renders a template with functions bound to this execution.
     public String execute(String name, Value data, Functions with, Limits limits)
             throws TemplateException {
         Tree tree = trees.get(name);
         if (tree == null) {
             throw new TemplateException("template: no template \"" + name + "\"");
         }
-        return new Executor(this, with, limits).run(tree, data);
+        return Executor.execute(this, with, limits, tree, data);
     }
 }

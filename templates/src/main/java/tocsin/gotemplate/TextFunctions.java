@@ -13,7 +13,7 @@ import tocsin.labels.Patterns;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
 
-/// Functions over text that Prometheus and Alertmanager have alike.
+/// The string functions that Prometheus and Alertmanager share.
 public final class TextFunctions {
     private TextFunctions() {}
 
@@ -50,7 +50,7 @@ public final class TextFunctions {
         return ((Value.Str) argument).value();
     }
 
-    /// Character by character, so that no text grows: what has no single large form stays.
+    /// Maps single code points, so `ß` does not become `SS`.
     private static String mapped(String text, IntUnaryOperator change) {
         return text.codePoints()
                 .map(change)

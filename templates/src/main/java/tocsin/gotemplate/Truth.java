@@ -2,7 +2,7 @@ package tocsin.gotemplate;
 
 import tocsin.gotemplate.value.Value;
 
-/// What counts as true: everything but the empty and the zero.
+/// Every value is true unless it is empty or zero.
 public final class Truth {
     private Truth() {}
 

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The functions that Alertmanager adds to the language.
+/// The functions of notification templates: Alertmanager's and Tocsin's additions.
 final class AlertFunctions {
     private static final GoType STRING = GoType.STRING;
 
@@ -38,6 +38,8 @@ final class AlertFunctions {
         addTexts(all);
         addTimes(all, clock);
         addCollections(all);
+        all.putAll(NumberFunctions.all());
+        all.putAll(StringFunctions.all());
         return all;
     }
 
@@ -135,7 +137,7 @@ final class AlertFunctions {
                 return Bytes.decode(Base64.getUrlDecoder().decode(plain));
             }
         } catch (IllegalArgumentException _) {
-            // Said below, with the place.
+            // Reported below, with the offset.
         }
         int bad = 0;
         while (bad < plain.length() && isBase64(plain.charAt(bad))) {
@@ -157,7 +159,7 @@ final class AlertFunctions {
                 return new Value.Time(at.withZoneSameInstant(zone));
             }
         } catch (DateTimeException _) {
-            // Said below.
+            // Reported below.
         }
         throw new FunctionException("unknown time zone " + name);
     }

@@ -146,7 +146,6 @@ final class AlertTypes {
         return ((Value.Str) value).value();
     }
 
-    /// Strings with something between them.
     static String join(String separator, Value strings) {
         return ((Value.Seq) strings)
                 .items().stream().map(AlertTypes::text).collect(Collectors.joining(separator));

@@ -22,14 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Templates in Go's language: the default ones, those of files, and the text of each field, which
-/// may invoke all of them.
+/// Renders fields as Go templates, which may call the default templates and those from files.
 ///
-/// The texts of fields are parsed once and kept. Many threads expand at once, so what is kept is in
-/// concurrent maps; they hold no more than the texts of one configuration, and behind the limit
-/// nothing more is kept.
+/// Thread-safe. Parsed fields are cached for one configuration, up to a limit.
 public final class GoTemplates implements Templates {
-    private static final int MAX_KEPT = 10_000;
+    private static final int MAX_CACHED = 10_000;
     private static final long MAX_FILE_BYTES = 32 << 20;
 
     private final TemplateSet text;
@@ -118,7 +115,7 @@ public final class GoTemplates implements Templates {
         } catch (tocsin.gotemplate.TemplateException e) {
             throw new TemplateException(e.getMessage());
         }
-        if (kept.size() < MAX_KEPT) {
+        if (kept.size() < MAX_CACHED) {
             kept.put(template, set);
         }
         return set;
@@ -138,7 +135,6 @@ public final class GoTemplates implements Templates {
         }
     }
 
-    /// The functions that templates may call.
     Functions functions() {
         return functions;
     }

@@ -2,15 +2,15 @@ package tocsin.template;
 
 import java.util.Optional;
 
-/// Templates in two languages: a text that is marked is Mustache, every other is Go's.
+/// Renders marked templates with Mustache, and all others as Go templates.
 public final class MarkedTemplates implements Templates {
-    /// Stands before a text in Mustache. No file can hold it: YAML has no such character.
+    /// The prefix of Mustache templates. YAML files cannot contain a literal NUL.
     private static final String MARK = "\u0000mustache\u0000";
 
     private final Templates go;
     private final MustacheTemplates mustache;
 
-    /// Templates of both.
+    /// Combines the two engines.
     public MarkedTemplates(Templates go, MustacheTemplates mustache) {
         this.go = go;
         this.mustache = mustache;

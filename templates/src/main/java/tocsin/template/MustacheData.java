@@ -9,9 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What a Mustache template sees: the fields of upstream's data under their names in JSON, and what
-/// a language without functions needs beside: `isFiring`, `firing` and `resolved` alerts, their
-/// numbers, and label sets as pairs of `name` and `value`.
+/// The data of a Mustache template: the webhook payload's fields, plus the flags, filtered lists,
+/// counts and label pairs that a language without functions needs.
 final class MustacheData {
     private MustacheData() {}
 

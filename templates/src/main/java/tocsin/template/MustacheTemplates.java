@@ -20,13 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Templates in Mustache, for people who do not want Go's: over the same data, with the same
-/// limits. A template reaches maps, lists and texts, and nothing of Java; it has no partials.
+/// Renders Mustache with the data and limits of Go templates, without partials or access to Java
+/// members.
 ///
-/// The texts of fields are parsed once and kept. Many threads expand at once, so what is kept is in
-/// concurrent maps; behind the limit nothing more is kept.
+/// Thread-safe. Parsed fields are cached up to a limit.
 public final class MustacheTemplates implements Templates {
-    private static final int MAX_KEPT = 10_000;
+    private static final int MAX_CACHED = 10_000;
 
     private final Limits limits;
     private final Factory text = new Factory(false);
@@ -49,7 +48,7 @@ public final class MustacheTemplates implements Templates {
         return expand(template, data, html, htmls);
     }
 
-    /// What is wrong with a template; empty when nothing is.
+    /// Returns the syntax error, or an empty string.
     public static String problem(String template) {
         try {
             parse(new Factory(false), template);
@@ -65,7 +64,7 @@ public final class MustacheTemplates implements Templates {
         Mustache parsed = kept.get(template);
         if (parsed == null) {
             parsed = parse(factory, template);
-            if (kept.size() < MAX_KEPT) {
+            if (kept.size() < MAX_CACHED) {
                 kept.put(template, parsed);
             }
         }
@@ -121,10 +120,10 @@ public final class MustacheTemplates implements Templates {
         }
     }
 
-    /// Finds members of maps only, and counts every turn of a loop.
+    /// Resolves only map entries, and counts loop iterations.
     private static final class OnlyData extends ReflectionObjectHandler {
         @Override
-        @SuppressWarnings("rawtypes") // as the library has it
+        @SuppressWarnings("rawtypes") // the library's signature
         protected @Nullable AccessibleObject findMember(Class type, String name) {
             return null;
         }
@@ -145,7 +144,7 @@ public final class MustacheTemplates implements Templates {
         }
     }
 
-    /// Takes so much and no more.
+    /// Enforces the step and output limits.
     private static final class Bounded extends Writer {
         private final StringBuilder text = new StringBuilder();
         private final Limits limits;
@@ -175,12 +174,12 @@ public final class MustacheTemplates implements Templates {
 
         @Override
         public void flush() {
-            // There is nothing behind it.
+            // Nothing is buffered.
         }
 
         @Override
         public void close() {
-            // There is nothing behind it.
+            // There is nothing to release.
         }
 
         @Override

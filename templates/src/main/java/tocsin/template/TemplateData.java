@@ -7,8 +7,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 
-/// What a template of a notification sees: upstream's `Data`. Made once for a notification and used
-/// by all its fields.
+/// Alertmanager's template `Data`, built once per notification.
 public final class TemplateData {
     private final Facts facts;
     private final Value value;
@@ -54,12 +53,12 @@ public final class TemplateData {
         }
     }
 
-    /// The data of these facts.
+    /// Converts a notification.
     public static TemplateData of(Facts facts) {
         return new TemplateData(facts, AlertTypes.data(facts));
     }
 
-    /// The data of these facts as a plain struct, which only error messages tell from a pointer.
+    /// Uses a struct instead of a pointer, which affects only error messages.
     static TemplateData byValue(Facts facts) {
         Value.Struct pointer = AlertTypes.data(facts);
         return new TemplateData(
@@ -78,8 +77,7 @@ public final class TemplateData {
         });
     }
 
-    /// The receiver's name as upstream gives it: with everything escaped that a regular expression
-    /// would read.
+    /// Escapes regular expression characters in a receiver's name, as Alertmanager does.
     public static String quotedReceiver(String name) {
         var text = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {
@@ -92,12 +90,11 @@ public final class TemplateData {
         return text.toString();
     }
 
-    /// What it was made of.
+    /// The notification.
     public Facts facts() {
         return facts;
     }
 
-    /// As templates see it.
     Value value() {
         return value;
     }

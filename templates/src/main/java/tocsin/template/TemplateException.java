@@ -7,7 +7,7 @@ import java.io.Serial;
 public final class TemplateException extends Exception {
     @Serial private static final long serialVersionUID = 1L;
 
-    /// A problem in Go's words.
+    /// Creates an exception with a Go-compatible message.
     public TemplateException(String message) {
         super(message, null, false, false);
     }

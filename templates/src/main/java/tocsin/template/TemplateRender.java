@@ -147,7 +147,7 @@ public final class TemplateRender {
         }
     }
 
-    /// What is shown when no data is given.
+    /// The default data.
     private static Facts example(Instant now) {
         Labels commonLabels = pairs("commonlabelkey", "commonlabelvalue");
         Labels commonAnnotations = pairs("commonannotationkey", "commonannotationvalue");

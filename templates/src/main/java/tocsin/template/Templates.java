@@ -7,14 +7,14 @@ public interface Templates {
     /// The field's text. An empty template stays empty.
     String expandText(String template, TemplateData data) throws TemplateException;
 
-    /// Finds mistakes in a template before there is anything to tell.
+    /// Validates a template without data.
     default void check(String template) throws TemplateException {}
 
-    /// The name of a template that one invokes and that is not there.
+    /// The name of an undefined template that this one calls.
     default Optional<String> missing(String template) throws TemplateException {
         return Optional.empty();
     }
 
-    /// The field's HTML: what the data says is escaped by where it stands.
+    /// Renders HTML, escaping data according to its context.
     String expandHtml(String template, TemplateData data) throws TemplateException;
 }

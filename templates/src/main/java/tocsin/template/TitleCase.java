@@ -1,8 +1,7 @@
 package tocsin.template;
 
-/// Title case of American English: the first letter of each word is large, the others are small.
-/// Words are told apart as Unicode does, roughly: an apostrophe, a full stop or a colon within one
-/// does not end it.
+/// Capitalizes each word and lowercases the rest. Word boundaries approximate Unicode's: an inner
+/// apostrophe, full stop or colon does not end a word.
 public final class TitleCase {
     private static final String WITHIN = "'.:\u00b7\u2018\u2019\u2024\u2027\ufe13\ufe52\uff07";
 

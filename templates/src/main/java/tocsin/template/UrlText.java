@@ -11,7 +11,6 @@ import java.util.Arrays;
 final class UrlText {
     private UrlText() {}
 
-    /// What a query says.
     static String queryUnescape(String text) throws FunctionException {
         byte[] escaped = Bytes.encode(text);
         var out = new ByteArrayOutputStream(escaped.length);

@@ -13,7 +13,7 @@ import tocsin.gotemplate.value.Value;
 
 import java.util.Map;
 
-/// What Go's `html/template` made of a corpus of pages is what ours makes.
+/// Compares HTML escaping with the recorded output of Go's `html/template`.
 class HtmlTest {
     private static final Functions FUNCTIONS =
             Functions.BUILT_IN.with(

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 import tocsin.gotemplate.value.Bytes;
 import tocsin.gotemplate.value.Value;
 
-/// What Go's own package made of a corpus of templates, errors included, is what ours makes.
+/// Compares output and errors with those recorded from Go's `text/template`.
 class LanguageTest {
     @Test
-    void everyTemplateGivesWhatGoGives() {
+    void everyTemplateMatchesGo() {
         var lines = Json.lines("/go/language.jsonl");
         Value data = Json.value(lines.getFirst().get("data"));
         var softly = new SoftAssertions();
@@ -28,7 +28,7 @@ class LanguageTest {
         softly.assertAll();
     }
 
-    /// As `$value` is where a rule divides by nothing. The words are those of Go's `fmt`.
+    /// `$value` is infinite when a rule divides by zero.
     @Test
     void infinityHasItsSign() {
         String all = "{{print .}} {{printf \"%.2f %+g %v\" . . .}}{{printf \"% f\" .}}";
@@ -40,13 +40,14 @@ class LanguageTest {
     }
 
     @Test
-    void whatVariablesHoldTogetherHasALimit() {
+    void totalVariableSizeIsLimited() {
         var template =
                 new StringBuilder("{{$x := \"aaaaaaaa\"}}{{range 17}}{{$x = print $x $x}}{{end}}");
         for (int i = 0; i < 150; i++) {
             template.append("{{$v").append(i).append(" := print $x \"☃\"}}");
         }
-        assertThat(rendered(template.toString(), Value.NOTHING)).contains("characters made");
+        assertThat(rendered(template.toString(), Value.NOTHING))
+                .contains("characters in function results");
     }
 
     private static String rendered(String template, Value data) {

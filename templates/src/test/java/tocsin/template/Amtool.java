@@ -12,7 +12,7 @@ final class Amtool {
 
     private final Path folder;
 
-    /// @param folder where the default templates and the data are laid
+    /// @param folder receives the default templates and the data
     Amtool(Path folder) throws IOException {
         this.folder = folder;
         for (String name : List.of("default.tmpl", "email.tmpl")) {

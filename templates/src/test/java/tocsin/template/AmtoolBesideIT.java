@@ -17,8 +17,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What is recorded of amtool is what the one that is installed here says, so that a record can be
-/// neither wrong nor made to fit; and ours says the same.
+/// Checks the recorded output, and Tocsin's, against the installed amtool.
 @Tag("peers")
 class AmtoolBesideIT {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 
-/// What `amtool template render` printed for a corpus of templates, errors included, is what ours
-/// renders. Where 0.34 is known to differ from the recorded 0.25, the line says so.
+/// Compares output and errors with those recorded from amtool 0.25. Entries that differ in 0.34 are
+/// marked.
 class AmtoolTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -20,15 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/// Whatever is written as a template, it comes to an end within its limits: as a text, or with an
-/// error that says what is wrong.
+/// Every template renders or fails with a message, within its limits.
 ///
-/// `-Dtocsin.fuzz=1000000` tries that many, `-Dtocsin.fuzz.seed=…` begins at another seed.
+/// `-Dtocsin.fuzz` sets the count, and `-Dtocsin.fuzz.seed` the first seed.
 final class FuzzTest {
     private static final int INPUTS = Integer.getInteger("tocsin.fuzz", 20_000);
     private static final long SEED = Long.getLong("tocsin.fuzz.seed", 1);
-    private static final int LONGEST = 100_000;
-    private static final Limits LIMITS = new Limits(200_000, LONGEST, 50);
+    private static final int MAX_LENGTH = 100_000;
+    private static final Limits LIMITS = new Limits(200_000, MAX_LENGTH, 50);
 
     private static final String[] WORDS =
             ("{{ }} {{- -}} {{/* */}} ( ) | := = , . $ $x $. \" ` ' \\ if else end range with break"
@@ -100,7 +99,7 @@ final class FuzzTest {
     }
 
     @Test
-    void everyTemplateComesToAnEnd() {
+    void everyTemplateTerminates() {
         int rendered = 0;
         for (int i = 0; i < INPUTS; i++) {
             random.setSeed(SEED + i);
@@ -111,7 +110,7 @@ final class FuzzTest {
                         html
                                 ? templates.expandHtml(template, data)
                                 : templates.expandText(template, data);
-                assertThat(text.length()).as(template).isLessThanOrEqualTo(LONGEST);
+                assertThat(text.length()).as(template).isLessThanOrEqualTo(MAX_LENGTH);
                 rendered++;
             } catch (TemplateException e) {
                 assertThat(e).as(template).message().isNotBlank();
@@ -140,7 +139,7 @@ final class FuzzTest {
                 "{{ $x := \"aaaaaaaa\" }}{{ range 20 }}{{ $x = reReplaceAll \"a\" \"aa\" $x }}{{"
                         + " end }}"
             })
-    void whatWouldNeverEndIsStopped(String template) {
+    void runawayTemplatesAreStopped(String template) {
         assertThatThrownBy(() -> templates.expandText(template, data))
                 .as(template)
                 .isInstanceOf(TemplateException.class);
@@ -164,7 +163,7 @@ final class FuzzTest {
                 "<a ",
                 "not "
             })
-    void nestingIsNoWayOut(String again) {
+    void deepNestingDoesNotOverflowTheStack(String again) {
         for (String before : new String[] {"", "{{ "}) {
             String template = before + again.repeat(100_000);
             for (String end : new String[] {"", " 1 }}", ")".repeat(100_000) + "}}"}) {

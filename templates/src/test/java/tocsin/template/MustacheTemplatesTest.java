@@ -63,7 +63,7 @@ class MustacheTemplatesTest {
     }
 
     @Test
-    void theDataIsThatOfTheOtherLanguage() throws TemplateException {
+    void theDataMatchesGoTemplates() throws TemplateException {
         assertThat(text("{{status}} {{commonLabels.alertname}} {{receiver}} {{externalURL}}"))
                 .isEqualTo("firing Down chat http://am");
         assertThat(text("{{#alerts}}{{labels.instance}}:{{status}};{{/alerts}}"))
@@ -87,7 +87,7 @@ class MustacheTemplatesTest {
     }
 
     @Test
-    void nothingOfJavaIsReached() throws TemplateException {
+    void javaMembersAreInaccessible() throws TemplateException {
         assertThat(text("{{status.length}}{{status.class}}{{class.name}}{{alerts.size}}"))
                 .isEmpty();
         assertThatThrownBy(() -> text("{{>/etc/passwd}}"))
@@ -107,7 +107,7 @@ class MustacheTemplatesTest {
     }
 
     @Test
-    void aTextIsMarkedOrItIsGos() throws TemplateException {
+    void unmarkedTemplatesUseGo() throws TemplateException {
         Templates go =
                 new Templates() {
                     @Override

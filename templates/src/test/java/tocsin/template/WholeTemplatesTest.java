@@ -15,8 +15,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Whole files of templates as people write them (cards for chats, mails, tickets, pages, and ones
-/// that override the default's) render as amtool rendered them.
+/// Compares complete chat, e-mail, ticket and paging templates with amtool's recorded output.
 class WholeTemplatesTest {
     static final String MAIN = "{{ template \"main\" . }}";
 

@@ -1,49 +1,38 @@
 package tocsin.gotemplate.html;
 
-import org.jspecify.annotations.Nullable;
-
-import tocsin.gotemplate.parse.Node;
-import tocsin.gotemplate.parse.Tree;
+import tocsin.gotemplate.value.Quotes;
 
 import java.io.Serial;
 
-/// A template whose output cannot be made safe; says why, and where if that is known.
+/// A template cannot be escaped safely. The messages match Alertmanager's.
 public final class EscapeException extends Exception {
     @Serial private static final long serialVersionUID = 1L;
+    private static final int EXCERPT_LENGTH = 32;
 
-    private final transient @Nullable Node node;
     private final String place;
+    private final String reason;
 
-    EscapeException(@Nullable Node node, String message) {
-        this(node, message, "");
+    EscapeException(String reason) {
+        this("", reason);
     }
 
-    private EscapeException(@Nullable Node node, String message, String place) {
-        super(message, null, false, false);
-        this.node = node;
+    EscapeException(String place, String reason) {
+        super(reason, null, false, false);
         this.place = place;
+        this.reason = reason;
     }
 
-    /// The same problem, said to be in a tree unless another was named already.
-    EscapeException in(Tree tree) {
-        return node == null || !place.isEmpty()
-                ? this
-                : new EscapeException(node, getMessage(), tree.place(node));
+    static String excerpt(String text) {
+        return Quotes.quote(text.substring(0, Math.min(text.length(), EXCERPT_LENGTH)));
     }
 
-    /// The same problem, introduced by words.
-    EscapeException behind(String words) {
-        return new EscapeException(node, words + getMessage(), place);
-    }
-
-    /// Where it is, as name, line and column; empty when that is not known.
+    /// The location as `name:line:column`, or an empty string if it is unknown.
     public String place() {
         return place;
     }
 
-    /// What is wrong.
     @Override
     public String getMessage() {
-        return String.valueOf(super.getMessage());
+        return reason;
     }
 }

@@ -1,5 +1,7 @@
-/// What makes templates of HTML safe: the context of every action is found by walking the text
-/// around it, and its pipeline gets the escapers that the context asks for.
+/// Context-aware HTML escaping, with the output of Alertmanager's HTML templates.
+///
+/// `MarkupScanner` reads literal text to find the `Position` of each action. `FlowAnalysis` merges
+/// positions across branches and appends the `Encoding`s of each position to its pipeline.
 @NullMarked
 package tocsin.gotemplate.html;
 

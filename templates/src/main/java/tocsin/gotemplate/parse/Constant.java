@@ -10,14 +10,10 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
-/// What a number in a template can stand for: a constant has no type until it is used.
+/// An untyped numeric literal, with its value in each type that can represent it.
 ///
-/// @param integer as a signed integer, if it can be one
-/// @param unsigned as an unsigned integer in two's complement, if it can be one
-/// @param floating as a float, if it can be one
-/// @param complex as a complex number, when it is written as one
-/// @param ideal its value where nothing says what type it should have; empty when that would
-///   overflow an `int`
+/// @param unsigned in two's complement
+/// @param ideal the value in its default type; empty if that overflows an `int`
 public record Constant(
         OptionalLong integer,
         OptionalLong unsigned,

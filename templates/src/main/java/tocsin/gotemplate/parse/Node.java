@@ -9,10 +9,10 @@ public sealed interface Node {
     /// Where it begins in the text, in characters.
     int position();
 
-    /// What stands in the flow of a template: text and actions.
+    /// Text or an action.
     sealed interface Statement extends Node {}
 
-    /// What has a value.
+    /// An expression.
     sealed interface Operand extends Node {}
 
     record Text(int position, String text) implements Statement {
@@ -87,9 +87,9 @@ public sealed interface Node {
         }
     }
 
-    /// Commands, each given the value of the one before; and the variables that take the last's.
+    /// A pipeline and the variables that receive its result.
     ///
-    /// @param assigns whether the variables are there already
+    /// @param assigns true for `=`, false for `:=`
     record Pipe(int position, boolean assigns, List<Variable> variables, List<Command> commands)
             implements Operand {
         public Pipe {
@@ -180,7 +180,7 @@ public sealed interface Node {
         }
     }
 
-    /// A number with everything that it can stand for.
+    /// A numeric literal.
     record Numeral(int position, String text, Constant constant) implements Operand {
         @Override
         public String toString() {
@@ -188,7 +188,7 @@ public sealed interface Node {
         }
     }
 
-    /// A string with its quotes, and what it says.
+    /// A string literal, quoted and decoded.
     record Str(int position, String written, String text) implements Operand {
         @Override
         public String toString() {

@@ -2,11 +2,11 @@ package tocsin.gotemplate.parse;
 
 import java.io.Serial;
 
-/// A template that is none; the message is the one that Go gives, with name and line.
+/// A syntax error, with the template's name and line.
 public final class ParseException extends Exception {
     @Serial private static final long serialVersionUID = 1L;
 
-    /// A problem in Go's words.
+    /// Creates an exception with a Go-compatible message.
     public ParseException(String message) {
         super(message, null, false, false);
     }

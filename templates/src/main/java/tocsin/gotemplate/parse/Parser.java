@@ -8,253 +8,241 @@ import tocsin.gotemplate.parse.Node.Statement;
 import tocsin.gotemplate.parse.Token.Kind;
 import tocsin.gotemplate.value.Quotes;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
-/// Parses the text of a template and the templates that it defines, by recursive descent. Nesting
-/// is limited, for each level costs stack.
+/// Builds template trees in one pass over the actions, with a stack of the sections that are open.
 public final class Parser {
-    /// How deep control structures and parentheses may nest.
+    /// Limits the nesting of sections and parentheses, because execution is recursive.
     static final int MAX_NESTING = 200;
 
-    private final Shared shared;
-    private final Pipelines pipelines;
-    private int ranges;
+    private final String name;
+    private final String text;
+    private final Predicate<String> isFunction;
+    private final Tokens tokens;
+    private final Map<String, Tree> trees = new LinkedHashMap<>();
+    private final Deque<Section> open = new ArrayDeque<>();
 
-    /// What the template and the definitions within it have in common.
-    private record Shared(String source, String text, Cursor cursor, Map<String, Tree> trees) {}
-
-    private Parser(Shared shared, Pipelines pipelines) {
-        this.shared = shared;
-        this.pipelines = pipelines;
+    /// What to do with a section at its `end`.
+    private interface Completion {
+        void accept(Block body, @Nullable Block otherwise) throws ParseException;
     }
 
-    /// The templates that a text defines, itself under its name among them.
+    private static final class Section {
+        final String keyword;
+        final Completion completion;
+        final Set<String> variables = new HashSet<>();
+        final List<Statement> statements = new ArrayList<>();
+        int position;
+        @Nullable Block beforeElse;
+
+        /// Set by `else if` and `else with`, whose `end` also closes this section.
+        boolean sharesEnd;
+
+        Section(String keyword, Completion completion) {
+            this.keyword = keyword;
+            this.completion = completion;
+        }
+
+        boolean isTemplate() {
+            return keyword.equals("define") || keyword.equals("block");
+        }
+
+        void complete() throws ParseException {
+            var last = new Block(position, statements);
+            completion.accept(
+                    beforeElse == null ? last : beforeElse, beforeElse == null ? null : last);
+        }
+    }
+
+    private Parser(String name, String text, Predicate<String> isFunction) {
+        this.name = name;
+        this.text = text;
+        this.isFunction = isFunction;
+        this.tokens = new Tokens(name, text);
+    }
+
+    /// Returns the templates that `text` defines, and the text itself under `name`.
     ///
-    /// @param isFunction which names are functions
+    /// @param isFunction tests whether a function exists
     public static Map<String, Tree> parse(String name, String text, Predicate<String> isFunction)
             throws ParseException {
-        var cursor = new Cursor(name, text);
-        var shared = new Shared(name, text, cursor, new LinkedHashMap<>());
-        var parser = new Parser(shared, new Pipelines(cursor, isFunction));
-        parser.add(name, parser.top());
-        return shared.trees;
+        return new Parser(name, text, isFunction).run();
     }
 
-    private Parser nested() {
-        return new Parser(shared, pipelines.fresh());
-    }
-
-    private void add(String name, Block root) throws ParseException {
-        Tree tree = new Tree(name, shared.source, shared.text, root);
-        Tree before = shared.trees.get(name);
-        if (before == null || before.isEmpty()) {
-            shared.trees.put(name, tree);
-        } else if (!tree.isEmpty()) {
-            throw shared.cursor.problem(
-                    "template: multiple definition of template " + Quotes.quote(name));
+    static void checkDepth(Tokens tokens, int depth) throws ParseException {
+        if (depth > MAX_NESTING) {
+            throw tokens.error("nesting is deeper than " + MAX_NESTING);
         }
     }
 
-    private Block top() throws ParseException {
-        Cursor cursor = shared.cursor;
-        var statements = new ArrayList<Statement>();
-        while (cursor.peek().kind() != Kind.END_OF_FILE) {
-            if (cursor.peek().kind() == Kind.LEFT_DELIMITER) {
-                Token delimiter = cursor.next();
-                if (cursor.nextNonSpace().kind() == Kind.DEFINE) {
-                    nested().definition();
-                    continue;
-                }
-                cursor.backup();
-                cursor.backup(delimiter);
+    private Map<String, Tree> run() throws ParseException {
+        open.push(new Section("define", (body, _) -> define(name, body)));
+        while (tokens.current().kind() != Kind.END) {
+            Token token = tokens.current();
+            if (token.kind() == Kind.TEXT) {
+                add(new Node.Text(token.position(), tokens.take().text()));
+                continue;
             }
-            switch (step()) {
-                case Step.Of(Statement statement) -> statements.add(statement);
-                case Step.End _ -> throw cursor.problem("unexpected {{end}}");
-                case Step.Else _ -> throw cursor.problem("unexpected {{else}}");
+            tokens.require("{{", "input");
+            int depth = open.size();
+            action(token);
+            if (open.size() <= depth) {
+                tokens.openedBy(null);
             }
         }
-        return new Block(0, statements);
-    }
-
-    private void definition() throws ParseException {
-        String context = "define clause";
-        Token name = shared.cursor.nextNonSpace();
-        if (name.kind() != Kind.STRING && name.kind() != Kind.RAW_STRING) {
-            throw shared.cursor.unexpected(name, context);
+        if (open.size() > 1) {
+            throw tokens.error("unexpected EOF");
         }
-        String unquoted = unquote(name);
-        shared.cursor.expect(Kind.RIGHT_DELIMITER, context);
-        add(unquoted, endedBlock(context));
+        open.pop().complete();
+        return trees;
     }
 
-    private Block endedBlock(String context) throws ParseException {
-        Body body = body();
-        if (body.end() instanceof Step.Else) {
-            throw shared.cursor.problem("unexpected {{else}} in " + context);
+    private void action(Token delimiter) throws ParseException {
+        if (open.size() == 1 && tokens.skip("define")) {
+            String defined = tokens.string("define clause");
+            tokens.require("}}", "define clause");
+            begin("define", (body, _) -> define(defined, body));
+            return;
         }
-        return body.block();
-    }
-
-    private String unquote(Token token) throws ParseException {
-        return Quotes.unquote(token.text())
-                .orElseThrow(() -> shared.cursor.problem("invalid syntax"));
-    }
-
-    /// What was met next: a statement, or what ends a list of them.
-    private sealed interface Step {
-        record Of(Statement statement) implements Step {}
-
-        record End() implements Step {}
-
-        record Else(int position) implements Step {}
-    }
-
-    /// A list of statements and what ended it.
-    private record Body(Block block, Step end) {}
-
-    private Body body() throws ParseException {
-        pipelines.enter();
-        int position = shared.cursor.peekNonSpace().position();
-        var statements = new ArrayList<Statement>();
-        while (shared.cursor.peekNonSpace().kind() != Kind.END_OF_FILE) {
-            Step step = step();
-            if (step instanceof Step.Of(Statement statement)) {
-                statements.add(statement);
-            } else {
-                pipelines.leave();
-                return new Body(new Block(position, statements), step);
-            }
+        tokens.openedBy(delimiter);
+        Token first = tokens.current();
+        switch (first.text()) {
+            case "if", "with", "range" -> control(tokens.take().text());
+            case "template", "block" -> call(tokens.take().text());
+            case "break", "continue" -> jump(tokens.take());
+            case "else" -> otherwise();
+            case "end" -> end();
+            default ->
+                    add(
+                            new Node.Action(
+                                    first.position(),
+                                    expression("command", open.element().variables)));
         }
-        throw shared.cursor.problem("unexpected EOF");
     }
 
-    private Step step() throws ParseException {
-        Token token = shared.cursor.nextNonSpace();
-        return switch (token.kind()) {
-            case TEXT -> new Step.Of(new Node.Text(token.position(), token.text()));
-            case LEFT_DELIMITER -> {
-                shared.cursor.startAction(token);
-                Step step = action();
-                shared.cursor.endAction();
-                yield step;
-            }
-            default -> throw shared.cursor.unexpected(token, "input");
+    private void add(Statement statement) {
+        open.element().statements.add(statement);
+    }
+
+    private void begin(String keyword, Completion completion) throws ParseException {
+        checkDepth(tokens, open.size());
+        open.push(new Section(keyword, completion));
+        open.element().position = tokens.current().position();
+    }
+
+    /// Tests the open sections of the innermost template.
+    private boolean inside(Predicate<Section> test) {
+        return open.stream()
+                .filter(test.or(Section::isTemplate))
+                .findFirst()
+                .filter(test)
+                .isPresent();
+    }
+
+    private Pipe expression(String clause, Set<String> declared) throws ParseException {
+        Predicate<String> visible =
+                variable ->
+                        variable.equals("$")
+                                || inside(section -> section.variables.contains(variable));
+        return new ExpressionParser(tokens, isFunction, visible, declared)
+                .pipeline(clause, "}}", open.size() - 1);
+    }
+
+    private void control(String keyword) throws ParseException {
+        var declared = new HashSet<String>();
+        Pipe pipe = expression(keyword, declared);
+        begin(keyword, (body, otherwise) -> add(controlNode(keyword, pipe, body, otherwise)));
+        open.element().variables.addAll(declared);
+    }
+
+    private static Statement controlNode(
+            String keyword, Pipe pipe, Block body, @Nullable Block otherwise) {
+        return switch (keyword) {
+            case "if" -> new Node.If(pipe.position(), pipe, body, otherwise);
+            case "with" -> new Node.With(pipe.position(), pipe, body, otherwise);
+            default -> new Node.Range(pipe.position(), pipe, body, otherwise);
         };
     }
 
-    private Step action() throws ParseException {
-        Cursor cursor = shared.cursor;
-        Token token = cursor.nextNonSpace();
-        return switch (token.kind()) {
-            case BLOCK -> new Step.Of(block());
-            case BREAK -> new Step.Of(new Node.Break(inRange(token, "{{break}}")));
-            case CONTINUE -> new Step.Of(new Node.Continue(inRange(token, "{{continue}}")));
-            case ELSE -> otherwise();
-            case END -> {
-                cursor.expect(Kind.RIGHT_DELIMITER, "end");
-                yield new Step.End();
-            }
-            case IF -> new Step.Of(branch(Kind.IF, "if"));
-            case RANGE -> new Step.Of(branch(Kind.RANGE, "range"));
-            case TEMPLATE -> new Step.Of(call());
-            case WITH -> new Step.Of(branch(Kind.WITH, "with"));
-            default -> {
-                cursor.backup();
-                int position = cursor.peek().position();
-                yield new Step.Of(
-                        new Node.Action(
-                                position, pipelines.pipeline("command", Kind.RIGHT_DELIMITER)));
-            }
-        };
+    private void call(String keyword) throws ParseException {
+        int position = tokens.current().position();
+        String clause = keyword + " clause";
+        String callee = tokens.string(clause);
+        boolean defines = keyword.equals("block");
+        Pipe argument =
+                !defines && tokens.skip("}}") ? null : expression(clause, open.element().variables);
+        add(new Node.Call(position, callee, argument));
+        if (defines) {
+            begin(keyword, (body, _) -> define(callee, body));
+        }
     }
 
-    private int inRange(Token token, String what) throws ParseException {
-        Token end = shared.cursor.nextNonSpace();
-        if (end.kind() != Kind.RIGHT_DELIMITER) {
-            throw shared.cursor.unexpected(end, what);
+    private void jump(Token keyword) throws ParseException {
+        Statement jump =
+                keyword.is("break")
+                        ? new Node.Break(keyword.position())
+                        : new Node.Continue(keyword.position());
+        tokens.require("}}", jump.toString());
+        if (!inside(section -> section.keyword.equals("range") && section.beforeElse == null)) {
+            throw tokens.error(jump + " outside {{range}}");
         }
-        if (ranges == 0) {
-            throw shared.cursor.problem(what + " outside {{range}}");
-        }
-        return token.position();
+        add(jump);
     }
 
-    /// `else` leaves a following `if` or `with` to be read.
-    private Step otherwise() throws ParseException {
-        Token next = shared.cursor.peekNonSpace();
-        if (next.kind() == Kind.IF || next.kind() == Kind.WITH) {
-            return new Step.Else(next.position());
+    private void otherwise() throws ParseException {
+        tokens.take();
+        boolean chained = tokens.current().is("if") || tokens.current().is("with");
+        if (!chained) {
+            tokens.require("}}", "else");
         }
-        return new Step.Else(shared.cursor.expect(Kind.RIGHT_DELIMITER, "else").position());
+        Section section = open.element();
+        if (section.isTemplate()) {
+            throw tokens.error(
+                    "unexpected {{else}}"
+                            + (open.size() == 1 ? "" : " in " + section.keyword + " clause"));
+        }
+        if (section.beforeElse != null) {
+            throw tokens.error("expected end; found {{else}}");
+        }
+        section.beforeElse = new Block(section.position, section.statements);
+        section.statements.clear();
+        section.position = tokens.current().position();
+        if (chained) {
+            tokens.openedBy(null);
+            tokens.require(section.keyword, "input");
+            section.sharesEnd = true;
+            control(section.keyword);
+        }
     }
 
-    private Statement branch(Kind kind, String word) throws ParseException {
-        int variables = pipelines.variables();
-        Pipe pipe = pipelines.pipeline(word, Kind.RIGHT_DELIMITER);
-        ranges += kind == Kind.RANGE ? 1 : 0;
-        Body body = body();
-        ranges -= kind == Kind.RANGE ? 1 : 0;
-        @Nullable Block otherwise = otherwise(kind, word, body.end()).orElse(null);
-        pipelines.forgetFrom(variables);
-        int position = pipe.position();
-        return switch (kind) {
-            case RANGE -> new Node.Range(position, pipe, body.block(), otherwise);
-            case WITH -> new Node.With(position, pipe, body.block(), otherwise);
-            default -> new Node.If(position, pipe, body.block(), otherwise);
-        };
+    private void end() throws ParseException {
+        tokens.take();
+        tokens.require("}}", "end");
+        if (open.size() == 1) {
+            throw tokens.error("unexpected {{end}}");
+        }
+        do {
+            open.pop().complete();
+        } while (open.element().sharesEnd);
     }
 
-    private Optional<Block> otherwise(Kind kind, String word, Step end) throws ParseException {
-        if (!(end instanceof Step.Else(int position))) {
-            return Optional.empty();
+    private void define(String defined, Block body) throws ParseException {
+        var tree = new Tree(defined, name, text, body);
+        boolean taken = trees.containsKey(defined) && !trees.get(defined).isEmpty();
+        if (taken && !tree.isEmpty()) {
+            throw tokens.error(
+                    "template: multiple definition of template " + Quotes.quote(defined));
         }
-        boolean chains = kind != Kind.RANGE && shared.cursor.peek().kind() == kind;
-        if (chains) {
-            shared.cursor.next();
-            pipelines.enter();
-            Statement next = branch(kind, word);
-            pipelines.leave();
-            return Optional.of(new Block(position, List.of(next)));
+        if (!taken) {
+            trees.put(defined, tree);
         }
-        Body body = body();
-        if (body.end() instanceof Step.Else) {
-            throw shared.cursor.problem("expected end; found {{else}}");
-        }
-        return Optional.of(body.block());
-    }
-
-    private Statement block() throws ParseException {
-        String context = "block clause";
-        Token token = shared.cursor.nextNonSpace();
-        String name = name(token, context);
-        Pipe pipe = pipelines.pipeline(context, Kind.RIGHT_DELIMITER);
-        Parser inner = nested();
-        inner.add(name, inner.endedBlock(context));
-        return new Node.Call(token.position(), name, pipe);
-    }
-
-    private Statement call() throws ParseException {
-        String context = "template clause";
-        Token token = shared.cursor.nextNonSpace();
-        String name = name(token, context);
-        if (shared.cursor.nextNonSpace().kind() == Kind.RIGHT_DELIMITER) {
-            return new Node.Call(token.position(), name, null);
-        }
-        shared.cursor.backup();
-        Pipe pipe = pipelines.pipeline(context, Kind.RIGHT_DELIMITER);
-        return new Node.Call(token.position(), name, pipe);
-    }
-
-    private String name(Token token, String context) throws ParseException {
-        if (token.kind() != Kind.STRING && token.kind() != Kind.RAW_STRING) {
-            throw shared.cursor.unexpected(token, context);
-        }
-        return unquote(token);
     }
 }

@@ -5,66 +5,38 @@ import tocsin.gotemplate.value.Quotes;
 
 /// A token of a template.
 ///
-/// @param position where it begins, in characters
-/// @param text as it stands there; for an error, what is wrong
-record Token(Kind kind, int position, String text) {
-    /// What a token is.
-    enum Kind {
-        ERROR,
-        BOOL,
-        CHARACTER,
-        CHARACTER_CONSTANT,
-        COMPLEX,
-        ASSIGN,
-        DECLARE,
-        END_OF_FILE,
-        FIELD,
-        IDENTIFIER,
-        LEFT_DELIMITER,
-        LEFT_PARENTHESIS,
-        NUMBER,
-        PIPE,
-        RAW_STRING,
-        RIGHT_DELIMITER,
-        RIGHT_PARENTHESIS,
-        SPACE,
-        STRING,
-        TEXT,
-        VARIABLE,
-        BLOCK,
-        BREAK,
-        CONTINUE,
-        DOT,
-        DEFINE,
-        ELSE,
-        END,
-        IF,
-        NIL,
-        RANGE,
-        TEMPLATE,
-        WITH;
+/// @param text its source text, or the message of an `ERROR`
+/// @param spaced whether white space precedes it within an action
+record Token(Kind kind, int position, String text, boolean spaced) {
+    private static final int MAX_SHOWN = 10;
 
-        boolean isKeyword() {
-            return compareTo(BLOCK) >= 0;
-        }
+    enum Kind {
+        TEXT,
+        SYMBOL,
+        KEYWORD,
+        NAME,
+        FIELD,
+        VARIABLE,
+        STRING,
+        CHARACTER,
+        NUMBER,
+        COMPLEX,
+        END,
+        ERROR
     }
 
-    /// As error messages show it.
+    /// Whether this is the given symbol or keyword.
+    boolean is(String syntax) {
+        return (kind == Kind.SYMBOL || kind == Kind.KEYWORD) && text.equals(syntax);
+    }
+
+    /// The token as error messages quote it.
     String shown() {
-        if (kind == Kind.END_OF_FILE) {
-            return "EOF";
-        }
-        if (kind == Kind.ERROR) {
-            return text;
-        }
-        if (kind.isKeyword()) {
+        if (kind == Kind.KEYWORD) {
             return "<" + text + ">";
         }
-        if (Bytes.length(text) <= 10) {
-            return Quotes.quote(text);
-        }
-        boolean cuts = text.codePointCount(0, text.length()) > 10;
-        String shown = cuts ? text.substring(0, text.offsetByCodePoints(0, 10)) : text;
-        return Quotes.quote(shown) + "...";
+        int[] head = text.codePoints().limit(MAX_SHOWN).toArray();
+        return Quotes.quote(new String(head, 0, head.length))
+                + (Bytes.length(text) > MAX_SHOWN ? "..." : "");
     }
 }

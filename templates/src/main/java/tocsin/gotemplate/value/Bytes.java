@@ -3,9 +3,9 @@ package tocsin.gotemplate.value;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Go's strings are bytes; ours are Java's. A byte that is no part of valid UTF-8 is kept as the
-/// lone surrogate U+DC00 plus the byte, so that what a template cuts apart can be joined again;
-/// nothing else may be a lone surrogate.
+/// Represents Go's byte strings as Java strings. An invalid UTF-8 byte is stored as the lone
+/// surrogate U+DC00 plus the byte, so that sliced text can be rejoined. No other lone surrogates
+/// are allowed.
 public final class Bytes {
     private static final char ESCAPE = 0xDC00;
 
@@ -129,7 +129,7 @@ public final class Bytes {
         return isAscii(text) ? text.charAt(index) : encode(text)[index] & 0xff;
     }
 
-    /// The text for people: what is no valid UTF-8 becomes the replacement character.
+    /// Replaces invalid UTF-8 with U+FFFD.
     public static String wellFormed(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (isEscape(text, i)) {

@@ -80,7 +80,7 @@ public final class Durations {
         return overflows ? (nanos < 0 ? Long.MIN_VALUE : Long.MAX_VALUE) : up;
     }
 
-    /// Reads what Go's `time.ParseDuration` reads; empty when it is not one.
+    /// Parses the syntax of Go's `time.ParseDuration`; empty if invalid.
     public static Optional<Long> parse(String text) {
         boolean negative = text.startsWith("-");
         String rest = negative || text.startsWith("+") ? text.substring(1) : text;

@@ -87,9 +87,7 @@ public final class Floats {
         Digits number = isShortest ? shortest(size) : significant(size, count);
         int length = number.digits().length();
         int limit = isShortest ? 6 : count;
-        if (!isShortest && limit > length && length >= number.point()) {
-            limit = length;
-        }
+
         int power = number.point() - 1;
         if (power < -4 || power >= limit) {
             return exponent(number, form == 'g' ? 'e' : 'E', length == 0 ? 0 : length - 1);
@@ -145,7 +143,7 @@ public final class Floats {
         return form == 'X' ? text.toUpperCase(Locale.ROOT) : text;
     }
 
-    /// A mantissa of sixty binary places with only so many hexadecimal ones kept.
+    /// Rounds a mantissa with 60 fraction bits to `places` hexadecimal digits.
     private static long roundedTo(long mantissa, int places) {
         if (places >= 15) {
             return mantissa;

@@ -6,7 +6,7 @@ import java.io.Serial;
 public final class FunctionException extends Exception {
     @Serial private static final long serialVersionUID = 1L;
 
-    /// A failure in Go's words.
+    /// Creates an exception with a Go-compatible message.
     public FunctionException(String message) {
         super(message, null, false, false);
     }

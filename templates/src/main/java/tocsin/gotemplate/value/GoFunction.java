@@ -2,15 +2,13 @@ package tocsin.gotemplate.value;
 
 import java.util.List;
 
-/// A function or a method with the types of its parameters. Of a method the receiver is passed
-/// first and stands not among the parameters.
+/// A function or method. A receiver is passed first and is not listed in `parameters`.
 ///
-/// @param variadic whether the last parameter may be given any number of times; its type is then
-///   that of one
-/// @param results how many results Go's has, for one with more than two (or a second that is no
-///   error) cannot be called
+/// @param variadic whether the last parameter repeats
+/// @param results the number of results in Go, without an error; only functions with one can be
+///   called
 public record GoFunction(List<GoType> parameters, boolean variadic, int results, Body body) {
-    /// What a function does with arguments that have been checked against its parameters.
+    /// The implementation, which receives type-checked arguments.
     @FunctionalInterface
     public interface Body {
         /// The result.
@@ -32,7 +30,7 @@ public record GoFunction(List<GoType> parameters, boolean variadic, int results,
         return new GoFunction(List.of(parameters), true, 1, body);
     }
 
-    /// A method that Go has, but which no template may call, for it has too many results.
+    /// A Go method that templates cannot call because it has several results.
     public static GoFunction withResults(int results) {
         return new GoFunction(List.of(), false, results, _ -> Value.NOTHING);
     }

@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A type as Go knows it: its name, its kind, and what can be asked of its values.
-///
-/// Types are compared by identity; each is made once.
+/// A Go type with its fields and methods. Types compare by identity.
 public final class GoType {
     public static final GoType BOOL = basic("bool", Kind.BOOL);
     public static final GoType INT = basic("int", Kind.INT);
@@ -24,7 +22,7 @@ public final class GoType {
     public static final GoType STRING = basic("string", Kind.STRING);
     public static final GoType ANY = basic("interface {}", Kind.INTERFACE);
 
-    /// The parameter of functions that take a value as it stands, missing or not.
+    /// A parameter type that accepts any value unchanged, even a missing one.
     public static final GoType REFLECTED = basic("reflect.Value", Kind.STRUCT);
 
     /// The parameter of methods that take another value of their receiver's type.
@@ -137,7 +135,7 @@ public final class GoType {
         return stringer;
     }
 
-    /// Whether nil may stand for a value of this type.
+    /// Whether nil is assignable to this type.
     public boolean canBeNil() {
         return switch (kind) {
             case SLICE, MAP, POINTER, INTERFACE -> true;
@@ -146,7 +144,7 @@ public final class GoType {
         };
     }
 
-    /// Whether Go would let a value of this type stand for one of `target`.
+    /// Whether Go allows assignment to `target`.
     public boolean isAssignableTo(GoType target) {
         return this == target
                 || target == ANY
@@ -163,7 +161,7 @@ public final class GoType {
         return name;
     }
 
-    /// Collects what a type can do.
+    /// Builds a type.
     public static final class Builder {
         private final String name;
         private final Kind kind;

@@ -11,7 +11,7 @@ import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.List;
 
-/// JSON of values as Go's `json.Marshal` writes it: compact, keys sorted, what could begin a tag
+/// Encodes values as Go's `json.Marshal` does: compact, with sorted keys and HTML characters
 /// escaped.
 public final class JsonText {
     private static final int MAX_DEPTH = 100;

@@ -1,6 +1,6 @@
 package tocsin.gotemplate.value;
 
-/// What sort of type it is, as far as templates can tell.
+/// The category of a type.
 public enum Kind {
     /// No value at all: an untyped nil.
     INVALID,

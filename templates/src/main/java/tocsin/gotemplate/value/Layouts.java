@@ -13,7 +13,6 @@ import java.util.Locale;
 public final class Layouts {
     private Layouts() {}
 
-    /// What an element of a layout stands for.
     enum Element {
         LITERAL,
         LONG_MONTH("January"),
@@ -63,10 +62,8 @@ public final class Layouts {
         }
     }
 
-    /// A piece of a layout as it stands there.
     record Piece(Element element, String text) {}
 
-    /// The pieces of a layout.
     static List<Piece> pieces(String layout) {
         var pieces = new ArrayList<Piece>();
         int literal = 0;

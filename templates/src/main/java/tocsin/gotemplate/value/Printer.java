@@ -3,8 +3,7 @@ package tocsin.gotemplate.value;
 import java.util.List;
 import java.util.function.Function;
 
-/// Writes values as Go's `fmt` does, each under a verb. Values nest no deeper than the data that
-/// templates are given or build.
+/// Formats a value for one `printf` verb.
 final class Printer {
     private static final String NIL = "<nil>";
     private static final int MAX_DEPTH = 100;
@@ -58,14 +57,14 @@ final class Printer {
         out.append(')');
     }
 
-    /// Without the methods that values have for printing themselves.
+    /// Ignores the value's `String` method.
     private void plainly(Value value) throws FunctionException {
         structure(value, 0);
     }
 
     private void value(Value value, int depth) throws FunctionException {
         Function<Value, String> stringer = value.type().stringer();
-        if (stringer != null && !flags.sharpV() && "vsxXq".indexOf(verb) >= 0) {
+        if (stringer != null && !flags.goSyntax() && "vsxXq".indexOf(verb) >= 0) {
             string(stringer.apply(value), value);
         } else {
             structure(value, depth);
@@ -82,7 +81,7 @@ final class Printer {
         switch (value) {
             case Value.Nothing _ -> out.append(NIL);
             case Value.Boxed(Value.Nothing _) ->
-                    out.append(flags.sharpV() ? "interface {}(nil)" : NIL);
+                    out.append(flags.goSyntax() ? "interface {}(nil)" : NIL);
             case Value.Boxed(Value inner) -> value(inner, depth + 1);
             case Value.Bool(boolean truth) -> bool(truth, value);
             case Value.Int(long number, GoType type) -> integer(number, type, value);
@@ -108,7 +107,7 @@ final class Printer {
         boolean signed = type.kind() == Kind.INT;
         switch (verb) {
             case 'v' -> {
-                boolean hex = flags.sharpV() && !signed;
+                boolean hex = flags.goSyntax() && !signed;
                 String text = Verbs.integer(number, signed, hex ? 16 : 10, 'd', flags);
                 out.append(hex ? "0x" + text : text);
             }
@@ -148,7 +147,9 @@ final class Printer {
         switch (verb) {
             case 'v' ->
                     out.append(
-                            flags.sharpV() ? Verbs.quoted(text, flags) : Verbs.string(text, flags));
+                            flags.goSyntax()
+                                    ? Verbs.quoted(text, flags)
+                                    : Verbs.string(text, flags));
             case 's' -> out.append(Verbs.string(text, flags));
             case 'q' -> out.append(Verbs.quoted(text, flags));
             case 'x', 'X' -> out.append(Verbs.hexadecimal(text, verb == 'X', flags));
@@ -157,7 +158,7 @@ final class Printer {
     }
 
     private void sequence(Value.Seq seq, int depth) throws FunctionException {
-        boolean source = flags.sharpV();
+        boolean source = flags.goSyntax();
         out.append(source ? seq.type().name() + "{" : "[");
         List<Value> items = seq.items();
         for (int i = 0; i < items.size(); i++) {
@@ -170,7 +171,7 @@ final class Printer {
     }
 
     private void dict(Value.Dict dict, int depth) throws FunctionException {
-        boolean source = flags.sharpV();
+        boolean source = flags.goSyntax();
         out.append(source ? dict.type().name() + "{" : "map[");
         for (int i = 0; i < dict.keys().length; i++) {
             if (i > 0) {
@@ -191,13 +192,13 @@ final class Printer {
             }
             out.append('&');
         }
-        out.append(flags.sharpV() ? struct.struct().name() + "{" : "{");
+        out.append(flags.goSyntax() ? struct.struct().name() + "{" : "{");
         List<Value> fields = struct.fields();
         for (int i = 0; i < fields.size(); i++) {
             if (i > 0) {
-                out.append(flags.sharpV() ? ", " : " ");
+                out.append(flags.goSyntax() ? ", " : " ");
             }
-            if (flags.plusV() || flags.sharpV()) {
+            if (flags.fieldNames() || flags.goSyntax()) {
                 out.append(struct.struct().fields().get(i)).append(':');
             }
             value(fields.get(i), depth + 1);

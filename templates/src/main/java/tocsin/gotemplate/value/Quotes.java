@@ -87,7 +87,7 @@ public final class Quotes {
                                 || c == 0x7f);
     }
 
-    /// What a quoted string of a template says; empty when it is malformed.
+    /// Decodes a string literal; empty if malformed.
     public static Optional<String> unquote(String quoted) {
         int last = quoted.length() - 1;
         if (last < 1 || quoted.charAt(0) != quoted.charAt(last)) {

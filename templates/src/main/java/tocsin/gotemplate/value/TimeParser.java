@@ -96,21 +96,13 @@ public final class TimeParser {
         };
     }
 
-    /// Skips literal text; a run of blanks stands for any number of them.
+    /// Skips literal text. A run of spaces matches any run of spaces.
     private boolean skip(String literal) {
-        String left = literal;
-        while (!left.isEmpty()) {
-            if (left.charAt(0) == ' ') {
-                if (!rest.isEmpty() && rest.charAt(0) != ' ') {
-                    return false;
-                }
-                left = left.replaceFirst("^ +", "");
-                rest = rest.replaceFirst("^ +", "");
-            } else if (rest.isEmpty() || rest.charAt(0) != left.charAt(0)) {
+        for (char expected : literal.replaceAll(" +", " ").toCharArray()) {
+            if (rest.indexOf(expected) == 0) {
+                rest = expected == ' ' ? rest.replaceFirst(" +", "") : rest.substring(1);
+            } else if (expected != ' ' || !rest.isEmpty()) {
                 return false;
-            } else {
-                left = left.substring(1);
-                rest = rest.substring(1);
             }
         }
         return true;
@@ -128,7 +120,7 @@ public final class TimeParser {
         return digits(isDigit(rest, 1) ? 2 : 1);
     }
 
-    /// So many digits; negative when there are fewer.
+    /// Reads exactly `count` digits, or returns -1.
     private int digits(int count) {
         for (int i = 0; i < count; i++) {
             if (!isDigit(rest, i)) {
@@ -214,7 +206,7 @@ public final class TimeParser {
         return minute >= 0;
     }
 
-    /// Seconds may have a fraction although the layout says nothing of one.
+    /// Accepts fractional seconds even if the layout has none.
     private boolean readSecond(Element element, Element next) throws FunctionException {
         second = number(element == Element.ZERO_SECOND);
         if (second > 59) {

@@ -191,7 +191,7 @@ public final class Times {
         return new Value.Time(at.withZoneSameInstant(zone));
     }
 
-    /// The time between two instants, as far as a duration reaches.
+    /// The time between two instants, clamped to the range of a duration.
     public static Value between(ZonedDateTime from, ZonedDateTime to) {
         Duration between = Duration.between(from, to);
         try {
@@ -201,7 +201,7 @@ public final class Times {
         }
     }
 
-    /// Days and months may be out of range and then count on, as Go has it.
+    /// Excess days and months carry over, as in Go.
     private static ZonedDateTime addDate(ZonedDateTime at, long years, long months, long days) {
         return at.withDayOfMonth(1)
                 .plusYears(years)

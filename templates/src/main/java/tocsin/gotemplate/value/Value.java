@@ -7,13 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/// A value that a template can see. The model is closed: templates reach what it holds and nothing
-/// else of the program.
+/// A template value. The model is closed, so templates cannot reach other Java objects.
 public sealed interface Value {
     /// No value: an untyped nil, printed as `<no value>`.
     Value NOTHING = new Nothing();
 
-    /// A nil of type `interface {}`, as under a missing key of a map of anything.
+    /// A nil `interface {}`, such as a missing entry of a `map[string]any`.
     Value NIL = new Boxed(NOTHING);
 
     Value TRUE = new Bool(true);
@@ -32,8 +31,7 @@ public sealed interface Value {
         }
     }
 
-    /// A value seen through an interface: an element of a list or map of anything. Only error
-    /// messages tell it from what it holds.
+    /// A value of static type `interface {}`. Only error messages distinguish it from its content.
     record Boxed(Value inner) implements Value {
         @Override
         public GoType type() {
@@ -65,13 +63,13 @@ public sealed interface Value {
         }
     }
 
-    /// A string, possibly of a type that says what it is safe for.
+    /// A string, whose type may mark it as trusted.
     record Str(String value, GoType type) implements Value {}
 
     /// A slice.
     record Seq(List<Value> items, GoType type) implements Value {}
 
-    /// A map with string keys, in order of keys. Keys and values stand side by side.
+    /// A map with sorted string keys, as parallel arrays.
     record Dict(String[] keys, Value[] values, GoType type) implements Value {
         /// The value under a key; `NOTHING` when there is none.
         public Value get(String key) {

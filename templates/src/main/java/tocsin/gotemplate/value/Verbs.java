@@ -2,38 +2,35 @@ package tocsin.gotemplate.value;
 
 import java.util.Locale;
 
-/// How single numbers and strings are written under a verb and its flags.
+/// Formats scalars for `printf`.
 final class Verbs {
     private Verbs() {}
 
     /// An integer in a base; `form` is the verb.
     static String integer(long value, boolean signed, int base, char form, Flags flags) {
         boolean negative = signed && value < 0;
-        String digits = Long.toUnsignedString(negative ? -value : value, base);
-        if (flags.hasPrecision() && flags.precision() == 0 && value == 0) {
-            return " ".repeat(Math.max(flags.width(), 0));
-        }
-        int least = flags.precision();
-        if (!flags.hasPrecision() && flags.zero() && !flags.minus() && flags.width() >= 0) {
-            least = flags.width() - (negative || flags.plus() || flags.space() ? 1 : 0);
-        }
-        var text = new StringBuilder();
-        text.append("0".repeat(Math.max(least - digits.length(), 0))).append(digits);
-        if (flags.sharp()) {
-            switch (base) {
-                case 2 -> text.insert(0, "0b");
-                case 8 -> text.insert(0, text.charAt(0) == '0' ? "" : "0");
-                case 16 -> text.insert(0, "0x");
-                default -> {}
-            }
-        }
-        if (form == 'O') {
-            text.insert(0, "0o");
-        }
-        String sign = negative ? "-" : flags.plus() ? "+" : flags.space() ? " " : "";
-        text.insert(0, sign);
-        String written = text.toString();
-        return flags.withZero(false).pad(form == 'X' ? written.toUpperCase(Locale.ROOT) : written);
+        String sign = flags.sign(negative);
+        int filled = flags.zero() ? flags.width() - sign.length() : 0;
+        String digits =
+                zeroPadded(
+                        Long.toUnsignedString(negative ? -value : value, base),
+                        flags.hasPrecision() ? flags.precision() : filled);
+        String prefix = (form == 'O' ? "0o" : "") + (flags.sharp() ? basePrefix(base, digits) : "");
+        String text = value == 0 && flags.precision() == 0 ? "" : sign + prefix + digits;
+        return flags.withZero(false).pad(form == 'X' ? text.toUpperCase(Locale.ROOT) : text);
+    }
+
+    private static String zeroPadded(String digits, int length) {
+        return "0".repeat(Math.max(length - digits.length(), 0)) + digits;
+    }
+
+    private static String basePrefix(int base, String digits) {
+        return switch (base) {
+            case 2 -> "0b";
+            case 8 -> digits.startsWith("0") ? "" : "0";
+            case 16 -> "0x";
+            default -> "";
+        };
     }
 
     /// A character by its number: `U+0078`, and with `#` also itself.
@@ -47,12 +44,10 @@ final class Verbs {
         return flags.withZero(false).pad(text);
     }
 
-    /// The character of a number.
     static String character(long value, Flags flags) {
         return flags.pad(Character.toString(Quotes.isRune(value) ? (int) value : 0xfffd));
     }
 
-    /// The quoted character of a number.
     static String quotedCharacter(long value, Flags flags) {
         int rune = value >= 0 && value <= Integer.MAX_VALUE ? (int) value : -1;
         return flags.pad(Quotes.quoteRune(rune, flags.plus()));
@@ -64,7 +59,7 @@ final class Verbs {
         String number = Floats.format(value, form, precision);
         boolean negative = number.startsWith("-");
         String size = negative || number.startsWith("+") ? number.substring(1) : number;
-        String sign = negative ? "-" : flags.plus() ? "+" : flags.space() ? " " : "";
+        String sign = flags.sign(negative);
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             boolean bare = sign.isEmpty() && !Double.isNaN(value);
             return flags.withZero(false).pad(bare ? "+" + size : sign + size);
@@ -72,13 +67,7 @@ final class Verbs {
         if (flags.sharp() && form != 'b') {
             size = sharpened(size, form, precision);
         }
-        if (flags.zero() && !sign.isEmpty() && flags.width() > sign.length() + size.length()) {
-            int missing = flags.width() - sign.length() - size.length();
-            return flags.minus()
-                    ? sign + size + " ".repeat(missing)
-                    : sign + "0".repeat(missing) + size;
-        }
-        return flags.pad(sign + size);
+        return flags.pad(sign + zeroPadded(size, flags.zero() ? flags.width() - sign.length() : 0));
     }
 
     /// The number with a decimal point in any case, and with all digits of its precision.
@@ -111,7 +100,6 @@ final class Verbs {
         return flags.pad(truncated(text, flags));
     }
 
-    /// A string between quotes.
     static String quoted(String text, Flags flags) {
         String cut = truncated(text, flags);
         if (flags.sharp() && Quotes.canBackquote(cut)) {

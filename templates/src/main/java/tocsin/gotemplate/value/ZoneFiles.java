@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Abbreviations from the system's zone files, for Java's own database has none and its names of
-/// locales differ from what Go prints. Where there are no files, there is no answer.
+/// Reads abbreviations from the system's zone files, if present. Java's localized names differ from
+/// those that Go prints.
 final class ZoneFiles {
     private static final Path FOLDER = Path.of("/usr/share/zoneinfo");
     private static final long MAX_BYTES = 1 << 20;
@@ -22,7 +22,7 @@ final class ZoneFiles {
 
     private ZoneFiles() {}
 
-    /// What a file says: from each transition on, which abbreviation holds.
+    /// The abbreviation and offset after each transition.
     private record Zone(long[] transitions, String[] names, int[] offsets, String first) {
         /// The abbreviation at a time. After the last transition it is the latest one with the same
         /// UTC offset. The daylight saving flag is not usable: Java and IANA disagree on Ireland.

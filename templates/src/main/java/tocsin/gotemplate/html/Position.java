@@ -1,0 +1,105 @@
+package tocsin.gotemplate.html;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// A point in a document, in two layers: the HTML syntax and the language embedded there.
+record Position(Markup markup, Element element, Attribute attribute, Content content) {
+    static final Position TEXT = of(Markup.DATA, Element.OTHER);
+
+    /// States of the HTML tokenizer, each with its name in errors and the encodings that it needs.
+    enum Markup {
+        DATA("Text", Encoding.HTML),
+        RCDATA("RCDATA", Encoding.RCDATA),
+        RAW_TEXT("None", null),
+        COMMENT("HTMLCmt", Encoding.OMIT),
+        BEFORE_NAME("Tag", null),
+        NAME("AttrName", Encoding.ATTRIBUTE_NAME),
+        AFTER_NAME("AfterName", null),
+        BEFORE_VALUE("BeforeValue", null),
+        DOUBLE_QUOTED("DoubleQuote", Encoding.QUOTED),
+        SINGLE_QUOTED("SingleQuote", Encoding.QUOTED),
+        UNQUOTED("SpaceOrTagEnd", Encoding.UNQUOTED);
+
+        private final String label;
+        private final @Nullable Encoding encoding;
+
+        Markup(String label, @Nullable Encoding encoding) {
+            this.label = label;
+            this.encoding = encoding;
+        }
+
+        private boolean embeds() {
+            return this == RAW_TEXT
+                    || this == DOUBLE_QUOTED
+                    || this == SINGLE_QUOTED
+                    || this == UNQUOTED;
+        }
+    }
+
+    static Position of(Markup markup, Element element) {
+        return new Position(markup, element, Attribute.PLAIN, new Content.Plain());
+    }
+
+    Position with(Markup next) {
+        return new Position(next, element, attribute, content);
+    }
+
+    Position with(Content next) {
+        return new Position(markup, element, attribute, next);
+    }
+
+    /// Where a value written here lands: between the tokens of a tag, it starts the next one.
+    Position insideToken() {
+        if (markup == Markup.BEFORE_VALUE) {
+            return of(Markup.UNQUOTED, element).with(attribute.content());
+        }
+        if (markup == Markup.AFTER_NAME) {
+            return of(Markup.NAME, element);
+        }
+        return markup == Markup.BEFORE_NAME ? with(Markup.NAME) : this;
+    }
+
+    boolean isAmbiguous() {
+        return content.progress() == UrlProgress.AMBIGUOUS && content.encodings().isEmpty();
+    }
+
+    /// The encodings of both layers, innermost first.
+    List<Encoding> encodings() {
+        return Stream.concat(content.encodings().stream(), Stream.ofNullable(markup.encoding))
+                .toList();
+    }
+
+    /// The most precise position that describes both, if there is one.
+    Optional<Position> merge(Position other) {
+        return Stream.<UnaryOperator<Position>>of(
+                        p -> p,
+                        Position::blurred,
+                        Position::insideToken,
+                        p -> p.insideToken().blurred())
+                .filter(widen -> widen.apply(this).equals(widen.apply(other)))
+                .findFirst()
+                .map(widen -> widen.apply(this));
+    }
+
+    private Position blurred() {
+        return with(content.blurred());
+    }
+
+    /// The notation of Alertmanager's error messages.
+    String describe() {
+        Script.Slash slash = content instanceof Script script ? script.slash() : Script.Slash.REGEX;
+        return "{state%s delim%s urlPart%s jsCtx%s attr%s element%s <nil>}"
+                .formatted(
+                        markup.embeds() ? content.label() : markup.label,
+                        markup.embeds() ? markup.label : "None",
+                        content.progress().label,
+                        slash.label,
+                        attribute.label,
+                        element.label);
+    }
+}
