@@ -9,12 +9,10 @@ import tocsin.gotemplate.value.GoType;
 import tocsin.gotemplate.value.Times;
 import tocsin.gotemplate.value.Value;
 import tocsin.labels.Labels;
-import tocsin.promql.maths.GoFloat;
 import tocsin.rules.ExpressionLink;
 
 import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -80,8 +78,8 @@ final class RuleFunctions {
         all.put("humanize1024", ofNumber(value -> Value.of(Humanize.binary(value))));
         all.put("humanizeDuration", ofNumber(value -> Value.of(Humanize.duration(value))));
         all.put("humanizePercentage", ofNumber(value -> Value.of(Humanize.percentage(value))));
-        all.put("humanizeTimestamp", ofNumber(RuleFunctions::timestamp));
-        all.put("toTime", ofNumber(value -> Times.of(instant(value))));
+        all.put("humanizeTimestamp", ofNumber(value -> Value.of(Humanize.timestamp(value))));
+        all.put("toTime", ofNumber(value -> Times.of(Humanize.instant(value))));
         all.put("toDuration", ofNumber(value -> Value.of(Duration.ofNanos((long) (value * 1e9)))));
     }
 
@@ -155,28 +153,5 @@ final class RuleFunctions {
         } catch (IllegalArgumentException e) {
             throw new FunctionException(String.valueOf(e.getMessage()));
         }
-    }
-
-    private static Value timestamp(double value) throws FunctionException {
-        if (Double.isNaN(value) || Double.isInfinite(value)) {
-            return Value.of(Humanize.metric(value));
-        }
-        Value time = Times.of(instant(value));
-        var text = Times.TIME.stringer();
-        return Value.of(text == null ? time.toString() : text.apply(time));
-    }
-
-    private static Instant instant(double seconds) throws FunctionException {
-        if (Double.isNaN(seconds) || Double.isInfinite(seconds)) {
-            throw new FunctionException("value is NaN or Inf");
-        }
-        double nanos = seconds * 1e9;
-        if (nanos >= Long.MAX_VALUE || nanos < Long.MIN_VALUE) {
-            throw new FunctionException(
-                    GoFloat.general(seconds)
-                            + " cannot be represented as a nanoseconds timestamp since it overflows"
-                            + " int64");
-        }
-        return Instant.ofEpochMilli(Math.floorDiv((long) nanos, 1_000_000L));
     }
 }

@@ -69,19 +69,21 @@ final class Tokenizer {
     private final String source;
     private final List<Token> tokens = new ArrayList<>();
     private int offset;
+    private @Nullable Token last;
 
-    private Tokenizer(String source) {
+    Tokenizer(String source) {
         this.source = source;
     }
 
-    static List<Token> split(String source) {
-        var tokenizer = new Tokenizer(source);
-        Token last = null;
-        while (last == null) {
-            last = tokenizer.textAndAction();
+    /// Reads only as many actions as needed, so that a large invalid template fails quickly.
+    Token get(int index) {
+        while (index >= tokens.size()) {
+            if (last != null) {
+                return last;
+            }
+            last = textAndAction();
         }
-        tokenizer.tokens.add(last);
-        return tokenizer.tokens;
+        return tokens.get(index);
     }
 
     private Matcher matcher(Pattern pattern) {
@@ -149,6 +151,9 @@ final class Tokenizer {
                 return token;
             }
             tokens.add(token);
+            if (depth > Parser.MAX_NESTING) {
+                return error(start, "too many open parentheses");
+            }
         }
     }
 

@@ -5,13 +5,11 @@ import org.jspecify.annotations.Nullable;
 import tocsin.gotemplate.parse.Token.Kind;
 import tocsin.gotemplate.value.Quotes;
 
-import java.util.List;
-
 /// A read position in a template's tokens. Errors name the line of the furthest token examined.
 final class Tokens {
     private final String name;
     private final String source;
-    private final List<Token> tokens;
+    private final Tokenizer tokens;
     private int index;
     private int furthest;
     private @Nullable Token opener;
@@ -19,11 +17,11 @@ final class Tokens {
     Tokens(String name, String source) {
         this.name = name;
         this.source = source;
-        this.tokens = Tokenizer.split(source);
+        this.tokens = new Tokenizer(source);
     }
 
     Token ahead(int distance) {
-        Token token = tokens.get(Math.min(index + distance, tokens.size() - 1));
+        Token token = tokens.get(index + distance);
         furthest = Math.max(furthest, token.position());
         return token;
     }
