@@ -1,4 +1,4 @@
-# Whatever is secret in any integration begins with "planted". SINK answers all requests with what they said.
+# Every secret begins with "planted". SINK echoes each request.
 global:
   http_config:
     proxy_connect_header: {X-Proxy: [planted-connect]}

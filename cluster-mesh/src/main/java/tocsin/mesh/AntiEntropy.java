@@ -25,8 +25,8 @@ final class AntiEntropy<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(AntiEntropy.class);
     private static final Duration AUTHORITY_AFTER = Duration.ofHours(1);
     private static final int LISTED_AT_ONCE = 32;
-    private static final int MOST_NODES = 256;
-    private static final int MOST_LISTINGS = 4_096;
+    private static final int MAX_NODES = 256;
+    private static final int MAX_LISTINGS = 4_096;
 
     private final ReplicaStore<K, V> store;
     private final EventLoop loop;
@@ -153,9 +153,9 @@ final class AntiEntropy<K, V> {
         for (DigestTree.Node node : differing) {
             boolean listed =
                     node.level() == DigestTree.LEAVES || digest.count(node) <= LISTED_AT_ONCE;
-            if (listed && listings.size() < MOST_LISTINGS) {
+            if (listed && listings.size() < MAX_LISTINGS) {
                 listings.add(listing(digest, node));
-            } else if (!listed && nodes.size() < MOST_NODES) {
+            } else if (!listed && nodes.size() < MAX_NODES) {
                 nodes.add(new Frame.Sums(node, digest.children(node)));
             }
         }

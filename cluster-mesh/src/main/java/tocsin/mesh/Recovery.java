@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 final class Recovery<K, V> implements Consumer<byte[]> {
     private static final int ALONE = 8_192;
     private static final int BATCH = 2_048;
-    private static final int MOST_AHEAD = 8;
+    private static final int MAX_AHEAD = 8;
 
     private final MapSchema<K, V> schema;
     private final Consumer<Found<K, V>> apply;
@@ -57,7 +57,7 @@ final class Recovery<K, V> implements Consumer<byte[]> {
         List<byte[]> full = batch;
         batch = new ArrayList<>(BATCH);
         ahead.add(CompletableFuture.supplyAsync(() -> full.stream().map(this::read).toList()));
-        if (ahead.size() > MOST_AHEAD) {
+        if (ahead.size() > MAX_AHEAD) {
             ahead.remove().join().forEach(apply);
         }
     }

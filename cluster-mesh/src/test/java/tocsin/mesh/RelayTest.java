@@ -36,16 +36,16 @@ final class RelayTest {
                 var steps = new TreeMap<String, Integer>();
                 steps.put(writer, 0);
                 var telling = new ArrayDeque<>(List.of(writer));
-                var told = new ArrayList<String>();
+                var recipients = new ArrayList<String>();
                 while (!telling.isEmpty()) {
                     String teller = telling.remove();
                     for (String next : new Relay(teller, members).next(writer)) {
-                        told.add(next);
+                        recipients.add(next);
                         steps.put(next, steps.get(teller) + 1);
                         telling.add(next);
                     }
                 }
-                assertThat(told).as("%d members", count).doesNotHaveDuplicates();
+                assertThat(recipients).as("%d members", count).doesNotHaveDuplicates();
                 assertThat(steps).hasSize(count);
                 assertThat(steps.values()).allMatch(step -> step <= 5);
             }

@@ -1,9 +1,9 @@
 package tocsin.jepsen;
 
 import tocsin.jepsen.check.ConvergenceChecker;
-import tocsin.jepsen.check.KeptChecker;
+import tocsin.jepsen.check.DurabilityChecker;
+import tocsin.jepsen.check.MutingChecker;
 import tocsin.jepsen.check.PageChecker;
-import tocsin.jepsen.check.QuietChecker;
 import tocsin.jepsen.check.RuleChecker;
 import tocsin.jepsen.check.SilenceChecker;
 import tocsin.jepsen.check.Verdict;
@@ -116,12 +116,12 @@ final class Run {
                 new ArrayList<>(
                         List.of(
                                 SilenceChecker.check(history),
-                                QuietChecker.check(history),
+                                MutingChecker.check(history),
                                 PageChecker.check(history),
                                 ConvergenceChecker.check(history)));
         if (!product.needsAlertsEverywhere()) {
-            verdicts.add(KeptChecker.alerts(history));
-            verdicts.add(KeptChecker.samples(history));
+            verdicts.add(DurabilityChecker.alerts(history));
+            verdicts.add(DurabilityChecker.samples(history));
             verdicts.add(RuleChecker.check(history));
         }
         return verdicts;
@@ -200,7 +200,7 @@ final class Run {
     private void noteTold(WebhookSink sink) {
         for (WebhookSink.Page page : sink.pages()) {
             Outcome outcome = page.answered() / 100 == 2 ? Outcome.OK : Outcome.FAILED;
-            for (WebhookSink.Told alert : page.alerts()) {
+            for (WebhookSink.NotifiedAlert alert : page.alerts()) {
                 history.add(
                         new Event(
                                 page.at(),

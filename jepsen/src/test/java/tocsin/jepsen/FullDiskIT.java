@@ -60,9 +60,9 @@ final class FullDiskIT {
                 });
         fire(member, "while-full");
         Waiting.until(
-                "people are told from memory",
+                "notifications are sent from memory",
                 TIMEOUT,
-                () -> sink.told("while-full", "firing") > 0);
+                () -> sink.notificationCount("while-full", "firing") > 0);
         assertThat(Http.get(member.uri("/-/ready")).body()).contains("not durable");
         assertThat(refusing(member)).isPositive();
         assertThat(silence(cluster.member(1), "by the other").status()).isEqualTo(200);

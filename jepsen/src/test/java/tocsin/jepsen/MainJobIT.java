@@ -107,14 +107,20 @@ class MainJobIT {
     @Test
     void anAlertPostedToEveryMemberIsNotifiedOnceFiringAndOnceResolved() {
         cluster.members().forEach(member -> fire(member, "Disk"));
-        until("notified as firing", () -> sink.told("Disk", "firing") >= 1);
+        until("notified as firing", () -> sink.notificationCount("Disk", "firing") >= 1);
         Waiting.pause(QUIET);
-        assertThat(sink.told("Disk", "firing")).as("pages %s", sink.pages()).isEqualTo(1);
+        assertThat(sink.notificationCount("Disk", "firing"))
+                .as("pages %s", sink.pages())
+                .isEqualTo(1);
         resolve(cluster.member(2), "Disk");
-        until("notified as resolved", () -> sink.told("Disk", "resolved") >= 1);
+        until("notified as resolved", () -> sink.notificationCount("Disk", "resolved") >= 1);
         Waiting.pause(QUIET);
-        assertThat(sink.told("Disk", "resolved")).as("pages %s", sink.pages()).isEqualTo(1);
-        assertThat(sink.told("Disk", "firing")).as("pages %s", sink.pages()).isEqualTo(1);
+        assertThat(sink.notificationCount("Disk", "resolved"))
+                .as("pages %s", sink.pages())
+                .isEqualTo(1);
+        assertThat(sink.notificationCount("Disk", "firing"))
+                .as("pages %s", sink.pages())
+                .isEqualTo(1);
     }
 
     @Test
@@ -136,15 +142,21 @@ class MainJobIT {
                                 cluster.member(0),
                                 cluster.members())
                         .start()) {
-            until("Prometheus's alert is told", () -> sink.told("SeenByPrometheus", "firing") >= 1);
-            until("Tocsin's own alert is told", () -> sink.told("SeenByTocsin", "firing") >= 1);
+            until(
+                    "Prometheus's alert is delivered",
+                    () -> sink.notificationCount("SeenByPrometheus", "firing") >= 1);
+            until(
+                    "Tocsin's own alert is delivered",
+                    () -> sink.notificationCount("SeenByTocsin", "firing") >= 1);
             Waiting.pause(QUIET);
             assertThat(prometheus.daemon().isAlive()).isTrue();
         }
-        assertThat(sink.told("SeenByPrometheus", "firing"))
+        assertThat(sink.notificationCount("SeenByPrometheus", "firing"))
                 .as("pages %s", sink.pages())
                 .isEqualTo(1);
-        assertThat(sink.told("SeenByTocsin", "firing")).as("pages %s", sink.pages()).isEqualTo(1);
+        assertThat(sink.notificationCount("SeenByTocsin", "firing"))
+                .as("pages %s", sink.pages())
+                .isEqualTo(1);
     }
 
     @Test
@@ -161,9 +173,11 @@ class MainJobIT {
             fire(other, "Quiet");
         }
         fire(cluster.member(1), "Loud");
-        until("an alert that is not silenced is told", () -> sink.told("Loud", "firing") >= 1);
+        until(
+                "an alert that is not silenced is delivered",
+                () -> sink.notificationCount("Loud", "firing") >= 1);
         Waiting.pause(QUIET);
-        assertThat(sink.told("Quiet", "firing")).as("pages %s", sink.pages()).isZero();
+        assertThat(sink.notificationCount("Quiet", "firing")).as("pages %s", sink.pages()).isZero();
 
         taker.start();
         taker.awaitReady(TIMEOUT);
@@ -180,10 +194,12 @@ class MainJobIT {
                                 id))
                 .required();
         until(
-                "the alert is told once the silence is expired",
-                () -> sink.told("Quiet", "firing") >= 1);
+                "the alert is delivered once the silence is expired",
+                () -> sink.notificationCount("Quiet", "firing") >= 1);
         Waiting.pause(QUIET);
-        assertThat(sink.told("Quiet", "firing")).as("pages %s", sink.pages()).isEqualTo(1);
+        assertThat(sink.notificationCount("Quiet", "firing"))
+                .as("pages %s", sink.pages())
+                .isEqualTo(1);
     }
 
     private static String silence(String amtool, Member at) {
@@ -215,9 +231,11 @@ class MainJobIT {
         Member sender = memberThatSends();
         sender.daemon().killHard();
         sink.answerWith(new WebhookSink.Answer(200, Duration.ZERO));
-        until("another member sends", () -> sink.told("Handover", "firing") >= 1);
+        until("another member sends", () -> sink.notificationCount("Handover", "firing") >= 1);
         Waiting.pause(QUIET);
-        assertThat(sink.told("Handover", "firing")).as("pages %s", sink.pages()).isEqualTo(1);
+        assertThat(sink.notificationCount("Handover", "firing"))
+                .as("pages %s", sink.pages())
+                .isEqualTo(1);
     }
 
     /// The member whose metrics show a webhook request.

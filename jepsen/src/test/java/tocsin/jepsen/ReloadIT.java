@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.jepsen.beside.Lone;
+import tocsin.jepsen.beside.SingleMember;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Waiting;
 
@@ -55,14 +55,14 @@ class ReloadIT {
 
     @Test
     void noPageIsRepeatedOrLost() throws IOException, InterruptedException {
-        try (var member = new Lone(folder, config(0, "before"))) {
+        try (var member = new SingleMember(folder, config(0, "before"))) {
             var steady = new ArrayList<String>();
             for (int i = 0; i < STEADY; i++) {
                 steady.add(alert("Steady" + i, "x", ""));
             }
             steady.add(alert("Moves", "moves", ""));
             post(member, steady);
-            member.until("all are told", told -> told.size() == STEADY + 1);
+            member.until("all are delivered", notifications -> notifications.size() == STEADY + 1);
             var over = new AtomicBoolean();
             Thread load =
                     Thread.ofVirtual()
@@ -76,36 +76,42 @@ class ReloadIT {
                 member.reload(config(i, i < RELOADS ? "before" : "after"));
                 Waiting.pause(Duration.ofMillis(300));
             }
-            member.until("the new ones are told", told -> told.size() == STEADY + RELOADS + 2);
+            member.until(
+                    "the new ones are delivered",
+                    notifications -> notifications.size() == STEADY + RELOADS + 2);
             Waiting.pause(Duration.ofSeconds(3));
             over.set(true);
             load.join();
-            assertThat(member.told().values()).allMatch(told -> told.size() == 1);
-            endsAreToldOnce(member);
+            assertThat(member.notifications().values())
+                    .allMatch(notifications -> notifications.size() == 1);
+            resolutionsAreSentOnce(member);
         }
     }
 
-    private static void endsAreToldOnce(Lone member) throws IOException {
+    private static void resolutionsAreSentOnce(SingleMember member) throws IOException {
         post(member, List.of(alert("Steady7", "x", ",\"endsAt\":\"2026-01-01T00:00:00Z\"")));
         member.reload(config(99, "after"));
         member.until(
-                "the end is told",
-                told -> told.values().stream().filter(group -> group.size() == 2).count() == 1);
+                "the resolution is delivered",
+                notifications ->
+                        notifications.values().stream().filter(group -> group.size() == 2).count()
+                                == 1);
         Waiting.pause(Duration.ofSeconds(3));
-        Map<String, List<String>> told = member.told();
-        assertThat(told.get("steady {}:{alertname=\"Steady7\"}"))
+        Map<String, List<String>> notifications = member.notifications();
+        assertThat(notifications.get("steady {}:{alertname=\"Steady7\"}"))
                 .hasSize(2)
                 .last()
                 .asString()
                 .startsWith("resolved");
-        assertThat(told.values().stream().mapToInt(List::size).sum()).isEqualTo(told.size() + 1);
+        assertThat(notifications.values().stream().mapToInt(List::size).sum())
+                .isEqualTo(notifications.size() + 1);
     }
 
     private static String alert(String name, String team, String more) {
         return "{\"labels\":{\"alertname\":\"%s\",\"team\":\"%s\"}%s}".formatted(name, team, more);
     }
 
-    private static void post(Lone member, List<String> alerts) {
+    private static void post(SingleMember member, List<String> alerts) {
         Http.post(member.uri("/api/v2/alerts"), "[" + String.join(",", alerts) + "]").required();
     }
 }

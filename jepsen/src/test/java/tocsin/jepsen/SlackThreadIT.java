@@ -85,7 +85,7 @@ class SlackThreadIT {
 
         slack.clear();
         post(left.getLast(), "c", "");
-        until(cluster, "posted anew", () -> slack.messages().equals(List.of("firing abc")));
+        until(cluster, "posted again", () -> slack.messages().equals(List.of("firing abc")));
 
         first.start();
         cluster.awaitWhole();

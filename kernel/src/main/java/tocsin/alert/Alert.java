@@ -9,10 +9,10 @@ import java.time.ZonedDateTime;
 
 /// An alert: labels that identify it, annotations that describe it, and the stretch of time in
 /// which its condition held. It is resolved from `endsAt` on; `updatedAt` says when it was last
-/// heard of.
+/// received.
 ///
-/// `timedOut` is set when nobody said when it ends, so that `endsAt` is only the time at which we
-/// shall stop believing in it: "expired, not heard of" is told apart from "resolved".
+/// `timedOut` is set when the sender gave no end time, so `endsAt` is only an expiry time. This
+/// distinguishes an expired alert from one that its sender resolved.
 ///
 /// @param generatorUrl where the alert comes from, as sent; may be empty
 /// @param offsets the UTC offsets in which the client wrote the start and the end

@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
 final class Segment {
     static final int HEADER = 8;
     static final int LARGEST_RECORD = 16 << 20;
-    private static final long MOST_SUMMED = 32L << 30;
+    private static final long MAX_CHECKSUMMED_BYTES = 32L << 30;
 
     private Segment() {}
 
@@ -83,7 +83,9 @@ final class Segment {
             return claimed;
         }
         long summed = 0;
-        for (long at = broken + 1; at + HEADER <= window.size() && summed < MOST_SUMMED; at++) {
+        for (long at = broken + 1;
+                at + HEADER <= window.size() && summed < MAX_CHECKSUMMED_BYTES;
+                at++) {
             long end = window.end(at);
             if (end > 0) {
                 summed += end - at;

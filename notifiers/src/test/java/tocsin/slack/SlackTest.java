@@ -17,7 +17,8 @@ import tocsin.notify.Notifier;
 import java.util.Map;
 
 final class SlackTest {
-    private static final Map<String, String> TOLD = Map.of("threadTs", "1.2", "channelId", "C042");
+    private static final Map<String, String> THREAD_DATA =
+            Map.of("threadTs", "1.2", "channelId", "C042");
 
     private static Notifier notifier(String url) {
         return Fixtures.read(
@@ -157,7 +158,7 @@ final class SlackTest {
             Delivery delivery =
                     bot(sink.url(), ", update_message: true")
                             .send(Fixtures.notification(Fixtures.firing("a")));
-            assertThat(delivery).isEqualTo(new Delivered(TOLD, "ok"));
+            assertThat(delivery).isEqualTo(new Delivered(THREAD_DATA, "ok"));
             assertThat(sink.request().header("Authorization")).isEqualTo("Bearer secret-token");
             assertThat(sink.request().json()).doesNotContainKeys("ts", "thread_ts");
         }
@@ -169,8 +170,8 @@ final class SlackTest {
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"1.2\",\"channel\":\"C042\"}"))) {
             Delivery delivery =
                     bot(sink.url(), ", update_message: true")
-                            .send(Fixtures.notification(TOLD, Fixtures.resolved("a")));
-            assertThat(delivery).isEqualTo(new Delivered(TOLD, "ok"));
+                            .send(Fixtures.notification(THREAD_DATA, Fixtures.resolved("a")));
+            assertThat(delivery).isEqualTo(new Delivered(THREAD_DATA, "ok"));
             assertThat(sink.request().target()).isEqualTo("/api/chat.update");
             assertThat(sink.request().json())
                     .containsEntry("ts", "1.2")
@@ -184,8 +185,8 @@ final class SlackTest {
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"9.9\",\"channel\":\"C042\"}"))) {
             Delivery delivery =
                     bot(sink.url(), ", thread_replies: true")
-                            .send(Fixtures.notification(TOLD, Fixtures.resolved("a")));
-            assertThat(delivery).isEqualTo(new Delivered(TOLD, "ok"));
+                            .send(Fixtures.notification(THREAD_DATA, Fixtures.resolved("a")));
+            assertThat(delivery).isEqualTo(new Delivered(THREAD_DATA, "ok"));
             assertThat(sink.request().target()).isEqualTo("/api/chat.postMessage");
             assertThat(sink.request().json())
                     .containsEntry("thread_ts", "1.2")
@@ -198,7 +199,7 @@ final class SlackTest {
         try (var sink =
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"9.9\",\"channel\":\"C042\"}"))) {
             bot(sink.url(), ", update_message: true, thread_replies: true")
-                    .send(Fixtures.notification(TOLD, Fixtures.resolved("a")));
+                    .send(Fixtures.notification(THREAD_DATA, Fixtures.resolved("a")));
             assertThat(sink.requests())
                     .extracting(Sink.Request::target)
                     .containsExactly("/api/chat.update", "/api/chat.postMessage");
@@ -213,7 +214,7 @@ final class SlackTest {
                         Sink.json(200, "{\"ok\":true,\"ts\":\"3.4\",\"channel\":\"C042\"}"))) {
             Delivery delivery =
                     bot(sink.url(), ", update_message: true")
-                            .send(Fixtures.notification(TOLD, Fixtures.firing("a")));
+                            .send(Fixtures.notification(THREAD_DATA, Fixtures.firing("a")));
             assertThat(((Delivered) delivery).receiverData()).containsEntry("threadTs", "3.4");
             assertThat(sink.requests().getLast().target()).isEqualTo("/api/chat.postMessage");
             assertThat(sink.requests().getLast().json())

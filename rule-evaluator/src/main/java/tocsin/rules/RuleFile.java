@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// Reads a file of rules as Prometheus has it, and reports every problem at once.
+/// Reads a Prometheus rule file and reports every problem at once.
 public final class RuleFile {
     private final String file;
     private final ExpressionSyntax syntax;
     private final Unknown unknown;
     private final Problems problems;
 
-    /// What becomes of fields that nobody knows.
+    /// How unknown fields are handled.
     public enum Unknown {
-        /// Each is a problem, for it may be a typing error.
+        /// Each is reported, because it may be a typo.
         REFUSED,
-        /// They are passed over, as `--ignore-unknown-fields` asks.
+        /// They are ignored (`--ignore-unknown-fields`).
         IGNORED
     }
 
@@ -43,7 +43,7 @@ public final class RuleFile {
         return read(file, text, syntax, Unknown.REFUSED, problems);
     }
 
-    /// The same, with a say in what becomes of unknown fields.
+    /// Reads the groups of a file with the given policy for unknown fields.
     public static List<RuleGroupSpec> read(
             String file, String text, ExpressionSyntax syntax, Unknown unknown, Problems problems) {
         var reader = new RuleFile(file, syntax, unknown, problems);
@@ -168,7 +168,7 @@ public final class RuleFile {
             String name,
             String expression,
             SequencedMap<String, String> labels) {
-        // Empty ones say nothing, and upstream takes them.
+        // Prometheus accepts empty values, which have no effect.
         if (!fields.textMap("annotations").isEmpty()) {
             noneOf("annotations", fields, place);
         }

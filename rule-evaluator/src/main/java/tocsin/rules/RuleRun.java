@@ -154,11 +154,11 @@ final class RuleRun {
 
     /// An unexpected exception in one rule must not stop its group.
     private String unexpected(RuntimeException e) {
-        LOG.error(
-                "Rule evaluation failed unexpectedly group={} rule={}",
-                group.spec().key(),
-                rule.spec().name(),
-                e);
+        LOG.atError()
+                .addKeyValue("group", group.spec().key())
+                .addKeyValue("rule", rule.spec().name())
+                .setCause(e)
+                .log("Rule evaluation failed unexpectedly");
         return e.toString();
     }
 
@@ -208,7 +208,10 @@ final class RuleRun {
         try {
             return batch.isEmpty() ? List.of() : results().append(batch);
         } catch (RuntimeException e) {
-            LOG.error("Writing rule results failed group={}", group.spec().key(), e);
+            LOG.atError()
+                    .addKeyValue("group", group.spec().key())
+                    .setCause(e)
+                    .log("Writing rule results failed");
             Sample first = batch.getFirst();
             return List.of(new Refused(first, SampleSink.Reason.LIMIT, e.toString()));
         }
@@ -218,12 +221,12 @@ final class RuleRun {
         @Nullable Refused first =
                 refused.stream().filter(one -> matters(one)).findFirst().orElse(null);
         if (first != null) {
-            LOG.warn(
-                    "Storage rejected rule results group={} rule={} refused={} reason={}",
-                    group.spec().key(),
-                    rule.spec().name(),
-                    refused.size(),
-                    first.reason());
+            LOG.atWarn()
+                    .addKeyValue("group", group.spec().key())
+                    .addKeyValue("rule", rule.spec().name())
+                    .addKeyValue("refused", refused.size())
+                    .addKeyValue("reason", first.reason())
+                    .log("Storage rejected rule results");
             failed(first.message());
             return;
         }
@@ -297,11 +300,11 @@ final class RuleRun {
 
     private void failed(String error) {
         context.metrics().ruleFailed(group.spec().key());
-        LOG.warn(
-                "Evaluating rule failed group={} rule={} err={}",
-                group.spec().key(),
-                rule.spec().name(),
-                error);
+        LOG.atWarn()
+                .addKeyValue("group", group.spec().key())
+                .addKeyValue("rule", rule.spec().name())
+                .addKeyValue("err", error)
+                .log("Evaluating rule failed");
         if (!tick.quiet() && !tick.isPast() && tick.owned() && permitted.getAsBoolean()) {
             context.resendFiring(rule, group.interval(), tick.slot());
         }

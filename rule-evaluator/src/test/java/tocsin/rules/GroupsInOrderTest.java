@@ -18,34 +18,35 @@ import java.util.function.Consumer;
 class GroupsInOrderTest {
     private final World world = new World();
 
-    private List<String> told(Consumer<DependencyBarrier> then) {
+    private List<String> callbacks(Consumer<DependencyBarrier> then) {
         var ticks = new DependencyBarrier(world.loop);
         Slots slots = Slots.of("f", "g", Duration.ofSeconds(30));
         ticks.begins("g", slots, slots.atOrBefore(world.loop.now()));
-        var told = new ArrayList<String>();
+        var callbacks = new ArrayList<String>();
         ticks.await(
                 List.of("g", "unknown"),
                 world.loop.now(),
                 Duration.ofSeconds(5),
-                late -> told.add("on " + late));
+                late -> callbacks.add("on " + late));
         then.accept(ticks);
         world.loop.settle();
-        return told;
+        return callbacks;
     }
 
     @Test
     void aGroupRunsWhenItsInputsAreReady() {
         Slots slots = Slots.of("f", "g", Duration.ofSeconds(30));
-        assertThat(told(_ -> {})).isEmpty();
-        assertThat(told(ticks -> ticks.done("g", slots.atOrBefore(world.loop.now()))))
+        assertThat(callbacks(_ -> {})).isEmpty();
+        assertThat(callbacks(ticks -> ticks.done("g", slots.atOrBefore(world.loop.now()))))
                 .containsExactly("on []");
-        assertThat(told(ticks -> ticks.ends("g"))).containsExactly("on []");
+        assertThat(callbacks(ticks -> ticks.ends("g"))).containsExactly("on []");
     }
 
     @Test
     void aGroupRunsWithoutItsInputsAfterTheTimeout() {
-        assertThat(told(_ -> world.loop.advance(Duration.ofSeconds(4)))).isEmpty();
-        assertThat(told(_ -> world.loop.advance(Duration.ofSeconds(5)))).containsExactly("on [g]");
+        assertThat(callbacks(_ -> world.loop.advance(Duration.ofSeconds(4)))).isEmpty();
+        assertThat(callbacks(_ -> world.loop.advance(Duration.ofSeconds(5))))
+                .containsExactly("on [g]");
     }
 
     @Test

@@ -28,15 +28,15 @@ import java.util.regex.Pattern;
 public final class WaitLoad {
     private static final Pattern NAME = Pattern.compile("\"alertname\":\"Wait(\\d+)\"");
     private static final long BETWEEN_MILLIS = 50;
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final Map<Integer, Long> toldAt = new ConcurrentHashMap<>();
-    private final CountDownLatch told;
+    private final CountDownLatch delivered;
 
     private final int first;
 
     private WaitLoad(int alerts, int first) {
-        this.told = new CountDownLatch(alerts);
+        this.delivered = new CountDownLatch(alerts);
         this.first = first;
     }
 
@@ -60,7 +60,7 @@ public final class WaitLoad {
                 post(client, base, first + i);
                 TimeUnit.MILLISECONDS.sleep(BETWEEN_MILLIS);
             }
-            boolean all = told.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            boolean all = delivered.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             double[] late =
                     toldAt.entrySet().stream()
                             .mapToDouble(each ->
@@ -92,7 +92,7 @@ public final class WaitLoad {
                     var name = NAME.matcher(new String(body, StandardCharsets.UTF_8));
                     if (name.find()
                             && toldAt.putIfAbsent(Integer.valueOf(name.group(1)), now) == null) {
-                        told.countDown();
+                        delivered.countDown();
                     }
                     exchange.sendResponseHeaders(200, -1);
                     exchange.close();

@@ -40,13 +40,13 @@ final class AtomixLinksTest {
         assertThat(a.named()).as("itself left out").isEqualTo(2);
         await(() -> List.of(a, b, c).stream().allMatch(links -> links.peers().size() == 2));
 
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        b.receive((from, frame) -> heard.add(from + new String(frame, StandardCharsets.UTF_8)));
+        BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        b.receive((from, frame) -> received.add(from + new String(frame, StandardCharsets.UTF_8)));
         byte[] large = "x".repeat(1 << 20).getBytes(StandardCharsets.UTF_8);
         a.send("b", " says hello".getBytes(StandardCharsets.UTF_8));
-        assertThat(heard.poll(5, TimeUnit.SECONDS)).isEqualTo("a says hello");
+        assertThat(received.poll(5, TimeUnit.SECONDS)).isEqualTo("a says hello");
         a.send("b", large);
-        assertThat(heard.poll(5, TimeUnit.SECONDS)).hasSize(1 + (1 << 20));
+        assertThat(received.poll(5, TimeUnit.SECONDS)).hasSize(1 + (1 << 20));
 
         open.remove(c);
         c.close();

@@ -28,21 +28,21 @@ final class ClaimTest {
 
     @Test
     void updatesConvergeInAnyOrder() {
-        var chance = new Random(3);
-        List<Claim> heard = new ArrayList<>();
+        var random = new Random(3);
+        List<Claim> received = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
-            heard.add(claim(chance.nextInt(4), Standing.of(chance.nextInt(4))));
+            received.add(claim(random.nextInt(4), Standing.of(random.nextInt(4))));
         }
-        Claim first = believed(heard);
+        Claim first = believed(received);
         for (int i = 0; i < 200; i++) {
-            Collections.shuffle(heard, chance);
-            assertThat(believed(heard)).isEqualTo(first);
+            Collections.shuffle(received, random);
+            assertThat(believed(received)).isEqualTo(first);
         }
     }
 
-    private static Claim believed(List<Claim> heard) {
-        Claim known = heard.getFirst();
-        for (Claim each : heard) {
+    private static Claim believed(List<Claim> received) {
+        Claim known = received.getFirst();
+        for (Claim each : received) {
             known = each.beats(known) ? each : known;
         }
         return known;

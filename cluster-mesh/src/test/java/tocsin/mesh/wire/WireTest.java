@@ -44,7 +44,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 
 final class WireTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @TempDir private Path folder;
     private final List<Wire> open = new ArrayList<>();
@@ -281,7 +281,7 @@ final class WireTest {
     private static String ask(Wire from, String to, String subject, String text)
             throws InterruptedException, ExecutionException {
         return new String(
-                from.ask(to, subject, text.getBytes(StandardCharsets.UTF_8), PATIENCE).get(),
+                from.ask(to, subject, text.getBytes(StandardCharsets.UTF_8), TIMEOUT).get(),
                 StandardCharsets.UTF_8);
     }
 
@@ -324,8 +324,7 @@ final class WireTest {
         var listen = new InetSocketAddress("127.0.0.1", port);
         Wire wire =
                 Wire.open(
-                        new Wire.Settings(
-                                name, label, listen, "127.0.0.1:" + port, trust, PATIENCE),
+                        new Wire.Settings(name, label, listen, "127.0.0.1:" + port, trust, TIMEOUT),
                         new Echo(name));
         open.add(wire);
         return wire;

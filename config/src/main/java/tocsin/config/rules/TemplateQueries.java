@@ -27,7 +27,7 @@ public interface TemplateQueries {
         }
     }
 
-    /// TemplateQueries that an engine evaluates.
+    /// Runs queries on a PromQL engine.
     static TemplateQueries of(Engine engine) {
         return (text, atMillis) -> {
             try {
@@ -38,7 +38,7 @@ public interface TemplateQueries {
         };
     }
 
-    /// TemplateQueries that whoever evaluates the rule evaluates.
+    /// Runs queries on the backend that evaluates the rule.
     static TemplateQueries of(Expressions expressions) {
         return (text, atMillis) -> {
             try {

@@ -38,9 +38,9 @@ public final class PageChecker {
 
     public static Verdict check(History history) {
         Map<String, Episode> episodes = episodes(history);
-        var divisions = new Divisions(history);
+        var outageHistory = new Outages(history);
         var tally = new Tally();
-        episodes.forEach((name, episode) -> judge(name, episode, divisions, tally));
+        episodes.forEach((name, episode) -> judge(name, episode, outageHistory, tally));
         return Verdict.of("pages", tally.count("episodes"), ENOUGH, tally.findings, tally.measures);
     }
 
@@ -77,7 +77,7 @@ public final class PageChecker {
         }
     }
 
-    private static void judge(String name, Episode episode, Divisions divisions, Tally tally) {
+    private static void judge(String name, Episode episode, Outages outageHistory, Tally tally) {
         if (episode.acknowledged == null) {
             return;
         }
@@ -85,7 +85,7 @@ public final class PageChecker {
         Instant resolved = episode.resolved == null ? Instant.MAX : episode.resolved;
         if (episode.firingPages.isEmpty()
                 && episode.resolved != null
-                && divisions.livedMillis(fired, resolved) < MIN_LIFETIME.toMillis()) {
+                && outageHistory.livedMillis(fired, resolved) < MIN_LIFETIME.toMillis()) {
             return;
         }
         tally.add("episodes", 1);
@@ -93,7 +93,7 @@ public final class PageChecker {
             tally.found("missed", name + " was acknowledged at " + fired + " and never notified");
             return;
         }
-        long delayMillis = divisions.livedMillis(fired, episode.firingPages.getFirst());
+        long delayMillis = outageHistory.livedMillis(fired, episode.firingPages.getFirst());
         tally.measures.merge("worst delay ms", delayMillis, Math::max);
         if (delayMillis > BOUND.toMillis()) {
             tally.found(
@@ -102,8 +102,8 @@ public final class PageChecker {
         }
         Instant last = episode.firingPages.getLast();
         long allowed =
-                divisions.during(fired, last)
-                        + divisions.crashesDuring(
+                outageHistory.during(fired, last)
+                        + outageHistory.crashesDuring(
                                 episode.firingPages.subList(0, episode.firingPages.size() - 1));
         long extra = episode.firingPages.size() - 1L;
         tally.add("duplicates", extra);

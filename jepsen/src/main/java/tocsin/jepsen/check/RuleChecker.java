@@ -46,13 +46,13 @@ public final class RuleChecker {
                         .add(Double.parseDouble(event.detail()));
             }
         }
-        var divisions = new Divisions(history);
+        var outageHistory = new Outages(history);
         var findings = new ArrayList<String>();
         long seen = 0;
         long worst = 0;
         for (Map.Entry<String, TreeSet<Long>> group : ticks.entrySet()) {
             seen += group.getValue().size();
-            long gap = longestGap(group.getValue(), divisions);
+            long gap = longestGap(group.getValue(), outageHistory);
             worst = Math.max(worst, gap);
             if (gap > BOUND_MILLIS) {
                 findings.add("group " + group.getKey() + " was not evaluated for " + gap + " ms");
@@ -83,14 +83,14 @@ public final class RuleChecker {
                         initial.stream().allMatch(first -> Math.abs(start - first) > SAME));
     }
 
-    private static long longestGap(SortedSet<Long> ticks, Divisions divisions) {
+    private static long longestGap(SortedSet<Long> ticks, Outages outageHistory) {
         long longest = 0;
         long last = ticks.first();
         for (long tick : ticks) {
             longest =
                     Math.max(
                             longest,
-                            divisions.livedMillis(
+                            outageHistory.livedMillis(
                                     Instant.ofEpochMilli(last), Instant.ofEpochMilli(tick)));
             last = tick;
         }

@@ -27,7 +27,7 @@ public final class Faults implements AutoCloseable {
     private final Cluster cluster;
     private final Sinks sinks;
     private final RandomGenerator random;
-    private final Wires wires;
+    private final NetworkFaults networkFaults;
     private final Clocks clocks;
     private int interval = 5;
 
@@ -39,7 +39,7 @@ public final class Faults implements AutoCloseable {
         this.cluster = cluster;
         this.sinks = sinks;
         this.random = random;
-        this.wires = new Wires(cluster);
+        this.networkFaults = new NetworkFaults(cluster);
         this.clocks = new Clocks(cluster);
     }
 
@@ -69,8 +69,8 @@ public final class Faults implements AutoCloseable {
             case HALVES -> divided(half());
             case BRIDGE -> bridged(victim);
             case RING -> ringed();
-            case ONE_WAY -> done(victim, () -> wires.deafen(victim)) + " receives nothing";
-            case NARROW -> done(victim, () -> wires.narrow(victim)) + " sends 64 kbit/s";
+            case ONE_WAY -> done(victim, () -> networkFaults.deafen(victim)) + " receives nothing";
+            case NARROW -> done(victim, () -> networkFaults.narrow(victim)) + " sends 64 kbit/s";
             case LOSS -> lost("0.33");
             case DELAY -> late();
             case CLOCK_JUMP -> jumped(victim);
@@ -82,7 +82,7 @@ public final class Faults implements AutoCloseable {
     public void heal() {
         sinks.pages().answerWith(new Answer(200, Duration.ZERO));
         sinks.storage().answerWith(new Answer(200, Duration.ZERO));
-        wires.heal();
+        networkFaults.heal();
         cluster.shrink();
         cluster.nameAll();
         clocks.heal();
@@ -121,12 +121,12 @@ public final class Faults implements AutoCloseable {
     }
 
     private String lost(String probability) {
-        wires.lose(probability);
+        networkFaults.lose(probability);
         return probability + " of all packets";
     }
 
     private String late() {
-        wires.delay(Duration.ofMillis(150), Duration.ofMillis(100), random.nextLong());
+        networkFaults.delay(Duration.ofMillis(150), Duration.ofMillis(100), random.nextLong());
         return "50 to 250 ms";
     }
 
@@ -232,7 +232,7 @@ public final class Faults implements AutoCloseable {
     private String divided(List<Member> side) {
         List<Member> rest = new ArrayList<>(cluster.members());
         rest.removeAll(side);
-        wires.cut(side, rest);
+        networkFaults.cut(side, rest);
         return names(side) + " | " + names(rest);
     }
 
@@ -241,7 +241,7 @@ public final class Faults implements AutoCloseable {
         others.remove(bridge);
         List<Member> left = others.subList(0, others.size() / 2);
         List<Member> right = others.subList(others.size() / 2, others.size());
-        wires.cut(left, right);
+        networkFaults.cut(left, right);
         return names(left) + " | " + names(right) + ", " + bridge.name() + " on both sides";
     }
 
@@ -251,7 +251,7 @@ public final class Faults implements AutoCloseable {
         for (int i = 0; i < all.size(); i++) {
             for (int other = i + 2; other < all.size(); other++) {
                 if (other - i < all.size() - 1) {
-                    wires.cut(List.of(all.get(i)), List.of(all.get(other)));
+                    networkFaults.cut(List.of(all.get(i)), List.of(all.get(other)));
                 }
             }
         }

@@ -37,11 +37,11 @@ public final class WebhookSink implements AutoCloseable {
             String receiver,
             String groupKey,
             String status,
-            List<Told> alerts,
+            List<NotifiedAlert> alerts,
             int answered) {}
 
     /// One alert of a page.
-    public record Told(
+    public record NotifiedAlert(
             String name, String instance, String status, String fingerprint, String startsAt) {}
 
     /// A sink at an address, on any free port.
@@ -76,10 +76,10 @@ public final class WebhookSink implements AutoCloseable {
     }
 
     private static Page page(Instant at, JsonNode json, int answered) {
-        var alerts = new ArrayList<Told>();
+        var alerts = new ArrayList<NotifiedAlert>();
         for (JsonNode alert : json.path("alerts")) {
             alerts.add(
-                    new Told(
+                    new NotifiedAlert(
                             alert.path("labels").path("alertname").asText(),
                             alert.path("labels").path("instance").asText(),
                             alert.path("status").asText(),
@@ -115,7 +115,7 @@ public final class WebhookSink implements AutoCloseable {
     }
 
     /// The number of deliveries of an alert with this status.
-    public long told(String alertname, String status) {
+    public long notificationCount(String alertname, String status) {
         return pages.stream()
                 .filter(page -> page.answered() / 100 == 2)
                 .flatMap(page -> page.alerts().stream())

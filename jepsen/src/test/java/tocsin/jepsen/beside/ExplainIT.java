@@ -24,20 +24,20 @@ class ExplainIT {
 
     @TempDir private Path folder;
 
-    private static Commands.Outcome run(String command, Lone member, String... words) {
+    private static Commands.Outcome run(String command, SingleMember member, String... words) {
         var line = new ArrayList<>(Launcher.command());
         line.addAll(List.of(command, "--alertmanager.url=" + member.uri("")));
         line.addAll(List.of(words));
         return Commands.run(line);
     }
 
-    private static void post(Lone member, String alert) throws Exception {
+    private static void post(SingleMember member, String alert) throws Exception {
         Http.post(member.uri("/api/v2/alerts"), "[" + alert + "]").required();
     }
 
     @Test
     void theCommandsReportWhatWasSent() throws Exception {
-        try (var member = new Lone(folder, CONFIG)) {
+        try (var member = new SingleMember(folder, CONFIG)) {
             post(member, "{\"labels\":{\"alertname\":\"Down\",\"instance\":\"n1\"}}");
             post(member, "{\"labels\":{\"alertname\":\"Slow\"}}");
             member.until("both notifications", sent -> sent.size() == 2);

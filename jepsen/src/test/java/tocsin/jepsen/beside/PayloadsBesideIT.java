@@ -53,14 +53,14 @@ class PayloadsBesideIT {
     }
 
     private static void compare(Pair pair, Providers providers, String alerts) {
-        providers.told().clear();
+        providers.captured().clear();
         pair.both()
                 .forEach(side ->
                         Http.post(side.uri("/api/v2/alerts"), "[" + alerts + "]").required());
         awaitSilence(providers);
-        assertThat(told(providers, true))
+        assertThat(captured(providers, true))
                 .isNotEmpty()
-                .containsExactlyElementsOf(told(providers, false));
+                .containsExactlyElementsOf(captured(providers, false));
     }
 
     /// @param ends the `endsAt` field, or empty
@@ -76,17 +76,19 @@ class PayloadsBesideIT {
     /// Waits until both programs have sent requests and then stopped.
     private static void awaitSilence(Providers providers) {
         Waiting.until(
-                "both have told",
+                "both have sent notifications",
                 Duration.ofSeconds(60),
-                () -> !told(providers, true).isEmpty() && !told(providers, false).isEmpty());
-        for (int before = -1; before != providers.told().size(); ) {
-            before = providers.told().size();
+                () ->
+                        !captured(providers, true).isEmpty()
+                                && !captured(providers, false).isEmpty());
+        for (int before = -1; before != providers.captured().size(); ) {
+            before = providers.captured().size();
             Waiting.pause(Duration.ofSeconds(4));
         }
     }
 
-    private static List<String> told(Providers providers, boolean ours) {
-        return providers.told().stream()
+    private static List<String> captured(Providers providers, boolean ours) {
+        return providers.captured().stream()
                 .filter(each -> each.agent().equals("Alertmanager/0.34.0") == ours)
                 .map(each -> each.text().replaceAll(NEWER, ""))
                 .sorted()

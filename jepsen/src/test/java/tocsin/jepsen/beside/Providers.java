@@ -44,12 +44,12 @@ final class Providers implements AutoCloseable {
 
     private final ServerSocket server;
     private final SSLContext tls;
-    private final List<Told> told = new CopyOnWriteArrayList<>();
+    private final List<CapturedRequest> captured = new CopyOnWriteArrayList<>();
 
     /// A request as both programs must make it.
     ///
     /// @param agent the header `User-Agent`
-    record Told(String agent, String text) {}
+    record CapturedRequest(String agent, String text) {}
 
     Providers(Path folder) throws IOException, GeneralSecurityException {
         tls = certified(folder.resolve("providers.p12"));
@@ -80,8 +80,8 @@ final class Providers implements AutoCloseable {
         return "http://127.0.0.1:" + server.getLocalPort();
     }
 
-    List<Told> told() {
-        return told;
+    List<CapturedRequest> captured() {
+        return captured;
     }
 
     private void accept() {
@@ -121,8 +121,8 @@ final class Providers implements AutoCloseable {
         int length = Integer.parseInt(headers.getOrDefault("content-length", "0"));
         String body = new String(in.readNBytes(length), StandardCharsets.UTF_8);
         String[] words = first.split(" ");
-        told.add(
-                new Told(
+        captured.add(
+                new CapturedRequest(
                         headers.getOrDefault("user-agent", ""),
                         text(words[0], host + words[1], headers, body)));
         String reply = reply(words[1]);

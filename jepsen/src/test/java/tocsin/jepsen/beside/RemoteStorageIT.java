@@ -83,7 +83,7 @@ final class RemoteStorageIT {
                     "every group fires",
                     TIMEOUT,
                     () ->
-                            sink.told("Deep", "firing") >= GROUPS
+                            sink.notificationCount("Deep", "firing") >= GROUPS
                                     && pendingSince(survivor).size() == GROUPS);
             awaitSharded(cluster.members());
             List<String> pending = pendingSince(survivor);
@@ -95,14 +95,14 @@ final class RemoteStorageIT {
             Waiting.until(
                     "every group fires again",
                     TIMEOUT,
-                    () -> sink.told("Fresh", "firing") >= GROUPS);
+                    () -> sink.notificationCount("Fresh", "firing") >= GROUPS);
             awaitSharded(List.of(survivor, cluster.member(2)));
             Waiting.until(
                     "no evaluation around the kill is missing",
                     TIMEOUT,
                     () -> recordedWithoutGap(survivor, killedAt + 6));
             assertThat(pendingSince(survivor)).isEqualTo(pending);
-            assertThat(sink.told("Deep", "resolved")).isZero();
+            assertThat(sink.notificationCount("Deep", "resolved")).isZero();
         }
     }
 
@@ -146,7 +146,7 @@ final class RemoteStorageIT {
             Waiting.until(
                     "the alert on the recorded series fires",
                     TIMEOUT,
-                    () -> sink.told("Up", "firing") > 0);
+                    () -> sink.notificationCount("Up", "firing") > 0);
             assertThat(sink.pages())
                     .flatExtracting(WebhookSink.Page::alerts)
                     .extracting(alert -> alert.name() + " " + alert.instance())

@@ -131,8 +131,8 @@ class RestorationBesideIT {
                                 into.toString())
                         .redirectErrorStream(true)
                         .start();
-        String told = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(told).isZero();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
     }
 
     private List<String> theirs(Path program, int port) throws IOException {

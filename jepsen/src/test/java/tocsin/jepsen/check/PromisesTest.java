@@ -55,9 +55,9 @@ class PromisesTest {
     void aRightHistoryIsValidAndAnEmptyOneUnknown() {
         for (History each : new History[] {history, new History()}) {
             Result expected = each == history ? Result.VALID : Result.UNKNOWN;
-            assertThat(KeptChecker.alerts(each).result()).isEqualTo(expected);
-            assertThat(KeptChecker.samples(each).result()).isEqualTo(expected);
-            assertThat(QuietChecker.check(each).result()).isEqualTo(expected);
+            assertThat(DurabilityChecker.alerts(each).result()).isEqualTo(expected);
+            assertThat(DurabilityChecker.samples(each).result()).isEqualTo(expected);
+            assertThat(MutingChecker.check(each).result()).isEqualTo(expected);
             assertThat(RuleChecker.check(each).result()).isEqualTo(expected);
         }
     }
@@ -66,7 +66,7 @@ class PromisesTest {
     void anAlertThatOneMemberLacksIsLost() {
         ok(20, "alerts", "take", "a", "alerts-x", "");
         ok(100, "alerts", "read", "a", "alerts-x", "");
-        assertThat(KeptChecker.alerts(history).findings())
+        assertThat(DurabilityChecker.alerts(history).findings())
                 .containsExactly("alerts-x was acknowledged by a and is not on b");
     }
 
@@ -74,15 +74,15 @@ class PromisesTest {
     void aSampleMustBeOnTheMemberThatTookIt() {
         ok(20, "samples", "write", "b", "77", "");
         ok(100, "samples", "read", "a", "77", "");
-        assertThat(KeptChecker.samples(history).findings()).hasSize(1);
+        assertThat(DurabilityChecker.samples(history).findings()).hasSize(1);
     }
 
     @Test
     void aSilencedPageIsAViolationExceptInAPartition() {
         ok(20, "quiet", "notified-firing", "", "quiet-3", "");
-        assertThat(QuietChecker.check(history).result()).isEqualTo(Result.INVALID);
+        assertThat(MutingChecker.check(history).result()).isEqualTo(Result.INVALID);
         fault(5, 15, "halves", "divides");
-        assertThat(QuietChecker.check(history).result()).isEqualTo(Result.VALID);
+        assertThat(MutingChecker.check(history).result()).isEqualTo(Result.VALID);
     }
 
     @Test

@@ -97,7 +97,7 @@ final class RollingUpgradeIT {
             Waiting.pause(Duration.ofSeconds(4));
             assertThat(sink.pages())
                     .flatExtracting(WebhookSink.Page::alerts)
-                    .extracting(WebhookSink.Told::name)
+                    .extracting(WebhookSink.NotifiedAlert::name)
                     .as(cluster::logs)
                     .containsExactlyInAnyOrderElementsOf(paged);
         }
@@ -160,7 +160,8 @@ final class RollingUpgradeIT {
                 TIMEOUT,
                 () -> {
                     cluster.members().forEach(this::assertState);
-                    return paged.stream().allMatch(name -> sink.told(name, "firing") > 0);
+                    return paged.stream()
+                            .allMatch(name -> sink.notificationCount(name, "firing") > 0);
                 });
         for (Member member : cluster.members()) {
             assertRulesRun(member);

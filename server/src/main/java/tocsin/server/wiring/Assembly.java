@@ -99,7 +99,7 @@ public final class Assembly {
         WebSecurity security = security(options, network, registry);
         String external = externalUrl(options, security.tls().isPresent());
         // Locked and checked first, because loading rule files can write to the data directory.
-        Home home = lifecycle.opened("home", Home.open(options.storage().path()));
+        DataDirectory home = lifecycle.opened("home", DataDirectory.open(options.storage().path()));
         var config = new ConfigPart(options, external, network, process);
         ConfigPart.Loaded first = config.accept(config.read());
         TocsinFile.Read own = first.own();
@@ -121,7 +121,7 @@ public final class Assembly {
                         options, first.routing(), telemetry, mesh, budget, lifecycle, registry);
         var elsewhere = AlertmanagersPart.open(options, own, lifecycle, registry);
         var silences = SilencesPart.open(pipeline, mesh, external, own.silences());
-        var alerts = new AlertsOfRules(pipeline, elsewhere);
+        var alerts = new RuleAlertSink(pipeline, elsewhere);
         var joined = new RulesPart.Joined(storages.rules(), mesh, alerts, ingestion, budget);
         RulesPart rules = RulesPart.open(joined, own, external, lifecycle, registry);
         var memory = new MemoryPart(budget, mesh.view().name(), alerts, lifecycle);

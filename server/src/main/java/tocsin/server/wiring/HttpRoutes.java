@@ -128,7 +128,7 @@ record HttpRoutes(
         pages.addAll(prometheusApi(forwarding));
         pages.add(inbox);
         var making =
-                new ReplayMaking(
+                new MemberReplayFactory(
                         config,
                         storages.queries().limits(),
                         store.store(),
@@ -262,7 +262,7 @@ record HttpRoutes(
     }
 
     private UserInterface.Ports shown(
-            Inbox inbox, Outgoing outgoing, ReplayMaking making, URI external) {
+            Inbox inbox, Outgoing outgoing, MemberReplayFactory making, URI external) {
         var versions = new LinkedHashMap<String, String>();
         versions.put("Tocsin", Version.TOCSIN);
         versions.put("Alertmanager API", Version.ALERTMANAGER);

@@ -83,7 +83,7 @@ public final class MeshPart {
 
     /// Joins the cluster, unless clustering is off.
     public static MeshPart open(
-            Options options, Home home, Lifecycle lifecycle, PrometheusRegistry registry)
+            Options options, DataDirectory home, Lifecycle lifecycle, PrometheusRegistry registry)
             throws StartException, InterruptedException {
         String name = options.cluster().name().orElse(home.name());
         DiskThread disk = lifecycle.opened("disk", new DiskThread("disk"));
@@ -100,14 +100,14 @@ public final class MeshPart {
                         .map(own -> new HostPort(own.getHostString(), own.getPort()).toString())
                         .orElse("");
         Map<String, DurableLog> logs = new ConcurrentSkipListMap<>();
-        Pulse pulse = lifecycle.opened("pulse", pulse(home));
+        LastAliveMarker lastAliveMarker = lifecycle.opened("pulse", lastAliveMarker(home));
         Path state = home.folder().resolve("state");
         var mesh =
                 lifecycle.opened(
                         "mesh",
                         new Mesh(
                                 links,
-                                stores(state, disk, logs, pulse),
+                                stores(state, disk, logs, lastAliveMarker),
                                 MeshTiming.defaults(),
                                 registry));
         var metrics = new ClusterMetrics(registry);
@@ -116,16 +116,19 @@ public final class MeshPart {
         return new MeshPart(links, mesh, cluster, address, logs);
     }
 
-    private static Pulse pulse(Home home) throws StartException {
+    private static LastAliveMarker lastAliveMarker(DataDirectory home) throws StartException {
         try {
-            return Pulse.begin(home.folder());
+            return LastAliveMarker.begin(home.folder());
         } catch (IOException e) {
             throw new StartException("cannot read " + home.folder() + ": " + e, e);
         }
     }
 
     private static LogStores stores(
-            Path state, DiskThread disk, Map<String, DurableLog> logs, Pulse pulse) {
+            Path state,
+            DiskThread disk,
+            Map<String, DurableLog> logs,
+            LastAliveMarker lastAliveMarker) {
         return new LogStores() {
             @Override
             public RecordLog open(String map) throws IOException {
@@ -136,7 +139,7 @@ public final class MeshPart {
 
             @Override
             public long lastAlive() {
-                return pulse.before();
+                return lastAliveMarker.before();
             }
         };
     }
@@ -185,7 +188,7 @@ public final class MeshPart {
 
     /// Empty if clustering is off.
     private static Optional<AtomixSettings> settings(
-            Options.Cluster cluster, String name, Home home) throws StartException {
+            Options.Cluster cluster, String name, DataDirectory home) throws StartException {
         if (cluster.listen().isEmpty()) {
             return Optional.empty();
         }

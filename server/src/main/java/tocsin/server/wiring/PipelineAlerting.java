@@ -111,7 +111,7 @@ public final class PipelineAlerting implements Alerting {
         ListingMemory.reserve(LISTED_BYTES * found.size());
         List<Alert> candidates = byFingerprint(receivedBy(found, filter.receivers()));
         StateFilter states = states(filter);
-        return new AskedInParts<>(
+        return new BatchedReader<>(
                 part.loop(),
                 inParts(candidates, _ -> 1),
                 some -> part.pipeline().views().of(some, states),
@@ -135,7 +135,7 @@ public final class PipelineAlerting implements Alerting {
         if (passing.size() == all.size()) {
             return alerts;
         }
-        return new AskedInParts<>(
+        return new BatchedReader<>(
                         part.loop(),
                         inParts(alerts, _ -> 1),
                         some -> part.pipeline().views().receivedBy(some, passing),
@@ -203,7 +203,7 @@ public final class PipelineAlerting implements Alerting {
         FingerprintMap<List<String>> holders = Views.holders(found);
         found.sort(BY_LABELS);
         StateFilter states = states(filter);
-        return new AskedInParts<>(
+        return new BatchedReader<>(
                 part.loop(),
                 inParts(found, stand -> 1 + stand.group().alerts().size()),
                 some ->

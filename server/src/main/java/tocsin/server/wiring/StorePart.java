@@ -65,7 +65,7 @@ public final class StorePart {
     /// Opens the store and replays its WAL.
     public static StorePart open(
             Options options,
-            Home home,
+            DataDirectory home,
             MemoryBudget memory,
             Lifecycle lifecycle,
             PrometheusRegistry registry)

@@ -103,7 +103,7 @@ class PowerCutTest {
             default -> append(random);
         }
         if (disk.hasFailed()) {
-            throw new IOException("what failed was not told, for it does no harm");
+            throw new IOException("a harmless failure was not reported");
         }
     }
 

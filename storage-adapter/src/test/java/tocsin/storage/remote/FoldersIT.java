@@ -121,9 +121,9 @@ class FoldersIT {
         line.addAll(List.of(arguments));
         line.add(folder.resolve("data").toString());
         Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
-        String told = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(told).isZero();
-        return told;
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
     }
 
     @Test

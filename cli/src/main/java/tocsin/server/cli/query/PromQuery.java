@@ -21,8 +21,7 @@ import java.util.List;
 import java.util.Map.Entry;
 import java.util.concurrent.Callable;
 
-/// What the subcommands that query a server of Prometheus's API share: the server, the form of the
-/// response, and how its errors are told.
+/// Options and error handling shared by the subcommands that query a Prometheus API.
 public abstract class PromQuery implements Callable<Integer> {
     private static final BigDecimal MILLIS = BigDecimal.valueOf(1_000);
 
@@ -41,13 +40,13 @@ public abstract class PromQuery implements Callable<Integer> {
         this.globals = globals;
     }
 
-    /// The data of a response that is a success.
+    /// Returns the data of a successful response.
     final JsonNode ask(String path, List<Entry<String, String>> parameters) {
         ApiServer http = globals.server(server);
         return data(http.get(path + QueryString.of(parameters)), globals);
     }
 
-    /// The data of a response, when it is a success; its warnings go to standard error.
+    /// Returns the data of a successful response and prints its warnings to standard error.
     public static JsonNode data(Response response, Globals globals) {
         JsonNode body = json(response);
         if (!body.path("status").asText().equals("success")) {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /// A single real member with a webhook receiver.
-public final class Lone implements AutoCloseable {
+public final class SingleMember implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final NoteSink sink = new NoteSink();
@@ -28,7 +28,7 @@ public final class Lone implements AutoCloseable {
     /// Starts it and waits until it is ready.
     ///
     /// @param text the configuration, with `SINK` where the sink's URL belongs
-    public Lone(Path folder, String text) throws IOException {
+    public SingleMember(Path folder, String text) throws IOException {
         config = folder.resolve("alertmanager.yml");
         write(text);
         var line = new ArrayList<>(Launcher.command());
@@ -55,13 +55,13 @@ public final class Lone implements AutoCloseable {
     }
 
     /// The notifications, by receiver and group.
-    public Map<String, List<String>> told() {
+    public Map<String, List<String>> notifications() {
         return sink.byGroup();
     }
 
     /// Waits for a condition on the notifications.
-    public void until(String what, Predicate<Map<String, List<String>>> told) {
-        Waiting.until(what, TIMEOUT, () -> told.test(told()));
+    public void until(String what, Predicate<Map<String, List<String>>> notifications) {
+        Waiting.until(what, TIMEOUT, () -> notifications.test(notifications()));
     }
 
     @Override

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 
 /// Touches a file every minute, so that the next start knows how long the member was down. The maps
 /// cannot show that, because they may be idle for days.
-final class Pulse implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Pulse.class);
+final class LastAliveMarker implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LastAliveMarker.class);
 
     private final Path file;
     private final long before;
@@ -22,18 +22,20 @@ final class Pulse implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("pulse").daemon(true).factory());
 
-    private Pulse(Path file, long before) {
+    private LastAliveMarker(Path file, long before) {
         this.file = file;
         this.before = before;
     }
 
     /// Reads the previous time, and starts updating it.
-    static Pulse begin(Path folder) throws IOException {
+    static LastAliveMarker begin(Path folder) throws IOException {
         Path file = folder.resolve("alive");
         long before = Files.exists(file) ? Files.getLastModifiedTime(file).toMillis() : 0;
-        var pulse = new Pulse(file, before);
-        var _ = pulse.timer.scheduleWithFixedDelay(pulse::mark, 0, 1, TimeUnit.MINUTES);
-        return pulse;
+        var lastAliveMarker = new LastAliveMarker(file, before);
+        var _ =
+                lastAliveMarker.timer.scheduleWithFixedDelay(
+                        lastAliveMarker::mark, 0, 1, TimeUnit.MINUTES);
+        return lastAliveMarker;
     }
 
     /// When the process before this one was last alive, in milliseconds since 1970; 0 when that is

@@ -12,16 +12,16 @@ import java.util.Map;
 
 /// Checks that a silence mutes alerts that start five seconds after its acknowledgement, unless
 /// there was a partition.
-public final class QuietChecker {
+public final class MutingChecker {
     private static final long ENOUGH = 3;
 
-    private QuietChecker() {}
+    private MutingChecker() {}
 
     public static Verdict check(History history) {
-        var divisions = new Divisions(history);
+        var outageHistory = new Outages(history);
         Map<String, Instant> silenced = new HashMap<>();
         var findings = new ArrayList<String>();
-        long told = 0;
+        long notificationCount = 0;
         for (Event event : history.of("quiet")) {
             if (event.outcome() != Outcome.OK) {
                 continue;
@@ -29,9 +29,9 @@ public final class QuietChecker {
             if (event.kind().equals("silence")) {
                 silenced.put(event.key(), event.at());
             } else if (event.kind().equals("notified-firing")) {
-                told++;
+                notificationCount++;
                 Instant since = silenced.get(event.key());
-                if (since != null && divisions.during(since, event.at()) == 0) {
+                if (since != null && outageHistory.during(since, event.at()) == 0) {
                     findings.add(
                             event.key()
                                     + " was silenced at "
@@ -43,7 +43,7 @@ public final class QuietChecker {
         }
         var measures = new LinkedHashMap<String, Long>();
         measures.put("silenced", (long) silenced.size());
-        measures.put("notified", told);
+        measures.put("notified", notificationCount);
         measures.put("notified without a partition", (long) findings.size());
         return Verdict.of("quiet", silenced.size(), ENOUGH, findings, measures);
     }

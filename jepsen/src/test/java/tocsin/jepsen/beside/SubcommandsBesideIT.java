@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// It omits known differences from amtool 0.25: API errors, errors in files, UTF-8 matchers and a
 /// missing URL.
 @Tag("peers")
-class VerbsBesideIT {
+class SubcommandsBesideIT {
     private static final String CONFIG =
             """
             route:

@@ -11,14 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 
 /// Sends the alerts of rules to external Alertmanagers and, unless disabled, to the local pipeline.
-public final class AlertsOfRules implements AlertSink {
-    private static final Logger LOG = LoggerFactory.getLogger(AlertsOfRules.class);
+public final class RuleAlertSink implements AlertSink {
+    private static final Logger LOG = LoggerFactory.getLogger(RuleAlertSink.class);
 
     private final PipelinePart pipeline;
     private final AlertmanagersPart elsewhere;
     private final RuleAlertQueue queue;
 
-    AlertsOfRules(PipelinePart pipeline, AlertmanagersPart elsewhere) {
+    RuleAlertSink(PipelinePart pipeline, AlertmanagersPart elsewhere) {
         this.pipeline = pipeline;
         this.elsewhere = elsewhere;
         this.queue = new RuleAlertQueue(pipeline.loop(), this::put);

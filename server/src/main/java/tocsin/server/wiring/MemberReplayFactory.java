@@ -32,7 +32,7 @@ import java.util.function.UnaryOperator;
 ///
 /// @param relabel applies external labels and relabelling to the alerts of rules
 /// @param externalUrl for links in alerts
-record ReplayMaking(
+record MemberReplayFactory(
         ConfigPart config,
         Engine.Limits limits,
         SeriesSource samples,

@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-class HomeTest {
+class DataDirectoryTest {
     @TempDir private Path folder;
 
     private static String name(Path home) throws Exception {
-        try (var open = Home.open(home)) {
+        try (var open = DataDirectory.open(home)) {
             return open.name();
         }
     }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-class AskedInPartsTest {
+class BatchedReaderTest {
     private final LoopThread loop = new LoopThread("test", 100);
     private final List<List<Integer>> asked = new ArrayList<>();
 
@@ -21,8 +21,8 @@ class AskedInPartsTest {
         loop.close();
     }
 
-    private AskedInParts<Integer, Integer, String> even(List<List<Integer>> questions) {
-        return new AskedInParts<>(
+    private BatchedReader<Integer, Integer, String> even(List<List<Integer>> questions) {
+        return new BatchedReader<>(
                 loop,
                 questions,
                 part -> {
@@ -52,7 +52,7 @@ class AskedInPartsTest {
     @Test
     void aRejectionByTheLoopReachesTheReader() {
         var parts =
-                new AskedInParts<Integer, Integer, Integer>(
+                new BatchedReader<Integer, Integer, Integer>(
                         loop,
                         List.of(List.of(1)),
                         _ -> {

@@ -12,10 +12,10 @@ import java.util.Set;
 
 /// Checks that acknowledged writes survive: alerts on every member, and samples on the member that
 /// accepted them.
-public final class KeptChecker {
+public final class DurabilityChecker {
     private static final long ENOUGH = 10;
 
-    private KeptChecker() {}
+    private DurabilityChecker() {}
 
     public static Verdict alerts(History history) {
         return check(history, "alerts", "take", true);

@@ -17,7 +17,7 @@ import java.util.function.Function;
 /// @param <Q> a key
 /// @param <A> its state on the loop
 /// @param <V> its view
-final class AskedInParts<Q, A, V> implements Parts<V> {
+final class BatchedReader<Q, A, V> implements Parts<V> {
     private final EventLoop loop;
     private final Iterator<List<Q>> questions;
     private final Function<List<Q>, List<A>> onLoop;
@@ -28,7 +28,7 @@ final class AskedInParts<Q, A, V> implements Parts<V> {
     ///
     /// @param onLoop runs on the loop, and may omit items
     /// @param shown runs on the reading thread
-    AskedInParts(
+    BatchedReader(
             EventLoop loop,
             List<List<Q>> questions,
             Function<List<Q>, List<A>> onLoop,

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The partitions, crashes and total outages of a history.
-final class Divisions {
+final class Outages {
     /// The seconds after a partition in which it still explains a duplicate.
     private static final long GRACE_SECONDS = 10;
 
@@ -61,7 +61,7 @@ final class Divisions {
     }
 
     /// Different faults may overlap.
-    Divisions(History history) {
+    Outages(History history) {
         Map<String, Instant> open = new HashMap<>();
         var absences = new ArrayList<Absence>();
         for (Event event : history.of("faults")) {

@@ -20,13 +20,13 @@ import java.util.UUID;
 
 /// The locked data directory, and the member name stored in it. Components take it as a parameter,
 /// so that none opens a file without the lock.
-public record Home(Path folder, FileChannel lock, String name) implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Home.class);
+public record DataDirectory(Path folder, FileChannel lock, String name) implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
 
     /// Makes the folder when it is not there, and takes hold of it.
     ///
     /// @throws StartException if it cannot be written, is locked, or has data of a newer format
-    public static Home open(Path folder) throws StartException {
+    public static DataDirectory open(Path folder) throws StartException {
         try {
             Files.createDirectories(folder);
             FileChannel lock =
@@ -40,7 +40,7 @@ public record Home(Path folder, FileChannel lock, String name) implements AutoCl
             }
             try {
                 DataFormat.checkAndMark(folder);
-                return new Home(folder, lock, name(folder.resolve("member-name")));
+                return new DataDirectory(folder, lock, name(folder.resolve("member-name")));
             } catch (IOException | StartException e) {
                 lock.close();
                 throw e;

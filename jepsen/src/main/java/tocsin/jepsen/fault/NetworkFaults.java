@@ -13,14 +13,14 @@ import java.util.List;
 
 /// Injects network faults with routes, iptables and packet queues inside the members' namespaces.
 /// Except for the bandwidth limit, they affect only traffic between members.
-final class Wires {
+final class NetworkFaults {
     private static final String QUEUE = "7";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Cluster cluster;
     private final List<Daemon> delayers = new ArrayList<>();
 
-    Wires(Cluster cluster) {
+    NetworkFaults(Cluster cluster) {
         this.cluster = cluster;
     }
 
