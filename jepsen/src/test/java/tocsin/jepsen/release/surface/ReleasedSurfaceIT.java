@@ -51,6 +51,9 @@ class ReleasedSurfaceIT {
                 () -> assertRemains("http.txt", surface.responses()),
                 () -> assertRemains("webhook.txt", surface.webhook()),
                 () -> assertRemains("metrics.txt", surface.metrics()));
+        if (RELEASE.isEmpty()) {
+            ReferencePages.assertListsMetrics(surface.metrics());
+        }
     }
 
     @Test
@@ -61,6 +64,9 @@ class ReleasedSurfaceIT {
     @Test
     void configurationKeysRemain() throws Exception {
         assertRemains("config-keys.txt", probed("config-keys.txt"));
+        if (RELEASE.isEmpty()) {
+            ReferencePages.assertListsKeys(probed("config-keys.txt"));
+        }
     }
 
     @Test
