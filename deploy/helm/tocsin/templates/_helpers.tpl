@@ -50,8 +50,14 @@ so adding one to a running StatefulSet would split the cluster during the rollou
 {{- $byFlag := regexMatch "--cluster.(secret-file|tls-config)" (join " " .Values.extraArgs) }}
 {{- if .Values.cluster.secretName }}{{ .Values.cluster.secretName }}
 {{- else if and .Values.cluster.generateSecret (not $byFlag) }}
-  {{- $running := dict }}
-  {{- if .Release.IsUpgrade }}{{ $running = lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}{{ end }}
-  {{- if or (not $running) (contains "--cluster.secret-file" (toJson $running.spec)) }}{{ .Release.Name }}-mesh{{ end }}
+  {{- $generate := true }}
+  {{- if .Release.IsUpgrade }}
+    {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
+    {{- $generate = or (contains "--cluster.secret-file" (toJson $running.spec)) (lookup "v1" "Secret" .Release.Namespace (printf "%s-mesh" .Release.Name)) }}
+  {{- else if .Capabilities.APIVersions.Has "apps/v1/StatefulSet" }}
+    {{- /* Argo CD knows the cluster's kinds but cannot list anything, and renders every upgrade as an install. */}}
+    {{- $generate = lookup "v1" "Secret" .Release.Namespace "" }}
+  {{- end }}
+  {{- if $generate }}{{ .Release.Name }}-mesh{{ end }}
 {{- end }}
 {{- end }}
