@@ -49,7 +49,7 @@
     <jackson.version>2.22.4</jackson.version>
     <netty.version>4.2.20.Final</netty.version>
     <zeebe.atomix.version>8.8.9</zeebe.atomix.version>
-    <!-- What Atomix's line runs on, of the versions that it was built with. -->
+    <!-- Atomix's dependencies, at the versions that it was built with. -->
     <kryo.version>5.6.2</kryo.version>
     <micrometer.version>1.15.7</micrometer.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>

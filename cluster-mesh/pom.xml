@@ -12,7 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>kernel</artifactId></dependency>
-    <!-- Membership and messaging only: what it drags in beside these (Spring Boot, a BPMN model, Kotlin) never ships. -->
+    <!-- Membership and messaging only. Its other dependencies (Spring Boot, a BPMN model, Kotlin, zeebe-util) are not shipped. -->
     <dependency>
       <groupId>io.camunda</groupId><artifactId>zeebe-atomix-cluster</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
@@ -22,7 +22,7 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></dependency>
-    <!-- Atomix requires a meter registry, but records nothing in it. -->
+    <!-- Atomix's interfaces mention a meter registry. -->
     <dependency>
       <groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId>
       <exclusions>

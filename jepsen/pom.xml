@@ -23,7 +23,7 @@
         <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <!-- Helm as a library, and the objects of Kubernetes's API, to try the chart by. -->
+    <!-- Helm and the Kubernetes model, for the chart's tests. -->
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-apps</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-model-policy</artifactId><scope>test</scope></dependency>
@@ -47,7 +47,7 @@
             <junit.jupiter.testclass.order.default>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</junit.jupiter.testclass.order.default>
           </systemPropertyVariables>
           <environmentVariables>
-            <!-- Its reaper is an image of a registry; we clean up ourselves. -->
+            <!-- Ryuk needs an image from a registry, so the harness removes its own containers. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             <TESTCONTAINERS_HOST_OVERRIDE>127.0.0.1</TESTCONTAINERS_HOST_OVERRIDE>
           </environmentVariables>

@@ -246,7 +246,7 @@ scenario("axe-core finds no serious violation, and no page is wider than the scr
   await open("status");
   const sections = await page.$$eval(".bar nav a", (links) => links.slice(1).map((link) => link.href));
   const details = ["?filter=alertname%3D~%22Wave|DiskFull|Alert8%22&open=all", `alerts/${wave}`, `alerts/${wave}/why`, `silences/${await postSilence()}`,
-    "silences/new?filter=Wave", `notebooks/new?alert=${wave}`, "rules/ledger", "rules/replay", "receiver?name=pager"];
+    "silences/new?filter=Wave", `notebooks/new?alert=${wave}`, "rules/ledger", "rules/replay", "receiver?name=pager", "recurring-silences/new"];
   const found = [];
   for (const address of [...sections, ...details.map((path) => url + path)]) {
     // The unfiltered history repeats one kind of row hundreds of times, which only makes the check slow.

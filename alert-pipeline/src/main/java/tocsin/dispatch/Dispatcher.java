@@ -153,9 +153,9 @@ public final class Dispatcher implements AlertStore.Listener {
 
     /// Reports alerts that were notified as firing. Those that have resolved return to their
     /// groups, which may have dropped them.
-    public void saidToFire(Set<Fingerprint> told) {
+    public void saidToFire(Set<Fingerprint> notified) {
         Instant now = parts.loop().now();
-        for (Fingerprint id : told) {
+        for (Fingerprint id : notified) {
             Tracked known = parts.alerts().tracked(id);
             if (known != null && known.alert().isResolved(now)) {
                 place(known, false, Before.NOTHING);
@@ -347,9 +347,9 @@ public final class Dispatcher implements AlertStore.Listener {
         parts.notifications().tell(flush, outcome -> flushed(group, alerts, now, outcome));
     }
 
-    private void flushed(Group group, List<Alert> told, Instant at, Outcome outcome) {
+    private void flushed(Group group, List<Alert> notified, Instant at, Outcome outcome) {
         if (outcome == Outcome.DONE) {
-            group.forget(told, at);
+            group.forget(notified, at);
             if (group.isEmpty() && groups.get(group.id()) == group) {
                 end(group);
             }

@@ -7,10 +7,10 @@ import tocsin.labels.Fingerprint;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
-// their alerts, labels and receivers. Guarded by its segment's lock.
 import java.util.function.LongPredicate;
 
 /// Summarizes about 64 KiB of consecutive records: their times, their kinds, and a Bloom filter of
+/// their alerts, labels and receivers. Guarded by its segment's lock.
 final class BlockIndex {
     static final int BLOCK_BYTES = 64 << 10;
     static final int FILTER_BYTES = 1 << 10;

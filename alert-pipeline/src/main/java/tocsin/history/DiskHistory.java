@@ -24,13 +24,13 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-// queue are counted and dropped, because history must never delay a notification.
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /// Writes this member's events to an [EventStore] on its own thread. Events that do not fit in the
+/// queue are counted and dropped, because history must never delay a notification.
 public final class DiskHistory implements History, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskHistory.class);
     private static final int MAX_QUEUED_EVENTS = 65_536;

@@ -2,7 +2,6 @@ package tocsin.history;
 
 import tocsin.labels.Fingerprint;
 import tocsin.replica.Replication;
-// attempt belongs to its sender alone. Expects events in time order, in either direction.
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -12,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Drops what another member has recorded too. Every member groups and mutes every alert, but an
+/// attempt belongs to its sender alone. Expects events in time order, in either direction.
 final class DuplicateFilter implements Predicate<StoredEvent> {
     static final Duration WINDOW = Replication.CLOCKS_APART;
     private static final int MAX_REMEMBERED = 10_000;

@@ -19,11 +19,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-// host in the file `origin`.
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// The layout of the history directory. `members/ID/` holds a member's segments, and its name and
+/// host in the file `origin`.
 /// Segments at the top level were written by 0.1.0, which ignores `members/`.
 final class HistoryFiles {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryFiles.class);

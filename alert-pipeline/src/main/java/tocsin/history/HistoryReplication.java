@@ -23,12 +23,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-// fetches the bytes that it lacks.
-// lost its disk.
 import java.util.stream.IntStream;
 
 /// Copies history between members. For each peer, a member long-polls the list of segments and
+/// fetches the bytes that it lacks.
 /// Peers also pass on the segments of members that are gone, and return a member's own after it
+/// lost its disk.
 public final class HistoryReplication implements AutoCloseable {
     /// The mesh capability of members that share their history.
     public static final String CAPABILITY = "history";

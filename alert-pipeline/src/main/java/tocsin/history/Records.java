@@ -8,10 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
-// in place, so that indexing and filtering create no objects.
 import java.util.zip.CRC32C;
 
 /// Iterates over framed records: a length, a CRC-32C and the bytes of [EventCodec]. It reads fields
+/// in place, so that indexing and filtering create no objects.
 /// Accessors throw [IllegalArgumentException] on a malformed record.
 final class Records {
     static final int HEADER = 8;

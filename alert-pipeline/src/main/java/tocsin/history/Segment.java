@@ -7,12 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
-// original, so any member can pass it on.
-// Thread-safe.
 import java.util.function.Predicate;
 
-/// An append-only file of one member's events, and its index. Every copy is a prefix of the Writes
-/// are not synced: a power cut can lose the last seconds, unless a peer has them.
+/// An append-only file of one member's events, and its index. Every copy is a prefix of the
+/// original, so any member can pass it on. Writes are not synced: a power cut can lose the last
+/// seconds, unless a peer has them. Thread-safe.
 final class Segment {
     private static final int TRANSFER_BYTES = 256 << 10;
 

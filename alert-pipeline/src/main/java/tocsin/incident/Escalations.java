@@ -74,7 +74,7 @@ public final class Escalations {
         var key = new IncidentKey(group, receiver);
         Optional<Incident> known = map.get(key);
         if (known.isPresent() || !firing.isEmpty()) {
-            map.put(key, known.orElse(Incident.NEW).told(firing, loop.now()));
+            map.put(key, known.orElse(Incident.NEW).notified(firing, loop.now()));
         }
     }
 
@@ -102,13 +102,13 @@ public final class Escalations {
 
     /// The alerts for a step's receiver: overdue ones, and those that it has already been sent.
     ///
-    /// @param told the alerts that it has seen firing
+    /// @param notified the alerts that it has seen firing
     public List<Alert> escalated(
-            IncidentKey key, Escalation step, List<Alert> alerts, Set<Fingerprint> told) {
+            IncidentKey key, Escalation step, List<Alert> alerts, Set<Fingerprint> notified) {
         Instant now = loop.now();
         return alerts.stream()
                 .filter(alert ->
-                        told.contains(alert.fingerprint()) || isEscalated(key, step, alert, now))
+                        notified.contains(alert.fingerprint()) || isEscalated(key, step, alert, now))
                 .toList();
     }
 

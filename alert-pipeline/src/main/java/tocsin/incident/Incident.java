@@ -27,7 +27,7 @@ public record Incident(Map<Fingerprint, Instant> since, Instant at) {
     }
 
     /// The state after a notification of exactly these firing alerts.
-    Incident told(Set<Fingerprint> firing, Instant now) {
+    Incident notified(Set<Fingerprint> firing, Instant now) {
         Map<Fingerprint, Instant> after = HashMap.newHashMap(firing.size());
         firing.forEach(alert -> after.put(alert, since.getOrDefault(alert, now)));
         return new Incident(after, now);

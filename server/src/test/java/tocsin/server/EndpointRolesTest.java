@@ -27,6 +27,7 @@ class EndpointRolesTest {
             DELETE /api/tocsin/v1/acks/{fingerprint} editor
             DELETE /api/tocsin/v1/outbox editor
             DELETE /api/tocsin/v1/outbox/{id} editor
+            DELETE /api/tocsin/v1/recurring-silences/{name} editor
             DELETE /api/tocsin/v1/replay/{id} editor
             DELETE /api/v2/silence/{id} editor
             GET /api/tocsin/v1/template/data editor
@@ -41,6 +42,7 @@ class EndpointRolesTest {
             POST /api/tocsin/v1/outbox/{id}/retry editor
             POST /api/tocsin/v1/receivers/test editor
             POST /api/tocsin/v1/receivers/{name}/test editor
+            POST /api/tocsin/v1/recurring-silences editor
             POST /api/tocsin/v1/replay editor
             POST /api/tocsin/v1/shadow/webhook editor
             POST /api/tocsin/v1/slack/actions viewer
@@ -61,6 +63,8 @@ class EndpointRolesTest {
             POST /notebooks/{id: [0-9a-f-]{36}} editor
             POST /notebooks/{id: [0-9a-f-]{36}}/delete editor
             POST /receiver editor
+            POST /recurring-silences editor
+            POST /recurring-silences/{name}/delete editor
             POST /rules/replay editor
             POST /silences/new editor
             POST /silences/preview viewer

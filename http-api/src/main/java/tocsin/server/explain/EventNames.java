@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-// know.
 import java.util.regex.Pattern;
 
 /// Replaces the fingerprints, silence IDs and member names in some events with names that people
+/// know.
 final class EventNames {
     private static final Pattern MEMBER = Pattern.compile("(?<=member )[^\\s:;,]+");
     private static final Pattern SOURCE = Pattern.compile("by ([0-9a-f]{16})");

@@ -7,7 +7,6 @@ import tocsin.server.replay.TimeInput;
 
 import java.time.Instant;
 import java.time.ZoneId;
-// [IllegalArgumentException] with the parameter's name.
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The query parameters that explain, history and the noise report share. Methods throw
+/// [IllegalArgumentException] with the parameter's name.
 ///
 /// @param parser parses one value of `filter`
 public record Parameters(

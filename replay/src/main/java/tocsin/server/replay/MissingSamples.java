@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-// metrics, because a selector such as `{code="500"}` is often rightly empty.
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds metrics that rules read and that lack samples in a replay's range. It checks whole
+/// metrics, because a selector such as `{code="500"}` is often rightly empty.
 final class MissingSamples {
     private static final int MAX_PERIODS = 100;
     private static final int MAX_NAMED_RULES = 3;

@@ -11,7 +11,6 @@ import tocsin.incident.Acknowledgements;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.loop.VirtualLoop;
-// original times.
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryPool;
 import tocsin.pipeline.PipelineConfig;
@@ -32,6 +31,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /// Loads the part of a [Recording] that a run needs, and feeds it to the virtual pipeline at the
+/// original times.
 final class RecordedInput {
     /// What the virtual pipeline keeps for each distinct alert, with a group of its own.
     private static final int PIPELINE_BYTES = 2_000;

@@ -4,7 +4,6 @@ import tocsin.promql.maths.GoNumber;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.server.explain.RuleSource;
-// an evaluation.
 import tocsin.server.reload.ConfigPart;
 
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 
 /// Gives explanations the running rules. Their queries run as ad-hoc queries, so they cannot delay
+/// an evaluation.
 record LoadedRuleSource(RulesPart rules, tocsin.server.ui.graph.Queries queries, ConfigPart config)
         implements RuleSource {
     @Override

@@ -27,7 +27,7 @@ public interface RuleStand {
     /// @param reason one line for each problem
     record Quarantined(String file, Instant since, boolean lastGoodRuns, String reason) {
         /// The same as a sentence.
-        public String told() {
+        public String message() {
             return file
                     + " has errors since "
                     + since

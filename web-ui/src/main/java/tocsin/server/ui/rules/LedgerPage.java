@@ -180,7 +180,7 @@ public final class LedgerPage {
 
     private List<String> warnings() throws InterruptedException {
         var warnings = new ArrayList<String>();
-        rules.quarantined().forEach(file -> warnings.add(file.told()));
+        rules.quarantined().forEach(file -> warnings.add(file.message()));
         for (List<String> cycle : rules.cycles()) {
             warnings.add("Dependency cycle between groups: " + String.join(" → ", cycle));
         }

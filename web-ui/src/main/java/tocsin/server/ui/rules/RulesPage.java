@@ -144,7 +144,7 @@ public final class RulesPage {
         return new Model(
                 all.isEmpty(),
                 !all.isEmpty() && wanted.isEmpty(),
-                rules.quarantined().stream().map(RuleStand.Quarantined::told).toList(),
+                rules.quarantined().stream().map(RuleStand.Quarantined::message).toList(),
                 search,
                 kind,
                 counters(named, kind, search),
