@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// The layout of the history directory. `members/ID/` holds a member's segments, and its name and
-/// host in the file `origin`.
-/// Segments at the top level were written by 0.1.0, which ignores `members/`.
+/// host in the file `origin`. Segments at the top level were written by 0.1.0, which ignores
+/// `members/`.
 final class HistoryFiles {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryFiles.class);
     private static final String SUFFIX = ".events";

@@ -26,9 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /// Copies history between members. For each peer, a member long-polls the list of segments and
-/// fetches the bytes that it lacks.
-/// Peers also pass on the segments of members that are gone, and return a member's own after it
-/// lost its disk.
+/// fetches the bytes that it lacks. Peers also pass on the segments of members that are gone, and
+/// return a member's own after it lost its disk.
 public final class HistoryReplication implements AutoCloseable {
     /// The mesh capability of members that share their history.
     public static final String CAPABILITY = "history";

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /// Iterates over framed records: a length, a CRC-32C and the bytes of [EventCodec]. It reads fields
-/// in place, so that indexing and filtering create no objects.
-/// Accessors throw [IllegalArgumentException] on a malformed record.
+/// in place, so that indexing and filtering create no objects. Accessors throw
+/// [IllegalArgumentException] on a malformed record.
 final class Records {
     static final int HEADER = 8;
     private static final Event.Kind[] KINDS = Event.Kind.values();

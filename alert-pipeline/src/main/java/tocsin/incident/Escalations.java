@@ -108,7 +108,8 @@ public final class Escalations {
         Instant now = loop.now();
         return alerts.stream()
                 .filter(alert ->
-                        notified.contains(alert.fingerprint()) || isEscalated(key, step, alert, now))
+                        notified.contains(alert.fingerprint())
+                                || isEscalated(key, step, alert, now))
                 .toList();
     }
 

@@ -262,11 +262,15 @@ class ChartTest {
         assertThat(only(render("cluster: {secretName: own}"), Secret.class)).hasSize(1);
     }
 
-    @Test void theManualsValuesAreValid() throws IOException {
-String page = Files.readString(Path.of(System.getProperty("tocsin.root"), "deploy/README.md")); int start = page.indexOf("# values.yaml");
-assertValidArguments(member(render(page.substring(start, page.indexOf("```", start))))); }
+    @Test
+    void theManualsValuesAreValid() throws IOException {
+        String page =
+                Files.readString(Path.of(System.getProperty("tocsin.root"), "deploy/README.md"));
+        int start = page.indexOf("# values.yaml");
+        assertValidArguments(member(render(page.substring(start, page.indexOf("```", start)))));
+    }
 
-@Test
+    @Test
     void flagsInExtraArgsAreNotRepeated() throws IOException {
         assertValidArguments(
                 member(

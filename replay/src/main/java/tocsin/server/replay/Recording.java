@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// The recorded input of a replay: alerts, silences and acknowledgements.
 ///
 /// @param ruleNames the alerting rules of either side of the comparison. Their recorded alerts are
-/// left out, because the replay evaluates them
+///   left out, because the replay evaluates them
 /// @param stored the running server's alerts; empty for a replay from files
 /// @param relabel applies external labels and relabelling to the alerts of rules
 /// @param warnings the reasons that the history may be incomplete

@@ -25,6 +25,13 @@ final class RuleAlertQueue {
     /// A stuck disk must not stop alerts, which are sent from memory meanwhile.
     static final Duration BATCH_TIMEOUT = ClusterTiming.DEFAULT.ackTimeout();
 
+    /// While alerts wait, each batch is followed by a pause of this many times its duration. Only
+    /// one peer acknowledges a batch, and the others must keep up too.
+    static final int PAUSE_FACTOR = 2;
+
+    /// Results up to this size do not wait.
+    private static final int SMALL_RESULT = 16;
+
     private final EventLoop loop;
     private final Function<List<Alert>, CompletableFuture<?>> store;
     private final SequencedMap<String, SequencedMap<Labels, Alert>> byName = new LinkedHashMap<>();
@@ -36,6 +43,11 @@ final class RuleAlertQueue {
     }
 
     void add(List<Alert> alerts) {
+        if (alerts.size() <= SMALL_RESULT
+                && alerts.stream().map(Alert::name).noneMatch(byName::containsKey)) {
+            var _ = store.apply(alerts);
+            return;
+        }
         for (Alert alert : alerts) {
             byName.computeIfAbsent(alert.name(), _ -> new LinkedHashMap<>())
                     .put(alert.labels(), alert);
@@ -49,16 +61,25 @@ final class RuleAlertQueue {
             return;
         }
         inFlight += batch.size();
+        long start = loop.monotonicNanos();
         var finished = new CompletableFuture<Boolean>();
         EventLoop.Timer timeout = loop.after(BATCH_TIMEOUT, () -> finished.complete(false));
         var _ =
                 finished.thenRun(() ->
                         loop.surely(() -> {
                             timeout.cancel();
-                            inFlight -= batch.size();
-                            send();
+                            long pause =
+                                    byName.isEmpty()
+                                            ? 0
+                                            : PAUSE_FACTOR * (loop.monotonicNanos() - start);
+                            loop.after(Duration.ofNanos(pause), () -> release(batch.size()));
                         }));
         var _ = store.apply(batch).whenComplete((_, _) -> finished.complete(true));
+    }
+
+    private void release(int alerts) {
+        inFlight -= alerts;
+        send();
     }
 
     private List<Alert> take(int limit) {

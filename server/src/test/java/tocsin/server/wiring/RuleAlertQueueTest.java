@@ -8,6 +8,7 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.testkit.SimLoop;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,19 +44,22 @@ final class RuleAlertQueueTest {
     }
 
     @Test
-    void smallResultsDoNotWaitForEachOther() {
-        queue.add(alerts("A", 3));
-        queue.add(alerts("B", 3));
-        assertThat(stored).hasSize(6);
+    void aSmallResultDoesNotWait() {
+        queue.add(alerts("Flood", 1_000));
+        queue.add(alerts("DiskFull", 3));
+        assertThat(stored).hasSize(RuleAlertQueue.BATCH + 3);
     }
 
     @Test
-    void anAlertOvertakesAFlood() {
+    void aLargerResultSharesTheNextBatchAfterAPause() {
         queue.add(alerts("Flood", 10_000));
-        queue.add(alerts("DiskFull", 1));
-        assertThat(stored).hasSize(RuleAlertQueue.BATCH);
+        queue.add(alerts("DiskFull", 100));
+        Duration write = Duration.ofMillis(100);
+        loop.advance(write);
         writes.getFirst().complete(null);
         loop.settle();
+        assertThat(stored).hasSize(RuleAlertQueue.BATCH);
+        loop.advance(write.multipliedBy(RuleAlertQueue.PAUSE_FACTOR));
         assertThat(stored)
                 .hasSize(2 * RuleAlertQueue.BATCH)
                 .extracting(Alert::name)
@@ -68,7 +72,7 @@ final class RuleAlertQueueTest {
         Alert resolved = firing.getLast().endingAt(loop.now());
         queue.add(firing);
         queue.add(List.of(resolved));
-        loop.advance(RuleAlertQueue.BATCH_TIMEOUT.multipliedBy(4));
+        loop.advance(RuleAlertQueue.BATCH_TIMEOUT.multipliedBy(10));
         assertThat(stored).hasSize(1_000).endsWith(resolved);
     }
 }
