@@ -280,7 +280,13 @@ public final class SilencesPage {
             Fields fields, Optional<SilenceView> edited, UriInfo uri, HttpHeaders headers)
             throws InterruptedException {
         origin.require(headers);
-        SilenceForm submitted = SilenceForm.of(fields).withAuthor(fields.author(headers));
+        // An edit by a logged-in user keeps the author, and records the user in an annotation.
+        boolean loggedIn = !Caller.of(headers).name().isEmpty();
+        String author =
+                edited.filter(each -> loggedIn && !each.state().equals("expired"))
+                        .map(SilenceView::createdBy)
+                        .orElseGet(() -> fields.author(headers));
+        SilenceForm submitted = SilenceForm.of(fields).withAuthor(author);
         return switch (editor.save(submitted, edited, Caller.of(headers))) {
             case Outcome.Saved(var ids) ->
                     Rendering.redirect(
