@@ -185,7 +185,7 @@ class OpenApiTest {
                                         .firstValue("Location")
                                         .orElseThrow()
                                         .replaceFirst(".*/", "")))
-                .containsExactly("editor", "");
+                .containsExactly("admin", "editor");
 
         JsonNode acknowledged =
                 member.post(
