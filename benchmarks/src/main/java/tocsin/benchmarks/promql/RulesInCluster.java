@@ -1,5 +1,8 @@
 package tocsin.benchmarks.promql;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
 import tocsin.storage.codec.ByteOut;
 
 import java.io.IOException;
@@ -20,7 +23,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 
 /// Measures rule evaluation delay in a cluster, before and after one member is killed.
 ///
@@ -31,6 +33,7 @@ public final class RulesInCluster {
     private static final int STEP = 15_000;
     private static final int HISTORY = 24;
     private static final int SERIES = 500;
+    private static final int WARM_UP_SECONDS = 120;
 
     /// Half are recording rules, which aggregate as real ones do.
     private static final String[] SHAPES = {
@@ -43,12 +46,6 @@ public final class RulesInCluster {
         "record: r%d, expr: 'quantile(0.99, m_%d_total)'",
         "alert: A%d, expr: 'absent(m_%d_total{job=\"job-1\"})', for: 1m"
     };
-
-    private static final Pattern SLOT =
-            Pattern.compile(
-                    "\"due\":\"([^\"]+)\",\"member\":\"([^\"]*)\",\"how\":\"([^\"]+)\","
-                            + "\"lateness\":([-0-9.Ee]+)");
-    private static final Pattern GROUP = Pattern.compile("\"name\":\"(g\\d+)\"");
 
     private final HttpClient client = HttpClient.newHttpClient();
     private final List<String> addresses;
@@ -89,22 +86,21 @@ public final class RulesInCluster {
         for (String address : run.addresses) {
             run.post(address + "/-/reload");
         }
-        Instant begun = Instant.now();
-        double cpu = run.cpu();
-        run.feed(Integer.parseInt(arguments[4]));
-        double spent = run.cpu() - cpu;
-        // Only the last minute counts; earlier evaluations include compilation.
-        run.report("steady", Instant.now().minusSeconds(70));
-        System.out.printf(
-                "CPU of all members: %.2f cores%n",
-                spent / Duration.between(begun, Instant.now()).toMillis() * 1e3);
+        run.measure("first two evaluations", WARM_UP_SECONDS);
+        run.measure("steady", Integer.parseInt(arguments[4]));
         String last = members.getLast();
         run.members.removeLast();
         long pid = Long.parseLong(last.split(",", -1)[1]);
         ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
-        Instant killed = Instant.now();
-        run.feed(Integer.parseInt(arguments[5]));
-        run.report("after a member was killed", killed);
+        run.measure("after a member was killed", Integer.parseInt(arguments[5]));
+    }
+
+    private void measure(String phase, int seconds) throws IOException, InterruptedException {
+        Instant start = Instant.now();
+        double before = cpu();
+        feed(seconds);
+        double cores = (cpu() - before) / Duration.between(start, Instant.now()).toMillis() * 1e3;
+        report("%s, %.2f cores".formatted(phase, cores), start);
     }
 
     private static String rules(int rules, int groups, int metrics) {
@@ -160,31 +156,28 @@ public final class RulesInCluster {
         }
     }
 
-    private List<Slot> ledger() throws IOException, InterruptedException {
+    /// Uses the names of release 0.1.0, so that both versions can be measured.
+    private List<Slot> evaluations() throws IOException, InterruptedException {
         String url = addresses.getFirst() + "/api/tocsin/v1/rules/ledger?rule=none";
         var request = HttpRequest.newBuilder(URI.create(url)).build();
         String body = client.send(request, BodyHandlers.ofString()).body();
         var slots = new ArrayList<Slot>();
-        for (String part : body.split("(?=\\{\"name\":)", -1)) {
-            var name = GROUP.matcher(part);
-            if (name.find()) {
-                var slot = SLOT.matcher(part);
-                while (slot.find()) {
-                    slots.add(
-                            new Slot(
-                                    name.group(1),
-                                    Instant.parse(slot.group(1)),
-                                    slot.group(2),
-                                    slot.group(3),
-                                    Double.parseDouble(slot.group(4))));
-                }
+        for (JsonNode group : new ObjectMapper().readTree(body).required("groups")) {
+            for (JsonNode slot : group.required("slots")) {
+                slots.add(
+                        new Slot(
+                                group.required("name").asText(),
+                                Instant.parse(slot.required("due").asText()),
+                                slot.required("member").asText(),
+                                slot.required("how").asText(),
+                                slot.required("lateness").asDouble()));
             }
         }
         return slots;
     }
 
     private void report(String when, Instant since) throws IOException, InterruptedException {
-        List<Slot> all = ledger();
+        List<Slot> all = evaluations();
         List<Slot> slots = all.stream().filter(each -> each.due().isAfter(since)).toList();
         double[] late = slots.stream().mapToDouble(Slot::late).sorted().toArray();
         Map<String, Integer> by = new TreeMap<>();
