@@ -244,6 +244,10 @@ public final class Labels implements Comparable<Labels> {
     }
 
     private static int compareUtf8(String a, String b) {
+        // Neighbours in a sort share most strings, often as the same instances.
+        if (a.equals(b)) {
+            return 0;
+        }
         int shared = Math.min(a.length(), b.length());
         for (int i = 0; i < shared; i++) {
             char x = a.charAt(i);

@@ -36,7 +36,7 @@ public final class HeadSelector {
         try {
             List<MemSeries> before = current;
             List<MemSeries> now =
-                    before == null ? searched(null, patience) : refreshed(before, patience);
+                    before == null ? searched(List.of(), patience) : refreshed(before, patience);
             current = now;
             return now;
         } finally {
@@ -44,12 +44,13 @@ public final class HeadSelector {
         }
     }
 
-    private List<MemSeries> searched(@Nullable List<MemSeries> before, Patience patience) {
-        LabelIndex.Found found = index.find(tests, patience);
+    private List<MemSeries> searched(List<MemSeries> before, Patience patience) {
+        LabelIndex.Found found = index.find(tests, before, patience);
         seen = found.next();
         drops = found.drops();
-        List<MemSeries> now = Collections.unmodifiableList(Arrays.asList(found.series()));
-        return before != null && before.equals(now) ? before : now;
+        return before.equals(found.series())
+                ? before
+                : Collections.unmodifiableList(found.series());
     }
 
     private List<MemSeries> refreshed(List<MemSeries> before, Patience patience) {

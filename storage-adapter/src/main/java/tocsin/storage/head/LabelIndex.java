@@ -11,6 +11,7 @@ import tocsin.storage.match.Search;
 import tocsin.storage.match.SearchableIndex;
 import tocsin.storage.match.ValueTest;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -56,7 +57,7 @@ final class LabelIndex {
     ///
     /// @param next the next series id
     /// @param drops how often series were dropped
-    record Found(MemSeries[] series, int next, long drops) {}
+    record Found(List<MemSeries> series, int next, long drops) {}
 
     /// Adds a new series.
     ///
@@ -168,38 +169,48 @@ final class LabelIndex {
     }
 
     /// The series that pass all tests, sorted by labels.
-    Found find(List<ValueTest> tests, Patience patience) {
-        MemSeries[] series;
-        int created;
-        long dropped;
+    ///
+    /// @param previous an earlier result, whose order saves sorting the series that remain
+    Found find(List<ValueTest> tests, List<MemSeries> previous, Patience patience) {
+        Found found;
+        boolean sorted;
         lock.readLock().lock();
         try {
-            series = collect(Search.matching(new Searchable(), tests, patience), patience);
-            created = next;
-            dropped = drops;
+            RoaringBitmap ids = Search.matching(new Searchable(), tests, patience);
+            var series = new ArrayList<MemSeries>(ids.getCardinality());
+            for (MemSeries known : previous) {
+                patience.spend(1);
+                if (known.equals(at(known.id()))) {
+                    series.add(known);
+                }
+            }
+            sorted = series.size() == ids.getCardinality();
+            if (!sorted) {
+                series.forEach(known -> ids.remove(known.id()));
+                collect(ids, series, patience);
+            }
+            found = new Found(series, next, drops);
         } finally {
             lock.readLock().unlock();
         }
-        Arrays.sort(
-                series,
-                (a, b) -> {
-                    patience.spend(COMPARISON);
-                    return a.labels().compareTo(b.labels());
-                });
-        return new Found(series, created, dropped);
+        if (!sorted) {
+            found.series()
+                    .sort((a, b) -> {
+                        patience.spend(COMPARISON);
+                        return a.labels().compareTo(b.labels());
+                    });
+        }
+        return found;
     }
 
-    private MemSeries[] collect(RoaringBitmap ids, Patience patience) {
-        MemSeries[] series = new MemSeries[ids.getCardinality()];
-        int count = 0;
+    private void collect(RoaringBitmap ids, List<MemSeries> into, Patience patience) {
         for (IntIterator each = ids.getIntIterator(); each.hasNext(); ) {
             patience.spend(1);
             MemSeries one = at(each.next());
             if (one != null) {
-                series[count++] = one;
+                into.add(one);
             }
         }
-        return count == series.length ? series : Arrays.copyOf(series, count);
     }
 
     /// New series, and the next series id.

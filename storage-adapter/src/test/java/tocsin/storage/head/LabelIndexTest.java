@@ -12,42 +12,43 @@ import tocsin.promql.source.Patience;
 import tocsin.storage.match.ValueTest;
 
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.LongAdder;
 
 class LabelIndexTest {
     private static final List<String> EXPRESSIONS =
             List.of("", ".*", ".+", "v1", "v1|v2", "v1.*", ".*[0-4]$", "v[12]?", "(v3)?", "x.*");
 
     /// Some labels have a few values, one has hundreds, and any may be missing.
-    private static Labels labels(SplittableRandom chance, int number) {
+    private static Labels labels(SplittableRandom random, int number) {
         var labels = new LabelsBuilder().set("__name__", "m" + number % 7);
-        if (chance.nextInt(4) > 0) {
-            labels.set("few", "v" + chance.nextInt(4));
+        if (random.nextInt(4) > 0) {
+            labels.set("few", "v" + random.nextInt(4));
         }
-        if (chance.nextInt(4) > 0) {
+        if (random.nextInt(4) > 0) {
             labels.set("many", "v" + number);
         }
         return labels.build();
     }
 
-    private static Matcher matcher(SplittableRandom chance) {
-        String name = List.of("__name__", "few", "many", "none").get(chance.nextInt(4));
-        String value = name.equals("__name__") ? "m" + chance.nextInt(7) : "v" + chance.nextInt(9);
-        MatchType type = List.of(MatchType.values()).get(chance.nextInt(MatchType.values().length));
+    private static Matcher matcher(SplittableRandom random) {
+        String name = List.of("__name__", "few", "many", "none").get(random.nextInt(4));
+        String value = name.equals("__name__") ? "m" + random.nextInt(7) : "v" + random.nextInt(9);
+        MatchType type = List.of(MatchType.values()).get(random.nextInt(MatchType.values().length));
         boolean regex = type == MatchType.MATCHES || type == MatchType.NOT_MATCHES;
         return Matcher.promql(
-                type, name, regex ? EXPRESSIONS.get(chance.nextInt(EXPRESSIONS.size())) : value);
+                type, name, regex ? EXPRESSIONS.get(random.nextInt(EXPRESSIONS.size())) : value);
     }
 
     @Test
     void searchMatchesALinearScan() {
-        var chance = new SplittableRandom(5);
+        var random = new SplittableRandom(5);
         var index = new LabelIndex();
         var all = new ArrayList<Labels>();
         for (int i = 0; i < 400; i++) {
-            Labels labels = labels(chance, i);
+            Labels labels = labels(random, i);
             if (!all.contains(labels)) {
                 all.add(labels);
                 index.add(labels, labels.hashCode(), _ -> {});
@@ -55,14 +56,57 @@ class LabelIndexTest {
         }
         for (int round = 0; round < 5_000; round++) {
             var matchers = new ArrayList<Matcher>();
-            for (int left = 1 + chance.nextInt(4); left > 0; left--) {
-                matchers.add(matcher(chance));
+            for (int left = 1 + random.nextInt(4); left > 0; left--) {
+                matchers.add(matcher(random));
             }
-            LabelIndex.Found found = index.find(ValueTest.of(matchers), Patience.ENDLESS);
-            assertThat(Arrays.stream(found.series()).map(MemSeries::labels))
+            LabelIndex.Found found =
+                    index.find(ValueTest.of(matchers), List.of(), Patience.ENDLESS);
+            assertThat(found.series().stream().map(MemSeries::labels))
                     .as("%s", matchers)
                     .containsExactlyInAnyOrderElementsOf(
                             all.stream().filter(labels -> Matcher.all(matchers, labels)).toList());
         }
+    }
+
+    private static List<MemSeries> add(
+            LabelIndex index, String metric, int count, SplittableRandom random) {
+        return random.longs(count)
+                .mapToObj(
+                        id -> index.add(Labels.of("__name__", metric, "id", "v" + id), id, _ -> {}))
+                .toList();
+    }
+
+    @Test
+    void aSelectorFollowsChurn() {
+        var random = new SplittableRandom(6);
+        var index = new LabelIndex();
+        var selector = new HeadSelector(index, List.of(Matcher.equal("__name__", "a")));
+        var live = new ArrayList<MemSeries>();
+        for (int round = 0; round < 100; round++) {
+            live.addAll(add(index, "a", random.nextInt(3) * 10, random));
+            add(index, "b", random.nextInt(4) == 0 ? 1_100 : 5, random);
+            if (random.nextBoolean()) {
+                var dropped = live.stream().filter(_ -> random.nextInt(4) == 0).toList();
+                index.drop(dropped);
+                live.removeAll(dropped);
+            }
+            live.sort(Comparator.comparing(MemSeries::labels));
+
+            assertThat(selector.series(Patience.ENDLESS)).isEqualTo(live);
+        }
+    }
+
+    @Test
+    void churnOfOtherMetricsDoesNotSortASelectionAgain() {
+        var random = new SplittableRandom(7);
+        var index = new LabelIndex();
+        add(index, "a", 1_000, random);
+        var selector = new HeadSelector(index, List.of(Matcher.equal("__name__", "a")));
+        List<MemSeries> first = selector.series(Patience.ENDLESS);
+        index.drop(add(index, "b", 2_000, random).subList(0, 10));
+
+        var work = new LongAdder();
+        assertThat(selector.series(work::add)).isSameAs(first);
+        assertThat(work.sum()).isLessThan(2L * first.size());
     }
 }
