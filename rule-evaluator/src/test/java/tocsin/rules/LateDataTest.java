@@ -7,8 +7,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryUse;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
 
@@ -153,5 +156,32 @@ class LateDataTest {
                 "rules.yml", "groups: [{name: g, rules: [{alert: High, expr: load, for: 1m}]}]");
         cluster.pass(380);
         assertThat(cluster.events()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {330, 390, 420, 540})
+    void aStallChangesNoAlertWithoutMemoryForCaches(int end) {
+        var cluster = new TestCluster();
+        cluster.caches =
+                new MemoryBudget(1 << 20, Map.of(MemoryUse.CACHES, 1L)).pool(MemoryUse.CACHES);
+        start(cluster, stallUntil(end));
+        cluster.pass(800);
+
+        assertThat(cluster.events()).isEqualTo(punctualEvents(800));
+        assertThat(cluster.caches.used()).isZero();
+    }
+
+    @Test
+    void lateSeriesAreChargedToTheBudgetUntilTheirRulesAreRemoved() {
+        var cluster = new TestCluster();
+        cluster.caches =
+                new MemoryBudget(1 << 20, Map.of(MemoryUse.CACHES, 1L)).pool(MemoryUse.CACHES);
+        TestCluster.Member member = start(cluster, stallUntil(10_000));
+        cluster.pass(300);
+        assertThat(cluster.caches.used()).isPositive();
+
+        member.load("rules.yml", "groups: []");
+        cluster.pass(60);
+        assertThat(cluster.caches.used()).isZero();
     }
 }

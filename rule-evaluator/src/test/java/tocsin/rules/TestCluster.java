@@ -8,6 +8,9 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import tocsin.alert.Alert;
 import tocsin.cluster.RendezvousHash;
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryPool;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
@@ -38,6 +41,7 @@ final class TestCluster {
     final PeerNetwork network = new PeerNetwork(loop, Duration.ofMillis(5));
     final List<Alert> sent = new ArrayList<>();
     Duration tolerance = Duration.ofMinutes(5);
+    MemoryPool caches = MemoryBudget.unlimited().pool(MemoryUse.CACHES);
     private final Instant start = loop.now();
     private final Map<String, MemorySeries> stores = new HashMap<>();
 
@@ -56,7 +60,8 @@ final class TestCluster {
                     new Engine(
                             store,
                             EngineOptions.SERVER,
-                            Engine.Limits.SERVER,
+                            Engine.Limits.SERVER.withMemory(
+                                    Engine.Limits.SERVER.evaluations(), caches),
                             new EngineMetrics(registry));
             SampleSink sink =
                     samples -> {

@@ -89,6 +89,11 @@ public final class Engine {
         return source;
     }
 
+    /// The memory for what is cached between evaluations.
+    public MemoryPool planMemory() {
+        return limits.plans();
+    }
+
     /// The default lookback of instant selectors.
     public Duration lookback() {
         return options.lookback();

@@ -65,7 +65,9 @@ public final class EmbeddedStoreExpressions implements Expressions {
                 input,
                 _ ->
                         new SelectorMonitor(
-                                engine.source().prepare(input.matchers()), input.offset()));
+                                engine.source().prepare(input.matchers()),
+                                input.offset(),
+                                engine.planMemory().lease()));
     }
 
     private final class Monitored implements Expression {

@@ -1,159 +1,136 @@
 package tocsin.rules.promql;
 
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryLease;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Selection;
-import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
-import tocsin.rules.LateData;
 import tocsin.rules.LateInputs;
 
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /// Finds the overdue series of one selector. The rules of a group share it, so each series is
 /// checked once for an evaluation. Thread-safe.
+///
+/// The cadences of punctual series are a cache. Without memory for it, each scan estimates them
+/// again, as a group's new owner does.
 final class SelectorMonitor {
+    private static final long CADENCE_BYTES = 64;
+
+    /// A cadence and its entries in [OverdueSeries].
+    private static final long OVERDUE_BYTES = 256;
+
     private final ReentrantLock lock = new ReentrantLock();
     private final SeriesSource.Selector selector;
     private final long offset;
-    private Selection selection = Selection.EMPTY;
-    private List<SeriesCadence> cadences = List.of();
-    private List<SeriesCadence> behind = List.of();
-    private boolean streaming;
-    private long checkedAt = Long.MIN_VALUE;
+    private final MemoryLease memory;
+    private Scan last =
+            new Scan(Long.MIN_VALUE, Selection.EMPTY, new BitSet(), OverdueSeries.NONE, false);
 
-    SelectorMonitor(SeriesSource.Selector selector, long offsetMillis) {
-        this.selector = selector;
-        this.offset = offsetMillis;
+    /// One for each series of the last scan or, if `evicted`, for those that were behind.
+    private List<SeriesCadence> cadences = List.of();
+
+    private boolean evicted;
+
+    private record Scan(
+            long at, Selection selection, BitSet live, OverdueSeries behind, boolean streaming) {
+        Stream<Labels> liveSeries() {
+            return live.stream().mapToObj(i -> selection.series().get(i).labels());
+        }
     }
 
-    private static final class Findings {
-        final Map<Labels, Long> overdue = new HashMap<>();
-        final Map<Labels, Long> awaited = new HashMap<>();
-        final Map<Labels, Long> ages = new HashMap<>();
-        final Set<Labels> expired = new HashSet<>();
-        boolean streaming;
+    SelectorMonitor(SeriesSource.Selector selector, long offsetMillis, MemoryLease memory) {
+        this.selector = selector;
+        this.offset = offsetMillis;
+        this.memory = memory;
     }
 
     /// Checks the selectors of one expression. All times are in milliseconds.
     static LateInputs check(
             List<SelectorMonitor> monitors, long at, long tolerance, long grace, boolean resuming)
             throws SourceException {
-        var found = new Findings();
+        var scans = new ArrayList<Scan>();
+        OverdueSeries behind = OverdueSeries.NONE;
+        boolean streaming = false;
         for (SelectorMonitor monitor : monitors) {
             if (monitor.offset < tolerance) {
-                monitor.collect(at, tolerance, grace, resuming, found);
+                Scan scan = monitor.scanOnce(at, tolerance, grace, resuming);
+                scans.add(scan);
+                behind = behind.plus(scan.behind());
+                streaming |= scan.streaming();
             }
         }
-        List<Labels> others =
-                found.awaited.isEmpty()
-                        ? List.of()
-                        : monitors.stream()
-                                .flatMap(monitor -> monitor.liveSeries().stream())
-                                .filter(series -> !found.awaited.containsKey(series))
-                                .toList();
-        Optional<LateData> summary =
-                found.ages.values().stream()
-                        .max(Comparator.naturalOrder())
-                        .map(age ->
-                                new LateData(
-                                        found.ages.size(),
-                                        Duration.ofMillis(age),
-                                        !found.awaited.isEmpty()));
-        return new LateInputs(
-                found.overdue, found.awaited, others, found.expired, summary, found.streaming);
+        return behind.toInputs(scans.stream().flatMap(Scan::liveSeries), streaming);
     }
 
-    private void collect(long at, long tolerance, long grace, boolean resuming, Findings found)
+    private Scan scanOnce(long at, long tolerance, long grace, boolean resuming)
             throws SourceException {
         lock.lock();
         try {
-            if (at != checkedAt) {
-                scan(at - offset, tolerance - offset, grace, resuming);
-                checkedAt = at;
+            if (at != last.at()) {
+                last = scan(at, tolerance, grace, resuming || evicted);
             }
-            behind.forEach(series -> report(series, found));
-            found.streaming |= streaming;
+            return last;
         } finally {
             lock.unlock();
         }
     }
 
-    private void report(SeriesCadence series, Findings found) {
-        if (series.state() == SeriesCadence.State.EXPIRED) {
-            found.expired.add(series.labels());
-            return;
-        }
-        found.overdue.put(series.labels(), series.interval());
-        if (series.state() == SeriesCadence.State.LATE) {
-            found.ages.put(series.labels(), checkedAt - series.newest());
-        }
-        if (series.isAwaited()) {
-            found.awaited.merge(series.labels(), series.completeThrough() + offset, Math::min);
-        }
-    }
-
-    private void scan(long at, long tolerance, long grace, boolean resuming)
+    private Scan scan(long at, long tolerance, long grace, boolean resuming)
             throws SourceException {
-        follow(selector.select(at - tolerance, at));
+        Selection selection = selector.select(at - tolerance, at - offset);
+        List<SeriesCadence> all = cadencesOf(selection);
         var buffer = new SampleBuffer();
-        behind = new ArrayList<>();
-        streaming = false;
-        List<Series> series = selection.series();
-        for (int i = 0; i < series.size(); i++) {
-            SeriesCadence cadence = cadences.get(i);
+        var behind = new ArrayList<SeriesCadence>();
+        var live = new BitSet(all.size());
+        boolean streaming = false;
+        for (int i = 0; i < all.size(); i++) {
+            SeriesCadence cadence = all.get(i);
             if (resuming) {
                 cadence.assumeStreaming();
             }
-            cadence.update(series.get(i), at, tolerance, grace, buffer);
+            cadence.update(
+                    selection.series().get(i), at - offset, tolerance - offset, grace, buffer);
             streaming |= cadence.isStreaming();
-            if (cadence.state() != SeriesCadence.State.ON_TIME
-                    && cadence.state() != SeriesCadence.State.GONE) {
+            live.set(i, cadence.isLive());
+            if (cadence.isBehind()) {
                 behind.add(cadence);
             }
         }
+        retain(all, behind);
+        return new Scan(at, selection, live, OverdueSeries.of(behind, at, offset), streaming);
     }
 
-    @SuppressWarnings(
-            "ReferenceEquality") // A source returns the same instance until its series change.
-    private void follow(Selection current) {
-        if (current != selection) {
-            Map<Labels, SeriesCadence> known = HashMap.newHashMap(cadences.size());
-            cadences.forEach(cadence -> known.put(cadence.labels(), cadence));
-            cadences =
-                    current.series().stream()
-                            .map(series ->
-                                    known.computeIfAbsent(series.labels(), SeriesCadence::new))
-                            .toList();
-            selection = current;
+    @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
+    private List<SeriesCadence> cadencesOf(Selection selection) {
+        if (selection == last.selection() && !evicted) {
+            return cadences;
         }
+        Map<Labels, SeriesCadence> known = HashMap.newHashMap(cadences.size());
+        cadences.forEach(cadence -> known.put(cadence.labels(), cadence));
+        return selection.series().stream()
+                .map(series -> known.computeIfAbsent(series.labels(), SeriesCadence::new))
+                .toList();
     }
 
-    private List<Labels> liveSeries() {
-        lock.lock();
-        try {
-            return cadences.stream()
-                    .filter(series ->
-                            series.state() != SeriesCadence.State.GONE
-                                    && series.state() != SeriesCadence.State.EXPIRED)
-                    .map(SeriesCadence::labels)
-                    .toList();
-        } finally {
-            lock.unlock();
-        }
+    /// Series that are behind are kept even above the limit, so that other caches make room for
+    /// them.
+    private void retain(List<SeriesCadence> all, List<SeriesCadence> behind) {
+        memory.close();
+        memory.add(OVERDUE_BYTES * behind.size());
+        evicted = !memory.tryGrow(CADENCE_BYTES * (all.size() - behind.size()));
+        cadences = evicted ? behind : all;
     }
 
     void close() {
         selector.close();
+        memory.close();
     }
 }

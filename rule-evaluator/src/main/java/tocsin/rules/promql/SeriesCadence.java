@@ -80,6 +80,14 @@ final class SeriesCadence {
         return regular && arrivals == STREAMING_AFTER;
     }
 
+    boolean isLive() {
+        return state != State.GONE && state != State.EXPIRED;
+    }
+
+    boolean isBehind() {
+        return state != State.GONE && state != State.ON_TIME;
+    }
+
     boolean isAwaited() {
         return state == State.LATE && isStreaming();
     }
