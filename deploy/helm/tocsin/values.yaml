@@ -78,8 +78,9 @@ cluster:
   secretName: ""
   # A second Secret that members accept during a rotation.
   additionalSecretName: ""
-  # Without secretName, a new install generates a secret. An install without authentication stays so when upgraded.
-  generateSecret: true
+  # Without secretName: `auto` generates a secret on `helm install`, `true` also in a rendering, and `false` never.
+  # An install without authentication stays so when upgraded.
+  generateSecret: auto
 
 # How often members check their files. Kubernetes takes up to a minute more to update a mounted file.
 reloadInterval: 15s

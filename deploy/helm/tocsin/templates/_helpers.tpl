@@ -54,9 +54,9 @@ so adding one to a running StatefulSet would split the cluster during the rollou
   {{- if .Release.IsUpgrade }}
     {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
     {{- $generate = or (contains "--cluster.secret-file" (toJson $running.spec)) (lookup "v1" "Secret" .Release.Namespace (printf "%s-mesh" .Release.Name)) }}
-  {{- else if .Capabilities.APIVersions.Has "apps/v1/StatefulSet" }}
-    {{- /* Argo CD knows the cluster's kinds but cannot list anything, and renders every upgrade as an install. */}}
-    {{- $generate = lookup "v1" "Secret" .Release.Namespace "" }}
+  {{- else if eq (toString .Values.cluster.generateSecret) "auto" }}
+    {{- /* `helm template` does not know the cluster's kinds, and Argo CD cannot list anything. Both render every upgrade as an install. */}}
+    {{- $generate = and (.Capabilities.APIVersions.Has "apps/v1/StatefulSet") (lookup "v1" "Secret" .Release.Namespace "") }}
   {{- end }}
   {{- if $generate }}{{ .Release.Name }}-mesh{{ end }}
 {{- end }}

@@ -252,13 +252,20 @@ class ChartTest {
     }
 
     @Test
-    void eachNewInstallGetsItsOwnMeshSecret() throws IOException {
-        List<Object> objects = render("{}");
+    void aRenderingIsRepeatableAndLeavesMeshAuthenticationAlone() {
+        String first = rendered();
+        assertThat(first).isEqualTo(rendered()).doesNotContain("--cluster.secret-file");
+    }
+
+    @Test
+    void eachGeneratedMeshSecretIsDifferent() throws IOException {
+        String values = "cluster: {generateSecret: true}";
+        List<Object> objects = render(values);
         assertThat(member(objects).getArgs())
                 .contains("--cluster.secret-file=/etc/tocsin-cluster/secret");
         assertThat(only(objects, Secret.class).getLast().getData())
                 .containsKey("secret")
-                .isNotEqualTo(only(render("{}"), Secret.class).getLast().getData());
+                .isNotEqualTo(only(render(values), Secret.class).getLast().getData());
         assertThat(only(render("cluster: {secretName: own}"), Secret.class)).hasSize(1);
     }
 
@@ -307,7 +314,7 @@ class ChartTest {
                 render(
                         """
                         existingSecrets: {alertmanager: {name: am, key: main.yaml}, tocsin: {name: own}}
-                        cluster: {additionalSecretName: next}
+                        cluster: {secretName: current, additionalSecretName: next}
                         extraEnv: [{name: TZ, value: UTC}]
                         extraEnvFrom: [{secretRef: {name: aws}}]
                         extraContainers: [{name: proxy, image: proxy}]
