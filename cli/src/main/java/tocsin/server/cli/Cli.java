@@ -90,10 +90,18 @@ public final class Cli {
                     entry("promql", g -> group(new PromqlFormat(g))),
                     entry("query", Cli::query),
                     entry("receiver", ReceiverCommands::all),
+                    entry(
+                            "recurring-silence",
+                            g ->
+                                    group(
+                                            new RecurringQuery(g),
+                                            new RecurringAdd(g),
+                                            new RecurringDelete(g))),
                     entry("replay", Replay::new),
                     entry("restore", RestoreCommand::new),
                     entry("shadow", g -> group(new ShadowReportCommand(g))),
                     entry("silence", Cli::silence),
+                    entry("silence-policy", PolicyShow::new),
                     entry("template", g -> group(new TemplateRenderCommand(g))),
                     entry("test", g -> group(new TestRules(g))),
                     entry("tsdb", Cli::tsdb));
@@ -193,18 +201,11 @@ public final class Cli {
 
     private static CommandLine silence(Globals globals) {
         return group(
-                        new SilenceQuery(globals),
-                        new SilenceAdd(globals),
-                        new SilenceExpire(globals),
-                        new SilenceImport(globals),
-                        new SilenceUpdate(globals),
-                        new PolicyShow(globals))
-                .addSubcommand(
-                        "recurring",
-                        group(
-                                new RecurringQuery(globals),
-                                new RecurringAdd(globals),
-                                new RecurringDelete(globals)));
+                new SilenceQuery(globals),
+                new SilenceAdd(globals),
+                new SilenceExpire(globals),
+                new SilenceImport(globals),
+                new SilenceUpdate(globals));
     }
 
     private static CommandLine tsdb(Globals globals) {

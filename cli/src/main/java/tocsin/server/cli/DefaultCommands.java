@@ -7,18 +7,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Inserts the default subcommand: `alert foo` means `alert query foo`.
+/// Inserts the default subcommand: `alert foo` means `alert query foo`. A new subcommand of such a
+/// group would change the meaning of existing command lines, so it goes to the top level instead.
 final class DefaultCommands {
     private static final Map<String, String> DEFAULTS =
             Map.of(
-                    "ack", "add",
-                    "alert", "query",
-                    "silence", "query",
-                    "cluster", "show",
-                    "config", "show",
-                    "routes", "show",
-                    "outbox", "show",
-                    "receiver", "show");
+                    "ack",
+                    "add",
+                    "alert",
+                    "query",
+                    "silence",
+                    "query",
+                    "recurring-silence",
+                    "query",
+                    "cluster",
+                    "show",
+                    "config",
+                    "show",
+                    "routes",
+                    "show",
+                    "outbox",
+                    "show",
+                    "receiver",
+                    "show");
     private static final Set<String> TAKING_A_VALUE =
             Set.of(
                     "--date.format",

@@ -28,7 +28,7 @@ class RecurringSilencesTest {
                             root.resolve("tocsin.yml"), "silences: {policy: {max_duration: 2h}}");
             Endpoint member = site.tocsin("data", "--tocsin.config=" + file);
             String add =
-                    "silence recurring add --name=night -a ops -c <b>"
+                    "recurring-silence add --name=night -a ops -c <b>"
                             + " --times=22:00-24:00,00:00-06:00 a=b";
             assertThat(run(member, add)).isOne();
             assertThat(run(member, "silence add -c x -d 3h a=b")).isOne();
@@ -38,6 +38,11 @@ class RecurringSilencesTest {
                     file, "silences: {policy: {max_duration: 8h}, notices: {created: true}}");
             member.send("POST", "/-/reload", "");
             assertThat(run(member, add)).isZero();
+            assertThat(run(member, "silence-policy")).isZero();
+            assertThat(run(member, "recurring-silence")).isZero();
+            // These words are alert names for `silence query`.
+            assertThat(run(member, "silence policy a=b")).isZero();
+            assertThat(run(member, "silence recurring a=b")).isZero();
             assertThat(run(member, add + " c=d")).isOne();
             assertThat(run(member, add + " c=d --replace")).isZero();
             assertThat(member.get("/api/v2/silences")).contains("T06:00:00.000Z", "pending");
@@ -53,7 +58,7 @@ class RecurringSilencesTest {
                     .isZero();
             Endpoint restored = site.tocsin("copy");
             assertThat(restored.get("/recurring-silences")).contains("night", "&lt;b&gt;", "24:00");
-            assertThat(run(restored, "silence recurring delete night")).isZero();
+            assertThat(run(restored, "recurring-silence delete night")).isZero();
             assertThat(restored.json("/api/v2/silences").findValuesAsText("state"))
                     .containsOnly("expired");
         }

@@ -9,8 +9,8 @@ import tocsin.server.cli.output.Table;
 
 import java.util.concurrent.Callable;
 
-/// `silence policy`.
-@Command(name = "policy", description = "Show the silence policy and notices.")
+/// `silence-policy`.
+@Command(name = "silence-policy", description = "Show the silence policy and notices.")
 public final class PolicyShow implements Callable<Integer> {
     private final Globals globals;
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/// `silence recurring add`.
+/// `recurring-silence add`.
 @Command(name = "add", description = "Add or replace a recurring silence.")
 public final class RecurringAdd implements Callable<Integer> {
     private final Globals globals;

@@ -9,7 +9,7 @@ import tocsin.server.cli.command.QueryString;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/// `silence recurring delete`.
+/// `recurring-silence delete`.
 @Command(name = "delete", description = "Delete recurring silences and expire their occurrences.")
 public final class RecurringDelete implements Callable<Integer> {
     private final Globals globals;

@@ -10,7 +10,7 @@ import tocsin.server.cli.output.Table;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
-/// `silence recurring query`.
+/// `recurring-silence query`.
 @Command(name = "query", description = "List recurring silences.")
 public final class RecurringQuery implements Callable<Integer> {
     private final Globals globals;
