@@ -85,12 +85,8 @@ public final class ClusterMetrics {
                 "Failure suspicions that this member raised.",
                 links::accusations);
         counter(
-                "tocsin_mesh_refutations",
-                "Failure suspicions refuted by this member.",
-                links::denials);
-        counter(
                 "tocsin_mesh_denials",
-                "Deprecated; use tocsin_mesh_refutations_total.",
+                "Failure suspicions refuted by this member.",
                 links::denials);
     }
 

@@ -18,10 +18,18 @@ import java.util.function.Predicate;
 public final class RenamedMetrics implements MultiCollector {
     private static final Map<String, String> CURRENT_NAMES =
             Map.of(
-                    "tocsin_outbox_letters", "tocsin_outbox_entries",
-                    "tocsin_mesh_stamps_ahead", "tocsin_mesh_future_timestamps",
-                    "tocsin_http_shortcut_body_bytes", "tocsin_http_alert_body_bytes",
-                    "tocsin_http_awaited_clients", "tocsin_http_slow_clients");
+                    "tocsin_outbox_letters",
+                    "tocsin_outbox_entries",
+                    "tocsin_mesh_denials",
+                    "tocsin_mesh_refutations",
+                    "tocsin_web_requests_turned_away",
+                    "tocsin_web_requests_rejected",
+                    "tocsin_mesh_stamps_ahead",
+                    "tocsin_mesh_future_timestamps",
+                    "tocsin_http_shortcut_body_bytes",
+                    "tocsin_http_alert_body_bytes",
+                    "tocsin_http_awaited_clients",
+                    "tocsin_http_slow_clients");
 
     private final PrometheusRegistry registry;
 

@@ -62,8 +62,8 @@ final class RuleAlertQueue {
         }
         inFlight += batch.size();
         long start = loop.monotonicNanos();
-        var finished = new CompletableFuture<Boolean>();
-        EventLoop.Timer timeout = loop.after(BATCH_TIMEOUT, () -> finished.complete(false));
+        var finished = new CompletableFuture<Void>();
+        EventLoop.Timer timeout = loop.after(BATCH_TIMEOUT, () -> finished.complete(null));
         var _ =
                 finished.thenRun(() ->
                         loop.surely(() -> {
@@ -74,7 +74,7 @@ final class RuleAlertQueue {
                                             : PAUSE_FACTOR * (loop.monotonicNanos() - start);
                             loop.after(Duration.ofNanos(pause), () -> release(batch.size()));
                         }));
-        var _ = store.apply(batch).whenComplete((_, _) -> finished.complete(true));
+        var _ = store.apply(batch).whenComplete((_, _) -> finished.complete(null));
     }
 
     private void release(int alerts) {

@@ -111,6 +111,11 @@ public interface Alerting {
             matchers = List.copyOf(matchers);
             annotations = Map.copyOf(annotations);
         }
+
+        /// Whether it has ended, and can only be recreated.
+        public boolean isExpired() {
+            return state.equals("expired");
+        }
     }
 
     /// A posted silence, whose ID and start time are optional.

@@ -12,7 +12,7 @@ final class WebConfigMetrics {
     private final Gauge reloadSuccessful;
     private final Gauge certificateExpiry;
     private final Counter rejected;
-    private final Counter deprecatedRejected;
+
     private final Counter logins;
 
     WebConfigMetrics(PrometheusRegistry registry) {
@@ -30,16 +30,11 @@ final class WebConfigMetrics {
                         .register(registry);
         rejected =
                 Counter.builder()
-                        .name("tocsin_web_requests_rejected_total")
+                        .name("tocsin_web_requests_turned_away_total")
                         .help("Requests rejected by authentication or the rate limit.")
                         .labelNames("reason")
                         .register(registry);
-        deprecatedRejected =
-                Counter.builder()
-                        .name("tocsin_web_requests_turned_away_total")
-                        .help("Deprecated: use tocsin_web_requests_rejected_total.")
-                        .labelNames("reason")
-                        .register(registry);
+
         logins =
                 Counter.builder()
                         .name("tocsin_web_logins_total")
@@ -48,7 +43,6 @@ final class WebConfigMetrics {
                         .register(registry);
         for (String reason : List.of("unauthorized", "forbidden", "busy", "rate_limit")) {
             rejected.initLabelValues(reason);
-            deprecatedRejected.initLabelValues(reason);
         }
         logins.initLabelValues("success");
         logins.initLabelValues("failure");
@@ -64,7 +58,6 @@ final class WebConfigMetrics {
 
     void rejected(String reason) {
         rejected.labelValues(reason).inc();
-        deprecatedRejected.labelValues(reason).inc();
     }
 
     void login(boolean success) {

@@ -131,7 +131,7 @@ record SilenceEditor(
 
     private PostedSilence request(SilenceForm form, String filter, Optional<SilenceView> edited) {
         return new PostedSilence(
-                edited.filter(each -> !each.state().equals("expired")).map(SilenceView::id),
+                edited.filter(each -> !each.isExpired()).map(SilenceView::id),
                 edited.map(SilenceView::matchers)
                         .filter(stored -> Fields.normalize(AlertQuery.text(stored)).equals(filter))
                         .orElseGet(() -> parser.apply(filter)),
@@ -149,7 +149,7 @@ record SilenceEditor(
 
     SilenceAnswer extend(SilenceView silence, Duration by, Caller caller)
             throws InterruptedException {
-        if (silence.state().equals("expired")) {
+        if (silence.isExpired()) {
             return new SilenceAnswer.Invalid("This silence has expired. Recreate it instead.");
         }
         return put(

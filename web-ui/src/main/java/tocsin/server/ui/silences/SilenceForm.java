@@ -54,7 +54,7 @@ record SilenceForm(
 
     /// An expired silence is recreated with new times.
     static SilenceForm editing(SilenceView silence) {
-        boolean expired = silence.state().equals("expired");
+        boolean expired = silence.isExpired();
         return new SilenceForm(
                 AlertQuery.text(silence.matchers()),
                 List.of(),

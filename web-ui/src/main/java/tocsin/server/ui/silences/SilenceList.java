@@ -71,7 +71,7 @@ record SilenceList(
                     Ago.of(silence.endsAt(), now),
                     Ago.of(silence.updatedAt(), now),
                     Phrases.count(muted.getOrDefault(silence.id(), 0), "alert"),
-                    !silence.state().equals("expired"),
+                    !silence.isExpired(),
                     Link.to("").with("filter", AlertQuery.text(silence.matchers())).toString());
         }
     }

@@ -283,7 +283,7 @@ public final class SilencesPage {
         // An edit by a logged-in user keeps the author, and records the user in an annotation.
         boolean loggedIn = !Caller.of(headers).name().isEmpty();
         String author =
-                edited.filter(each -> loggedIn && !each.state().equals("expired"))
+                edited.filter(each -> loggedIn && !each.isExpired())
                         .map(SilenceView::createdBy)
                         .orElseGet(() -> fields.author(headers));
         SilenceForm submitted = SilenceForm.of(fields).withAuthor(author);
@@ -304,7 +304,7 @@ public final class SilencesPage {
 
     private Page formPage(SilenceForm form, Errors errors, Optional<SilenceView> edited)
             throws InterruptedException {
-        boolean editing = edited.filter(each -> !each.state().equals("expired")).isPresent();
+        boolean editing = edited.filter(each -> !each.isExpired()).isPresent();
         var model =
                 new FormModel(
                         form,
