@@ -16,7 +16,7 @@ public final class Tracked extends Registers {
     /// The bytes that [AlertLimits] has reserved for it.
     int reservedBytes;
 
-    private boolean homeless;
+    private boolean ungrouped;
     private boolean hasDeferredExpiry;
 
     /// Creates an entry with its first version.
@@ -40,11 +40,11 @@ public final class Tracked extends Registers {
 
     /// Sets whether the group limit kept the alert out of a group. Each refresh then tries again.
     public void homeless(boolean value) {
-        homeless = value;
+        ungrouped = value;
     }
 
     boolean isUngrouped() {
-        return homeless;
+        return ungrouped;
     }
 
     /// Sets whether [DeferredExpiryWriter] has scheduled it.

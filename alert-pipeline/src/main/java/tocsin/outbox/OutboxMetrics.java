@@ -59,13 +59,13 @@ public final class OutboxMetrics {
                 .register(registry);
     }
 
-    void count(Place place, Letter letter, int change) {
-        if (letter.isOpen()) {
-            String state = letter.state().word();
+    void count(Place place, Letter entry, int change) {
+        if (entry.isOpen()) {
+            String state = entry.state().word();
             String series = place.receiver() + "\n" + place.integration() + "\n" + state;
             int now = counts.merge(series, change, Integer::sum);
             letters.labelValues(place.receiver(), place.integration(), state).set(now);
-            dead += letter.state() == Letter.State.DEAD ? change : 0;
+            dead += entry.state() == Letter.State.DEAD ? change : 0;
         }
     }
 

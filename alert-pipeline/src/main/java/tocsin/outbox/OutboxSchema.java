@@ -44,24 +44,24 @@ public final class OutboxSchema implements MapSchema<LogKey, Letter> {
     }
 
     @Override
-    public Instant expiresAt(LogKey key, Letter letter) {
-        boolean settled = letter.state() == State.SETTLED;
-        return letter.lastAt().plus(settled ? KEEP_SETTLED : KEEP_OPEN);
+    public Instant expiresAt(LogKey key, Letter entry) {
+        boolean settled = entry.state() == State.SETTLED;
+        return entry.lastAt().plus(settled ? KEEP_SETTLED : KEEP_OPEN);
     }
 
     private static final class Values implements Codec<Letter> {
         @Override
-        public byte[] encode(Letter letter) {
+        public byte[] encode(Letter entry) {
             var fields =
                     new FieldWriter(VERSION)
-                            .text(letter.state().name())
-                            .instant(letter.since())
-                            .instant(letter.lastAt())
-                            .number(letter.attempts());
-            write(fields, letter.firing());
-            write(fields, letter.resolved());
-            fields.text(letter.reason()).text(letter.cause()).number(letter.ends().size());
-            letter.ends().forEach(alert -> fields.block(ALERTS.encode(alert)));
+                            .text(entry.state().name())
+                            .instant(entry.since())
+                            .instant(entry.lastAt())
+                            .number(entry.attempts());
+            write(fields, entry.firing());
+            write(fields, entry.resolved());
+            fields.text(entry.reason()).text(entry.cause()).number(entry.ends().size());
+            entry.ends().forEach(alert -> fields.block(ALERTS.encode(alert)));
             return fields.bytes();
         }
 
@@ -73,7 +73,7 @@ public final class OutboxSchema implements MapSchema<LogKey, Letter> {
         @Override
         public Letter decode(byte[] bytes) {
             var fields = new FieldReader(bytes, VERSION);
-            var letter =
+            var entry =
                     new Letter(
                             State.valueOf(fields.text()),
                             fields.instant(),
@@ -85,7 +85,7 @@ public final class OutboxSchema implements MapSchema<LogKey, Letter> {
                             fields.text(),
                             alerts(fields));
             fields.end();
-            return letter;
+            return entry;
         }
 
         private static Set<Fingerprint> ids(FieldReader fields) {

@@ -195,12 +195,12 @@ public final class Views {
     ///
     /// @param receivers of all groups that hold an alert, by its fingerprint's bits
     public GroupView of(
-            GroupStand stand, FingerprintMap<List<String>> receivers, StateFilter wanted) {
+            GroupStand listed, FingerprintMap<List<String>> receivers, StateFilter wanted) {
         Instant now = loop.now();
-        Dispatcher.Snapshot group = stand.group();
+        Dispatcher.Snapshot group = listed.group();
         var views = new ArrayList<AlertView>(group.alerts().size());
         for (Alert alert : group.alerts()) {
-            AlertStatus status = status(alert, stand.mutedBy(), wanted, now);
+            AlertStatus status = status(alert, listed.mutedBy(), wanted, now);
             List<String> holders = receivers.get(alert.labels().fingerprintBits());
             if (status != null) {
                 views.add(new AlertView(alert, status, holders == null ? List.of() : holders));
@@ -223,13 +223,13 @@ public final class Views {
         List<GroupStand> stands = groups(wantedReceivers);
         FingerprintMap<List<String>> holders = holders(stands);
         return stands.stream()
-                .map(stand ->
-                        stand.with(
-                                stand.group().alerts().stream()
+                .map(listed ->
+                        listed.with(
+                                listed.group().alerts().stream()
                                         .filter(alert -> !alert.isResolved(now))
                                         .filter(alert -> wanted.test(alert.labels()))
                                         .toList()))
-                .map(stand -> of(stand, holders, StateFilter.ALL))
+                .map(listed -> of(listed, holders, StateFilter.ALL))
                 .filter(group -> !group.alerts().isEmpty())
                 .toList();
     }
@@ -238,10 +238,10 @@ public final class Views {
     public static FingerprintMap<List<String>> holders(List<GroupStand> stands) {
         var holders = new FingerprintMap<List<String>>();
         Map<String, List<String>> single = new HashMap<>();
-        for (GroupStand stand : stands) {
-            String receiver = stand.group().route().receiver();
+        for (GroupStand listed : stands) {
+            String receiver = listed.group().route().receiver();
             List<String> alone = single.computeIfAbsent(receiver, List::of);
-            for (Alert alert : stand.group().alerts()) {
+            for (Alert alert : listed.group().alerts()) {
                 long bits = alert.labels().fingerprintBits();
                 List<String> others = holders.get(bits);
                 holders.put(bits, others == null ? alone : both(others, alone));

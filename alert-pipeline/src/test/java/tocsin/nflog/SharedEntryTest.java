@@ -75,8 +75,8 @@ class SharedEntryTest {
 
     @Test
     void aMutedResolutionIsOutstandingOnlyIfAConcurrentVersionNeedsIt() {
-        LogEntry told = word(1, Set.of(X), Set.of());
-        var common = written(SharedEntry.first(told), "a");
+        LogEntry sent = word(1, Set.of(X), Set.of());
+        var common = written(SharedEntry.first(sent), "a");
         var left = next(common, letGo(word(2, Set.of(X), Set.of())), "a");
         var right = next(common, letGo(word(2, Set.of(X), Set.of())), "b");
         LogEntry both = SCHEMA.merge(left, right).value().together();
@@ -90,13 +90,13 @@ class SharedEntryTest {
     @Test
     void membersConvergeInAnyMergeOrder() {
         for (long seed = 0; seed < 500; seed++) {
-            var chance = new SplittableRandom(seed);
-            List<Versioned<SharedEntry>> seen = history(chance);
+            var random = new SplittableRandom(seed);
+            List<Versioned<SharedEntry>> seen = history(random);
             Versioned<SharedEntry> all = seen.stream().reduce(SCHEMA::merge).orElseThrow();
             for (int i = 0; i < 5; i++) {
-                var a = seen.get(chance.nextInt(seen.size()));
-                var b = seen.get(chance.nextInt(seen.size()));
-                var c = seen.get(chance.nextInt(seen.size()));
+                var a = seen.get(random.nextInt(seen.size()));
+                var b = seen.get(random.nextInt(seen.size()));
+                var c = seen.get(random.nextInt(seen.size()));
                 assertThat(SCHEMA.merge(a, b)).as("seed %d", seed).isEqualTo(SCHEMA.merge(b, a));
                 assertThat(SCHEMA.merge(a, SCHEMA.merge(b, c)))
                         .as("seed %d", seed)
@@ -107,19 +107,19 @@ class SharedEntryTest {
     }
 
     /// Every value held by three members that write and merge at random.
-    private static List<Versioned<SharedEntry>> history(SplittableRandom chance) {
+    private static List<Versioned<SharedEntry>> history(SplittableRandom random) {
         var begin = written(SharedEntry.first(word(0, Set.of(X), Set.of())), "a");
         var held = new ArrayList<>(List.of(begin, begin, begin));
         var seen = new ArrayList<>(held);
         for (int second = 1; second < 30; second++) {
-            int who = chance.nextInt(3);
-            if (chance.nextBoolean()) {
-                held.set(who, SCHEMA.merge(held.get(who), held.get(chance.nextInt(3))));
+            int who = random.nextInt(3);
+            if (random.nextBoolean()) {
+                held.set(who, SCHEMA.merge(held.get(who), held.get(random.nextInt(3))));
             } else {
-                Set<Fingerprint> ids = Set.of(new Fingerprint(chance.nextInt(5)));
-                boolean fires = chance.nextBoolean();
+                Set<Fingerprint> ids = Set.of(new Fingerprint(random.nextInt(5)));
+                boolean fires = random.nextBoolean();
                 LogEntry word = word(second, fires ? ids : Set.of(), fires ? Set.of() : ids);
-                if (chance.nextInt(4) == 0) {
+                if (random.nextInt(4) == 0) {
                     word = letGo(word);
                 }
                 held.set(who, next(held.get(who), word, "abc".substring(who, who + 1)));
@@ -131,8 +131,8 @@ class SharedEntryTest {
 
     @Test
     void encodingRoundTrips() {
-        var chance = new SplittableRandom(1);
-        for (Versioned<SharedEntry> each : history(chance)) {
+        var random = new SplittableRandom(1);
+        for (Versioned<SharedEntry> each : history(random)) {
             byte[] bytes = SCHEMA.values().encode(each.value());
             assertThat(SCHEMA.values().decode(bytes)).isEqualTo(each.value());
         }

@@ -79,12 +79,12 @@ class ViewsTest {
         FingerprintMap<List<String>> holders = Views.holders(stands);
         for (List<String> mutedBy : List.of(List.<String>of(), List.of("nights"))) {
             for (Views.GroupStand open : stands) {
-                var stand = new Views.GroupStand(open.group(), mutedBy);
-                List<AlertView> all = views.of(stand, holders, StateFilter.ALL).alerts();
+                var listed = new Views.GroupStand(open.group(), mutedBy);
+                List<AlertView> all = views.of(listed, holders, StateFilter.ALL).alerts();
                 assertThat(all).isNotEmpty();
                 assertThat(all).allMatch(view -> view.status().mutedBy().equals(mutedBy));
                 for (StateFilter filter : allFilters()) {
-                    assertThat(views.of(stand, holders, filter).alerts())
+                    assertThat(views.of(listed, holders, filter).alerts())
                             .as("%s, muted by %s", filter, mutedBy)
                             .isEqualTo(all.stream().filter(upstreams(filter)).toList());
                 }

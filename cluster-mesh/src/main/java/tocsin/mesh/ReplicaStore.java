@@ -201,7 +201,7 @@ final class ReplicaStore<K, V> {
         }
         changes++;
         append(known, encoder.bytes());
-        tell(
+        notifyListeners(
                 known,
                 Optional.ofNullable(before).map(StoredEntry::value),
                 Optional.of(after.value()));
@@ -216,7 +216,7 @@ final class ReplicaStore<K, V> {
     void drop(StoredEntry<K, V> stored, long upTo) {
         if (removed(stored)) {
             append(stored.key(), Entry.encodeDropped(schema, stored.key(), upTo));
-            tell(stored.key(), Optional.of(stored.value()), Optional.empty());
+            notifyListeners(stored.key(), Optional.of(stored.value()), Optional.empty());
         }
     }
 
@@ -229,7 +229,7 @@ final class ReplicaStore<K, V> {
         return known;
     }
 
-    private void tell(K key, Optional<V> before, Optional<V> after) {
+    private void notifyListeners(K key, Optional<V> before, Optional<V> after) {
         List.copyOf(watchers).forEach(watcher -> watcher.changed(key, before, after));
     }
 
@@ -305,7 +305,7 @@ final class ReplicaStore<K, V> {
         }
         for (StoredEntry<K, V> stored : contents.over(horizon.minute())) {
             if (removed(stored)) {
-                tell(stored.key(), Optional.of(stored.value()), Optional.empty());
+                notifyListeners(stored.key(), Optional.of(stored.value()), Optional.empty());
             }
         }
     }

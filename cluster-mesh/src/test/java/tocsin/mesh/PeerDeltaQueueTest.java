@@ -72,13 +72,13 @@ final class PeerDeltaQueueTest {
 
     @Test
     void aWriteIsConfirmedOnlyIfThePeerDecodedIt() {
-        var heard = new Confirmation(SECOND, false);
-        queue.add("a", heard.asked(1), 0);
-        heard.durable();
+        var received = new Confirmation(SECOND, false);
+        queue.add("a", received.asked(1), 0);
+        received.durable();
         queue.next(0, PeerDeltaQueueTest::bytes);
-        assertThat(heard.stage()).isNotDone();
+        assertThat(received.stage()).isNotDone();
         queue.acknowledged(queue.number(), true, false, 0);
-        assertThat(heard.stage()).isCompleted();
+        assertThat(received.stage()).isCompleted();
     }
 
     @Test

@@ -229,10 +229,10 @@ public final class HttpSender {
         }
         Duration usual = network.rules().limits().whole();
         Duration whole = adaptiveTimeout;
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         try {
             Exchange.Raw raw = exchange(request, new Policy(whole, whole, fetchesResultPage, null));
-            if (System.nanoTime() - begun < usual.toNanos()) {
+            if (System.nanoTime() - started < usual.toNanos()) {
                 adaptiveTimeout = usual;
             }
             return raw;

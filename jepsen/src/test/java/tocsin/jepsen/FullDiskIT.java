@@ -76,14 +76,14 @@ final class FullDiskIT {
                 TIMEOUT,
                 () -> silence(member, "after").status() == 200);
         Waiting.until("nothing waits for the disk", TIMEOUT, () -> refusing(member) == 0);
-        List<String> said =
+        List<String> output =
                 member.daemon()
                         .output()
                         .lines()
                         .filter(line -> line.contains("Writing to disk failed"))
                         .map(line -> line.replaceAll(".*map=(\\S+).*", "$1"))
                         .toList();
-        assertThat(said).isNotEmpty().doesNotHaveDuplicates();
+        assertThat(output).isNotEmpty().doesNotHaveDuplicates();
         member.daemon().killHard();
         member.start();
         cluster.awaitWhole();

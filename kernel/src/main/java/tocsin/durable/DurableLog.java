@@ -52,7 +52,7 @@ public final class DurableLog implements RecordLog {
     private final AtomicLong lost = new AtomicLong();
     private volatile long compactAt = SMALLEST_COMPACTION;
     private volatile boolean compacting;
-    private volatile @Nullable IOException trouble;
+    private volatile @Nullable IOException lastError;
 
     private DurableLog(Path folder, DiskThread disk, List<Path> found, long number) {
         this.folder = folder;
@@ -220,7 +220,7 @@ public final class DurableLog implements RecordLog {
 
     @Override
     public boolean isWorthCompacting() {
-        return !compacting && trouble == null && size.get() > compactAt;
+        return !compacting && lastError == null && size.get() > compactAt;
     }
 
     @Override
@@ -231,7 +231,7 @@ public final class DurableLog implements RecordLog {
 
     @Override
     public Optional<String> trouble() {
-        return Optional.ofNullable(trouble).map(Throwable::toString);
+        return Optional.ofNullable(lastError).map(Throwable::toString);
     }
 
     /// Starts a batch, which may retry a failed disk. This and the following methods run on the
@@ -267,7 +267,7 @@ public final class DurableLog implements RecordLog {
         if (open != null) {
             return open;
         }
-        IOException before = trouble;
+        IOException before = lastError;
         if (tried && before != null) {
             throw before;
         }
@@ -283,7 +283,7 @@ public final class DurableLog implements RecordLog {
     /// The end of the file is unknown after a failed write, so it is truncated and the next batch
     /// starts a new segment.
     void fail(IOException cause) {
-        trouble = cause;
+        lastError = cause;
         tried = true;
         buffer.clear();
         try (FileChannel open = channel) {
@@ -305,7 +305,7 @@ public final class DurableLog implements RecordLog {
                 to.force(false);
                 size.addAndGet(inSegment - safe);
                 safe = inSegment;
-                trouble = null;
+                lastError = null;
             }
         } catch (IOException e) {
             fail(e);

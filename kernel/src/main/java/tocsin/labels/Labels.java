@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /// An immutable label set, sorted by name in byte order of its UTF-8 form. A label with an empty
 /// value is the same as no label, so only [#annotations] keeps one.
 ///
-/// Names and values stand in one array, and the hash is computed once: label sets are compared and
+/// Names and values share one array, and the hash is computed once: label sets are compared and
 /// looked up far more often than they are made.
 public final class Labels implements Comparable<Labels> {
     /// The name of the label that holds a metric's name.

@@ -177,7 +177,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
 
     private void turn(Runnable task) {
         turn = Instant.now();
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         try {
             task.run();
         } catch (Exception | StackOverflowError e) {
@@ -185,7 +185,7 @@ public final class LoopThread implements EventLoop, AutoCloseable {
             failed = failures;
             LOG.error("a task failed on loop {}", thread.getName(), e);
         }
-        busy += System.nanoTime() - begun;
+        busy += System.nanoTime() - started;
         busyNanos = busy;
     }
 

@@ -70,7 +70,7 @@ public final class FieldWriter {
 
     /// A string. Short ASCII strings are copied directly.
     public FieldWriter text(String value) {
-        int begun = length;
+        int started = length;
         int size = value.length();
         if (size > SHORT) {
             return block(value.getBytes(StandardCharsets.UTF_8));
@@ -80,7 +80,7 @@ public final class FieldWriter {
         for (int i = 0; i < size; i++) {
             char c = value.charAt(i);
             if (c >= 0x80) {
-                length = begun;
+                length = started;
                 return block(value.getBytes(StandardCharsets.UTF_8));
             }
             bytes[length + i] = (byte) c;
@@ -100,16 +100,16 @@ public final class FieldWriter {
 
     /// Writes a nested value in place, in the format of [#block].
     public FieldWriter inner(int version, Consumer<FieldWriter> content) {
-        int begun = length;
+        int started = length;
         reserve(USUAL_DIGITS);
         length += USUAL_DIGITS;
         add(version);
         content.accept(this);
-        int size = length - begun - USUAL_DIGITS;
+        int size = length - started - USUAL_DIGITS;
         int digits = 1 + (Integer.SIZE - 1 - Integer.numberOfLeadingZeros(size | 1)) / 7;
         reserve(digits);
-        System.arraycopy(bytes, begun + USUAL_DIGITS, bytes, begun + digits, size);
-        length = begun;
+        System.arraycopy(bytes, started + USUAL_DIGITS, bytes, started + digits, size);
+        length = started;
         number(size);
         length += size;
         return this;

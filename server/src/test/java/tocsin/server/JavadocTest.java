@@ -30,13 +30,13 @@ class JavadocTest {
                 Files.write(
                         folder.resolve("sources"),
                         sources.stream().map(JavadocTest::quoted).toList());
-        var said = new StringWriter();
-        var writer = new PrintWriter(said);
+        var output = new StringWriter();
+        var writer = new PrintWriter(output);
         int status =
                 ToolProvider.findFirst("javadoc")
                         .orElseThrow()
                         .run(writer, writer, arguments(folder.resolve("out"), list));
-        assertThat(status).as(said.toString()).isZero();
+        assertThat(status).as(output.toString()).isZero();
     }
 
     private static String[] arguments(Path out, Path sources) {

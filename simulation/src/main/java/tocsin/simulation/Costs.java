@@ -55,11 +55,11 @@ public final class Costs {
 
     /// The time until both members are equal.
     private Duration untilEqual(SimMember one, SimMember other) {
-        Instant begun = loop.now();
+        Instant started = loop.now();
         while (!one.digest().equals(other.digest())) {
             loop.advance(Duration.ofMillis(100));
         }
-        return Duration.between(begun, loop.now());
+        return Duration.between(started, loop.now());
     }
 
     private void join(int entries) {
@@ -108,7 +108,7 @@ public final class Costs {
         byte[][] records = records(entries);
         try (var writer = new DiskThread("disk")) {
             DurableLog log = DurableLog.open(folder.resolve("registers"), writer);
-            long begun = System.nanoTime();
+            long started = System.nanoTime();
             var done = new CountDownLatch(1);
             for (int i = 0; i < entries; i += 50_000) {
                 for (int j = i; j < Math.min(entries, i + 50_000); j++) {
@@ -122,11 +122,11 @@ public final class Costs {
             done.await();
             System.out.printf(
                     "written: %d entries, %d MB, %d ms%n",
-                    entries, log.size() >> 20, (System.nanoTime() - begun) / 1_000_000);
+                    entries, log.size() >> 20, (System.nanoTime() - started) / 1_000_000);
         }
         for (int round = 0; round < 3; round++) {
             try (var writer = new DiskThread("disk")) {
-                long begun = System.nanoTime();
+                long started = System.nanoTime();
                 long spent = processorMillis();
                 var recovered =
                         SimMember.over(
@@ -134,7 +134,7 @@ public final class Costs {
                 System.out.printf(
                         "recovered: %d entries, %d ms, %d ms of CPU%n",
                         recovered,
-                        (System.nanoTime() - begun) / 1_000_000,
+                        (System.nanoTime() - started) / 1_000_000,
                         processorMillis() - spent);
             }
         }

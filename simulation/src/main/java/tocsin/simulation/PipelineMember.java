@@ -48,7 +48,7 @@ final class PipelineMember {
     private final Mesh mesh;
     private final MemoryHistory history = new MemoryHistory(EVENTS);
     private final AlertPipeline pipeline;
-    private final Instant begun;
+    private final Instant started;
     private boolean open;
     private int sends;
 
@@ -69,7 +69,7 @@ final class PipelineMember {
         this.name = name;
         this.environment = environment;
         this.disk = disk;
-        this.begun = environment.time().now();
+        this.started = environment.time().now();
         this.loop = new Skewed(environment.time(), skew);
         this.links =
                 new ConfiguredLinks(
@@ -95,7 +95,7 @@ final class PipelineMember {
     }
 
     private void settle() {
-        Duration passed = Duration.between(begun, environment.time().now());
+        Duration passed = Duration.between(started, environment.time().now());
         int inSight = links.peers().size();
         var _ =
                 mesh.inStep()

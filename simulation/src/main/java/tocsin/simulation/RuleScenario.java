@@ -35,7 +35,7 @@ public final class RuleScenario {
     private static final Duration AT_LAST = Duration.ofMinutes(4);
 
     private final SplittableRandom random;
-    private final Trouble trouble;
+    private final Trouble fault;
     private final SimLoop loop = new SimLoop();
     private final SimNetwork network;
     private final Map<String, SimDisk> disks = new HashMap<>();
@@ -68,9 +68,9 @@ public final class RuleScenario {
     /// One firing of an alert.
     private record Episode(Labels labels, Instant since) {}
 
-    private RuleScenario(long seed, Trouble trouble) {
+    private RuleScenario(long seed, Trouble fault) {
         this.random = new SplittableRandom(seed);
-        this.trouble = trouble;
+        this.fault = fault;
         this.network = new SimNetwork(loop, random.split());
         this.conditions = new Conditions(seed, loop.now().plus(AT_FIRST));
         this.names = List.of("a", "b", "c", "d", "e").subList(0, 3 + random.nextInt(3));
@@ -79,13 +79,13 @@ public final class RuleScenario {
     }
 
     /// Runs 15 minutes of faults, heals them, and compares the results.
-    public static Verdict run(long seed, Trouble trouble) {
-        return new RuleScenario(seed, trouble).run(seed);
+    public static Verdict run(long seed, Trouble fault) {
+        return new RuleScenario(seed, fault).run(seed);
     }
 
     private Verdict run(long seed) {
         Instant begin = loop.now();
-        names.subList(0, trouble == Trouble.PLANNED ? 1 : names.size()).forEach(this::start);
+        names.subList(0, fault == Trouble.PLANNED ? 1 : names.size()).forEach(this::start);
         var _ = undisturbed.update(groups());
         loop.advance(AT_FIRST);
         for (int round = 0; round < ROUNDS; round++) {
@@ -168,7 +168,7 @@ public final class RuleScenario {
     }
 
     private void disturb(int round) {
-        switch (trouble) {
+        switch (fault) {
             case PLANNED -> {
                 if (round % 8 == 0) {
                     start(anyone());
@@ -242,7 +242,7 @@ public final class RuleScenario {
             return written.conflict();
         }
         @Nullable String difference =
-                wanted.difference(written, from, to, trouble != Trouble.PLANNED);
+                wanted.difference(written, from, to, fault != Trouble.PLANNED);
         if (difference != null) {
             return difference;
         }

@@ -10,7 +10,7 @@ public final class Simulation {
     public static void main(String[] arguments) {
         long first = Long.parseLong(arguments[0]);
         long count = Long.parseLong(arguments[1]);
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         var verdicts =
                 LongStream.range(first, first + count)
                         .parallel()
@@ -23,7 +23,7 @@ public final class Simulation {
                 count,
                 failed.size(),
                 verdicts.stream().mapToLong(MeshScenario.Verdict::acknowledged).sum(),
-                (System.nanoTime() - begun) / 1_000_000_000);
+                (System.nanoTime() - started) / 1_000_000_000);
         System.exit(failed.isEmpty() ? 0 : 1);
     }
 }

@@ -17,11 +17,11 @@ import java.util.stream.LongStream;
 final class RuleScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.rules.seeds", 5);
 
-    private static List<Verdict> run(Trouble trouble) {
+    private static List<Verdict> run(Trouble fault) {
         List<Verdict> verdicts =
                 LongStream.range(0, SEEDS)
                         .parallel()
-                        .mapToObj(seed -> RuleScenario.run(seed, trouble))
+                        .mapToObj(seed -> RuleScenario.run(seed, fault))
                         .toList();
         assertThat(verdicts).allMatch(verdict -> verdict.samples() > 1_000);
         assertThat(verdicts.stream().filter(verdict -> verdict.problem() != null)).isEmpty();

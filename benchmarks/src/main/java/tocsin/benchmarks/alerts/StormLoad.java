@@ -71,14 +71,14 @@ public final class StormLoad {
     }
 
     private void fill(int alerts) throws Exception {
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         for (int first = 0; first < alerts; first += BATCH) {
             int status = post("/api/v2/alerts", batch(first, Math.min(BATCH, alerts - first)));
             if (status != 200) {
                 throw new IOException("alerts were answered with " + status);
             }
         }
-        report("fill", List.of((System.nanoTime() - begun) / 1e6), 0, 0);
+        report("fill", List.of((System.nanoTime() - started) / 1e6), 0, 0);
     }
 
     private static String batch(int first, int count) {
@@ -144,7 +144,7 @@ public final class StormLoad {
         while (!over.get()) {
             boolean isFresh = took.size() % 10 >= 7;
             int first = isFresh ? fresh : known;
-            long begun = System.nanoTime();
+            long started = System.nanoTime();
             try {
                 failed.addAndGet(post("/api/v2/alerts", batch(first, 100)) == 200 ? 0 : 1);
             } catch (IOException e) {
@@ -152,7 +152,7 @@ public final class StormLoad {
             } catch (InterruptedException e) {
                 return;
             }
-            took.add((System.nanoTime() - begun) / 1e6);
+            took.add((System.nanoTime() - started) / 1e6);
             fresh += isFresh ? 100 : 0;
             known = (known + 100) % alerts;
             next += 100_000_000;
@@ -175,12 +175,12 @@ public final class StormLoad {
         long bytes = 0;
         long until = System.nanoTime() + seconds * 1_000_000_000L;
         while (System.nanoTime() < until) {
-            long begun = System.nanoTime();
+            long started = System.nanoTime();
             HttpResponse<byte[]> answer =
                     client.send(
                             HttpRequest.newBuilder(URI.create(base + path)).build(),
                             BodyHandlers.ofByteArray());
-            took.add((System.nanoTime() - begun) / 1e6);
+            took.add((System.nanoTime() - started) / 1e6);
             failed += answer.statusCode() == 200 ? 0 : 1;
             bytes = answer.body().length;
             pause(20_000_000);

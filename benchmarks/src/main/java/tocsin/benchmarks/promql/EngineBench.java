@@ -61,14 +61,14 @@ public class EngineBench {
     })
     int shape;
 
-    /// `instant`, `range`, or `standing` for a prepared instant query.
+    /// `instant`, `range`, or `cached` for a prepared instant query.
     @Param({"instant", "range", "standing"})
     String kind = "instant";
 
     private Path folder = Path.of("");
     private LocalStore store;
     private Engine engine;
-    private tocsin.promql.eval.Prepared standing;
+    private tocsin.promql.eval.Prepared cached;
     private String query = "";
 
     /// Fills the store.
@@ -90,7 +90,7 @@ public class EngineBench {
         var metrics = new EngineMetrics(new PrometheusRegistry());
         engine = new Engine(store, EngineOptions.SERVER, Engine.Limits.SERVER, metrics);
         query = Shapes.ALL.get(shape).replace("X", "hundred");
-        standing = engine.prepare(query);
+        cached = engine.prepare(query);
         System.out.printf("# shape %d: %s%n", shape, query);
     }
 
@@ -114,7 +114,7 @@ public class EngineBench {
         Engine.Wishes wishes = Engine.Wishes.none();
         return switch (kind) {
             case "instant" -> engine.instant(query, end, wishes);
-            case "standing" -> standing.instant(end, wishes);
+            case "standing" -> cached.instant(end, wishes);
             default -> {
                 long from = START + 600_000;
                 yield engine.range(query, from, from + (STEPS - 1) * STEP, STEP, wishes);
@@ -125,7 +125,7 @@ public class EngineBench {
     /// Deletes the store.
     @TearDown
     public void close() throws IOException {
-        standing.close();
+        cached.close();
         store.close();
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

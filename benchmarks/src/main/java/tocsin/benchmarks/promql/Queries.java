@@ -141,8 +141,8 @@ public final class Queries {
 
     /// Lets the JIT compile the code, as it has in a long-running server.
     private void warm(List<String> shapes, boolean range) throws IOException, InterruptedException {
-        double begun = ours.cpuSeconds();
-        while (ours.cpuSeconds() - begun < WARM) {
+        double started = ours.cpuSeconds();
+        while (ours.cpuSeconds() - started < WARM) {
             for (String shape : shapes) {
                 ours.ask(path(range), parameters(shape, range));
             }
@@ -220,8 +220,8 @@ public final class Queries {
 
     private static double millis(Server server, String path, Map<String, String> parameters)
             throws IOException, InterruptedException {
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         server.ask(path, parameters);
-        return (System.nanoTime() - begun) / 1e6;
+        return (System.nanoTime() - started) / 1e6;
     }
 }

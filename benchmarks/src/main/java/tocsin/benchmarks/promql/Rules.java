@@ -203,7 +203,7 @@ public final class Rules {
     }
 
     private double ourTick() throws EvaluationException {
-        long begun = processNanos();
+        long started = processNanos();
         long samples = 0;
         for (Expression each : compiled) {
             var late = each.lateInputs(now, Duration.ofSeconds(10), false);
@@ -213,7 +213,7 @@ public final class Rules {
         if (samples == 0) {
             throw new IllegalStateException("no rule returned a result");
         }
-        return (ended - begun) / 1e9;
+        return (ended - started) / 1e9;
     }
 
     private double theirTick() throws IOException, InterruptedException {

@@ -97,9 +97,9 @@ final class Server {
                         .build();
         var response = client.send(request, BodyHandlers.ofByteArray());
         if (response.statusCode() != 200) {
-            String said = new String(response.body(), StandardCharsets.UTF_8);
+            String output = new String(response.body(), StandardCharsets.UTF_8);
             throw new IOException(
-                    parameters + ": " + said.substring(0, Math.min(300, said.length())));
+                    parameters + ": " + output.substring(0, Math.min(300, output.length())));
         }
         return response.body().length;
     }

@@ -53,7 +53,7 @@ public final class RemoteWriteLoad {
         long start = System.currentTimeMillis() - (paced ? 0 : (long) steps * STEP_MILLIS);
         load.step(start);
         double cpuBefore = cpuSeconds(pid);
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         for (int i = 1; i < steps; i++) {
             if (paced) {
                 Thread.sleep(
@@ -61,7 +61,7 @@ public final class RemoteWriteLoad {
             }
             load.step(start + (long) i * STEP_MILLIS);
         }
-        double seconds = (System.nanoTime() - begun) / 1e9;
+        double seconds = (System.nanoTime() - started) / 1e9;
         double cpu = cpuSeconds(pid) - cpuBefore;
         double samples = (double) (steps - 1) * load.values.length;
         System.out.printf(

@@ -30,11 +30,11 @@ public final class StoreServer {
 
     /// Serves remote write until it is stopped.
     public static void main(String[] arguments) throws IOException {
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         var registry = new PrometheusRegistry();
         StoreSettings settings = StoreSettings.of(Path.of(arguments[1]));
         LocalStore store = LocalStore.open(settings, registry, new Random(1));
-        System.out.printf("open after %d ms%n", (System.nanoTime() - begun) / 1_000_000);
+        System.out.printf("open after %d ms%n", (System.nanoTime() - started) / 1_000_000);
         var receiver =
                 new RemoteWriteReceiver(
                         store, Clock.systemUTC(), new IngestMetrics(registry), new Metadata());

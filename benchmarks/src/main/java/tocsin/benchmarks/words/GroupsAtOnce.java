@@ -98,12 +98,12 @@ public final class GroupsAtOnce {
     private void round(int round, int groups) throws Exception {
         Duration cpuBefore = serverCpu();
         sink.clear();
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         for (int i = 0; i < groups; i += BATCH) {
             post(batch(round, i, Math.min(BATCH, groups - i)));
         }
-        double posted = seconds(begun, System.nanoTime());
-        long deadline = begun + TIMEOUT.toNanos();
+        double posted = seconds(started, System.nanoTime());
+        long deadline = started + TIMEOUT.toNanos();
         while (sink.answered.get() < groups && System.nanoTime() - deadline < 0) {
             Thread.sleep(20);
         }

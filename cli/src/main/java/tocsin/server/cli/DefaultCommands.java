@@ -58,10 +58,13 @@ final class DefaultCommands {
             }
             at = named;
             int below = bare(given, next + 1);
-            String standard = DEFAULTS.get(word);
-            boolean said = below >= 0 && at.getSubcommands().containsKey(given.get(below));
-            if (standard != null && !said && !at.getSubcommands().isEmpty() && !asksHelp(given)) {
-                given.add(next + 1, standard);
+            String implied = DEFAULTS.get(word);
+            boolean explicit = below >= 0 && at.getSubcommands().containsKey(given.get(below));
+            if (implied != null
+                    && !explicit
+                    && !at.getSubcommands().isEmpty()
+                    && !asksHelp(given)) {
+                given.add(next + 1, implied);
                 return given;
             }
             from = next + 1;

@@ -89,11 +89,11 @@ final class Membership
     private void on(Task task) {
         try {
             loop.execute(() -> {
-                Swim begun = swim;
-                if (begun != null) {
-                    task.with(begun);
-                    missing = begun.missing();
-                    health = begun.health();
+                Swim started = swim;
+                if (started != null) {
+                    task.with(started);
+                    missing = started.missing();
+                    health = started.health();
                 }
             });
         } catch (RejectedExecutionException e) {
@@ -110,21 +110,21 @@ final class Membership
         discovery.addListener(whenFound);
         BiConsumer<Address, byte[]> heard =
                 (_, packet) -> {
-                    Swim begun = swim;
-                    if (begun != null) {
-                        begun.received(packet);
-                        missing = begun.missing();
-                        health = begun.health();
+                    Swim started = swim;
+                    if (started != null) {
+                        started.received(packet);
+                        missing = started.missing();
+                        health = started.health();
                     }
                 };
         unicast.addListener(SUBJECT, heard, loop);
         return CompletableFuture.runAsync(
                 () -> {
                     var ears = new Swim.Ears(this, new Random());
-                    var begun = new Swim(self.id().id(), address, timing, loop, this, ears);
-                    swim = begun;
-                    begun.seeds(addresses(discovery));
-                    begun.start();
+                    var started = new Swim(self.id().id(), address, timing, loop, this, ears);
+                    swim = started;
+                    started.seeds(addresses(discovery));
+                    started.start();
                 },
                 loop);
     }
@@ -171,13 +171,13 @@ final class Membership
 
     @Override
     public void changed() {
-        Swim begun = swim;
-        if (begun == null) {
+        Swim started = swim;
+        if (started == null) {
             return;
         }
         Map<MemberId, Member> before = members;
         Map<MemberId, Member> now = new HashMap<>();
-        for (Claim claim : begun.members()) {
+        for (Claim claim : started.members()) {
             Member known = before.get(MemberId.from(claim.name()));
             Address address = MessageDispatcher.address(claim.address());
             Member member =

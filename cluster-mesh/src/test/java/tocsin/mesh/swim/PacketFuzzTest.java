@@ -47,15 +47,15 @@ final class PacketFuzzTest {
 
     @Test
     void malformedPacketsAreRejected() {
-        var chance = new SplittableRandom(1);
+        var random = new SplittableRandom(1);
         List<byte[]> whole = PACKETS.stream().map(Packet::encode).toList();
         long read = 0;
         for (long i = 0; i < INPUTS; i++) {
-            byte[] input = whole.get(chance.nextInt(whole.size())).clone();
-            for (int changes = chance.nextInt(5); changes > 0; changes--) {
-                input[chance.nextInt(input.length)] = (byte) chance.nextInt();
+            byte[] input = whole.get(random.nextInt(whole.size())).clone();
+            for (int changes = random.nextInt(5); changes > 0; changes--) {
+                input[random.nextInt(input.length)] = (byte) random.nextInt();
             }
-            int cut = chance.nextInt(4) == 0 ? chance.nextInt(input.length) : input.length;
+            int cut = random.nextInt(4) == 0 ? random.nextInt(input.length) : input.length;
             try {
                 Packet.decode(Arrays.copyOf(input, cut), Long.MAX_VALUE);
                 read++;

@@ -16,7 +16,7 @@ final class MessageFuzzTest {
 
     @Test
     void malformedMessagesAreRejected() {
-        var chance = new SplittableRandom(1);
+        var random = new SplittableRandom(1);
         List<byte[]> whole =
                 List.of(
                         bytes(new Message.Greeting(1, "label", "name", "127.0.0.1:9094")),
@@ -24,11 +24,11 @@ final class MessageFuzzTest {
                         bytes(new Message.Answer(7, Message.Outcome.TAKEN, new byte[40])));
         long read = 0;
         for (long i = 0; i < INPUTS; i++) {
-            byte[] input = whole.get(chance.nextInt(whole.size())).clone();
-            for (int changes = chance.nextInt(6); changes > 0; changes--) {
-                input[chance.nextInt(input.length)] = (byte) chance.nextInt();
+            byte[] input = whole.get(random.nextInt(whole.size())).clone();
+            for (int changes = random.nextInt(6); changes > 0; changes--) {
+                input[random.nextInt(input.length)] = (byte) random.nextInt();
             }
-            int length = chance.nextInt(4) == 0 ? chance.nextInt(input.length) : input.length;
+            int length = random.nextInt(4) == 0 ? random.nextInt(input.length) : input.length;
             try {
                 Message.read(Unpooled.wrappedBuffer(input, 0, length));
                 read++;

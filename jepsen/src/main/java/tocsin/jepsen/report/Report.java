@@ -100,8 +100,8 @@ public final class Report {
             if (event.outcome() == Outcome.INVOKED) {
                 open.add(event);
             } else if (!open.isEmpty()) {
-                Event begun = open.removeLast();
-                double from = x(begun.at());
+                Event started = open.removeLast();
+                double from = x(started.at());
                 svg.append(
                         "<rect x=%.1f y=0 width=%.1f height=%d fill='#fdd' />"
                                 .formatted(from, x(event.at()) - from, height));

@@ -37,11 +37,11 @@ public final class Convergence {
 
     /// Waits for convergence, and records the time or the failure.
     public void await() {
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         recorder.note("equal", Outcome.INVOKED, "", "", "");
         try {
             Waiting.until("the members converge", TIMEOUT, () -> views().size() == 1);
-            long millis = (System.nanoTime() - begun) / 1_000_000;
+            long millis = (System.nanoTime() - started) / 1_000_000;
             recorder.note("equal", Outcome.OK, "", "", Long.toString(millis));
         } catch (AssertionError e) {
             recorder.note("equal", Outcome.FAILED, "", "", String.join(" / ", views()));

@@ -55,9 +55,9 @@ final class Compiler {
     }
 
     private CachedSelector standing(Expr.VectorSelector selector) {
-        var standing = new CachedSelector(source, selector.matchers(), findsResets);
-        selections.add(standing);
-        return standing;
+        var cached = new CachedSelector(source, selector.matchers(), findsResets);
+        selections.add(cached);
+        return cached;
     }
 
     VectorNode vector(Expr given) {

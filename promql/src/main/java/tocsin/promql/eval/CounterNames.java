@@ -68,11 +68,11 @@ final class CounterNames {
 
     /// Annotates the rows that produced a float.
     void remark(Vector rates, Annotations notes, int position) {
-        String said = "";
+        String reported = "";
         for (Suspect each : suspects) {
-            if (!each.remark().equals(said) && hasFloat(rates, each.row())) {
-                said = each.remark();
-                notes.info(said, position);
+            if (!each.remark().equals(reported) && hasFloat(rates, each.row())) {
+                reported = each.remark();
+                notes.info(reported, position);
             }
         }
     }

@@ -91,12 +91,12 @@ final class InfoCall implements VectorNode {
         InfoTime time = InfoTime.of(argument, run);
         var selector =
                 new Expr.VectorSelector("", matchers, time.modifiers(), Expr.Extension.NONE, 0);
-        try (var standing = new CachedSelector(compiler.source(), matchers, false)) {
+        try (var cached = new CachedSelector(compiler.source(), matchers, false)) {
             Vector samples =
-                    new InstantSelector(selector, standing, InstantSelector.Takes.VALUE)
+                    new InstantSelector(selector, cached, InstantSelector.Takes.VALUE)
                             .vector(run, time.shift(grid));
             Vector times =
-                    new InstantSelector(selector, standing, InstantSelector.Takes.TIME)
+                    new InstantSelector(selector, cached, InstantSelector.Takes.TIME)
                             .vector(run, time.shift(grid));
             return new Infos(samples, times);
         }

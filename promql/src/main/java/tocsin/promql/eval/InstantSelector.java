@@ -22,13 +22,13 @@ final class InstantSelector implements VectorNode {
     }
 
     private final Expr.VectorSelector selector;
-    private final CachedSelector standing;
+    private final CachedSelector cached;
     private final Takes takes;
     private final SampleBuffer samples = new SampleBuffer();
 
-    InstantSelector(Expr.VectorSelector selector, CachedSelector standing, Takes takes) {
+    InstantSelector(Expr.VectorSelector selector, CachedSelector cached, Takes takes) {
         this.selector = selector;
-        this.standing = standing;
+        this.cached = cached;
         this.takes = takes;
     }
 
@@ -70,7 +70,7 @@ final class InstantSelector implements VectorNode {
         long offset = run.offset(selector.modifiers());
         long first = (at == null ? grid.start() : at) - offset;
         long last = (at == null ? grid.end() : at) - offset;
-        Series[] series = standing.select(run, first - run.lookback(), last);
+        Series[] series = cached.select(run, first - run.lookback(), last);
         var column = new Column(run.budget().room(series.length, grid.steps()), grid.steps());
         boolean once = grid.steps() == 1 || at != null;
         try {
@@ -95,11 +95,11 @@ final class InstantSelector implements VectorNode {
             throw CachedSelector.failure(e);
         }
         return run.held(
-                new Vector(standing.shape(), grid.steps(), column.values, column.histograms, null));
+                new Vector(cached.shape(), grid.steps(), column.values, column.histograms, null));
     }
 
     private void last(Series series, long from, long to) throws SourceException {
-        if (standing.findsResets()) {
+        if (cached.findsResets()) {
             series.read(from, to, samples);
             findResets();
         } else {
@@ -108,7 +108,7 @@ final class InstantSelector implements VectorNode {
     }
 
     private void findResets() {
-        if (standing.findsResets()) {
+        if (cached.findsResets()) {
             ResetHints.find(samples);
         }
     }

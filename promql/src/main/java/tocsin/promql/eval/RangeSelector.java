@@ -9,12 +9,12 @@ import tocsin.promql.value.SampleBuffer;
 /// Series by ranges of their samples.
 final class RangeSelector implements RangeNode {
     private final Expr.MatrixSelector matrix;
-    private final CachedSelector standing;
+    private final CachedSelector cached;
     private final SampleBuffer samples = new SampleBuffer();
 
-    RangeSelector(Expr.MatrixSelector matrix, CachedSelector standing) {
+    RangeSelector(Expr.MatrixSelector matrix, CachedSelector cached) {
         this.matrix = matrix;
-        this.standing = standing;
+        this.cached = cached;
     }
 
     @Override
@@ -37,11 +37,11 @@ final class RangeSelector implements RangeNode {
                         extension() == Extension.SMOOTHED ? run.lookback() : 0);
         long from = place.end(0) - place.range() - place.before();
         long to = place.end(grid.steps() - 1) + place.after();
-        Series[] series = standing.select(run, from, to);
+        Series[] series = cached.select(run, from, to);
         return new Ranges() {
             @Override
             public Shape shape() {
-                return standing.shape();
+                return cached.shape();
             }
 
             @Override
@@ -59,12 +59,12 @@ final class RangeSelector implements RangeNode {
     private SampleBuffer readInto(Run run, Series series, long from, long to) {
         samples.clear();
         try {
-            standing.read(series, from, to, samples);
+            cached.read(series, from, to, samples);
         } catch (SourceException e) {
             throw CachedSelector.failure(e);
         }
         samples.removeStale();
-        if (standing.findsResets()) {
+        if (cached.findsResets()) {
             ResetHints.find(samples);
         }
         run.budget().read(samples.size());

@@ -18,16 +18,16 @@ import tocsin.promql.window.ExtendedRanges.Edge;
 /// Series by a value interpolated between the samples before and after.
 final class SmoothedSelector implements VectorNode {
     private final Expr.VectorSelector selector;
-    private final CachedSelector standing;
+    private final CachedSelector cached;
     private final SampleBuffer samples = new SampleBuffer();
     private @Nullable FloatHistogram histogram;
 
     /// The index of the first sample after the current step.
     private int next;
 
-    SmoothedSelector(Expr.VectorSelector selector, CachedSelector standing) {
+    SmoothedSelector(Expr.VectorSelector selector, CachedSelector cached) {
         this.selector = selector;
-        this.standing = standing;
+        this.cached = cached;
     }
 
     @Override
@@ -36,7 +36,7 @@ final class SmoothedSelector implements VectorNode {
         long offset = run.offset(selector.modifiers());
         long from = (at == null ? grid.start() : at) - offset - run.lookback();
         long to = (at == null ? grid.end() : at) - offset + run.lookback();
-        Series[] series = standing.select(run, from, to);
+        Series[] series = cached.select(run, from, to);
         double[] values = Vector.none(run.budget().room(series.length, grid.steps()));
         var histograms = new @Nullable FloatHistogram[values.length];
         boolean any = false;
@@ -59,7 +59,7 @@ final class SmoothedSelector implements VectorNode {
             }
         }
         return run.held(
-                new Vector(standing.shape(), grid.steps(), values, any ? histograms : null, null));
+                new Vector(cached.shape(), grid.steps(), values, any ? histograms : null, null));
     }
 
     private double value(Run run, int row, long time) {
@@ -128,7 +128,7 @@ final class SmoothedSelector implements VectorNode {
     private void warn(Run run, int row, String message) {
         run.notes()
                 .warn(
-                        message + Quoting.quote(standing.labels(row).get(Labels.METRIC_NAME)),
+                        message + Quoting.quote(cached.labels(row).get(Labels.METRIC_NAME)),
                         selector.position());
     }
 }

@@ -8,13 +8,13 @@ final class Counters {
 
     /// Whether the start timestamp at `index` implies a reset since the previous sample.
     static boolean restarted(Window window, int index) {
-        long begun = window.startTimestamp(index);
+        long started = window.startTimestamp(index);
         long time = window.times[index];
         long previous = window.times[index - 1];
-        if (begun == 0 || begun >= time || begun < previous) {
+        if (started == 0 || started >= time || started < previous) {
             return false;
         }
-        if (begun > previous) {
+        if (started > previous) {
             return true;
         }
         long previousBegun = window.startTimestamp(index - 1);
@@ -37,11 +37,11 @@ final class Counters {
             return;
         }
         for (int i = window.from + 1; i < window.to; i++) {
-            long begun = window.startTimestamp(i);
+            long started = window.startTimestamp(i);
             boolean overlaps =
-                    begun != 0
-                            && begun < window.times[i - 1]
-                            && begun != window.startTimestamp(i - 1);
+                    started != 0
+                            && started < window.times[i - 1]
+                            && started != window.startTimestamp(i - 1);
             if (overlaps) {
                 window.notes()
                         .warnCounted(

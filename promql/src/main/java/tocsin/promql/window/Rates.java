@@ -70,8 +70,8 @@ final class Rates {
 
     /// Whether the first sample's start timestamp is inside the window.
     private static boolean beganWithin(Window window) {
-        long begun = window.startTimestamp(window.from);
-        return begun != 0 && window.start < begun && begun < window.times[window.from];
+        long started = window.startTimestamp(window.from);
+        return started != 0 && window.start < started && started < window.times[window.from];
     }
 
     /// Extrapolates to the edges, yet not further than half a gap beyond where samples end, and a

@@ -183,10 +183,10 @@ final class ScriptRun {
         if (!expected.fails) {
             return "failed: " + message;
         }
-        Expectation.ExpectedMessage said = expected.failure;
-        return said == null || said.fits(message)
+        Expectation.ExpectedMessage reported = expected.failure;
+        return reported == null || reported.fits(message)
                 ? null
-                : "failed with " + message + " instead of " + said;
+                : "failed with " + message + " instead of " + reported;
     }
 
     private static @Nullable String ofNotes(Result result, Expectation expected) {
@@ -205,12 +205,14 @@ final class ScriptRun {
         if (none && !actual.isEmpty()) {
             return kind + " where none were expected: " + actual;
         }
-        boolean unmet = expected.stream().anyMatch(said -> actual.stream().noneMatch(said::fits));
+        boolean unmet =
+                expected.stream().anyMatch(reported -> actual.stream().noneMatch(reported::fits));
         boolean unknown =
                 !expected.isEmpty()
                         && actual.stream()
                                 .anyMatch(each ->
-                                        expected.stream().noneMatch(said -> said.fits(each)));
+                                        expected.stream()
+                                                .noneMatch(reported -> reported.fits(each)));
         return unmet || unknown ? kind + " " + actual + " instead of " + expected : null;
     }
 }

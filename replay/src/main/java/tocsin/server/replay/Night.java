@@ -54,9 +54,9 @@ public record Night(LocalTime from, LocalTime to, ZoneId zone) {
 
     public boolean has(Instant at) {
         LocalTime time = LocalTime.ofInstant(at, zone);
-        boolean begun = !time.isBefore(from);
+        boolean started = !time.isBefore(from);
         boolean over = !time.isBefore(to);
-        return from.isBefore(to) ? begun && !over : begun || !over;
+        return from.isBefore(to) ? started && !over : started || !over;
     }
 
     @Override

@@ -278,7 +278,7 @@ record HttpRoutes(
                 explainService(),
                 new PipelineResponding(pipeline),
                 () -> pipeline.config().pipeline().route(),
-                () -> inbox.letters().stream().map(HttpRoutes::received).toList(),
+                () -> inbox.notifications().stream().map(HttpRoutes::received).toList(),
                 outgoing,
                 new MatcherParser(settings.matchers(), "ui")::list,
                 new Build(
@@ -289,8 +289,8 @@ record HttpRoutes(
                 external.getScheme() + "://" + external.getRawAuthority());
     }
 
-    private static Received received(Inbox.Letter letter) {
+    private static Received received(Inbox.Entry entry) {
         return new Received(
-                letter.at(), letter.receiver(), letter.status(), letter.title(), letter.body());
+                entry.at(), entry.receiver(), entry.status(), entry.title(), entry.body());
     }
 }

@@ -288,9 +288,9 @@ public final class MeshPart {
             return;
         }
         var settling = new Settling(MISSING_AFTER, options.timing().settleTimeout());
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         while (!stopped.getAsBoolean()) {
-            Duration passed = Duration.ofNanos(System.nanoTime() - begun);
+            Duration passed = Duration.ofNanos(System.nanoTime() - started);
             int inSight = links.peers().size();
             boolean inStep = inSight > 0 && mesh.isInStep();
             if (settling.isOver(passed, links.named(), inSight, inStep)) {
@@ -319,8 +319,8 @@ public final class MeshPart {
 
     /// Waits a limited time until all live peers have the writes of a loop's maps.
     public void awaitHeard(EventLoop loop) throws InterruptedException {
-        long begun = System.nanoTime();
-        while (System.nanoTime() - begun < HEARD_WITHIN.toNanos()
+        long started = System.nanoTime();
+        while (System.nanoTime() - started < HEARD_WITHIN.toNanos()
                 && !CompletableFuture.supplyAsync(() -> mesh.isHeard(loop), loop).join()) {
             Thread.sleep(LOOK_EVERY);
         }

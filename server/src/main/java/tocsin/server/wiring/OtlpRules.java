@@ -11,17 +11,17 @@ public final class OtlpRules {
     private OtlpRules() {}
 
     /// Converts the settings, given the query lookback period.
-    public static OtlpTranslation of(Otlp said, Duration lookback) {
+    public static OtlpTranslation of(Otlp configured, Duration lookback) {
         return new OtlpTranslation(
-                said.strategy().escapes(),
-                said.strategy().suffixes(),
-                said.promotesAll(),
-                Set.copyOf(said.attributes()),
-                said.keepsIdentifying(),
-                said.customBuckets(),
-                said.promotesScope(),
-                said.prefixesUnderscore(),
-                said.keepsUnderscores(),
+                configured.strategy().escapes(),
+                configured.strategy().suffixes(),
+                configured.promotesAll(),
+                Set.copyOf(configured.attributes()),
+                configured.keepsIdentifying(),
+                configured.customBuckets(),
+                configured.promotesScope(),
+                configured.prefixesUnderscore(),
+                configured.keepsUnderscores(),
                 lookback);
     }
 }

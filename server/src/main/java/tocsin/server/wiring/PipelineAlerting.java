@@ -44,8 +44,8 @@ public final class PipelineAlerting implements Alerting {
 
     private static final Comparator<Views.GroupStand> BY_LABELS =
             Comparator.<Views.GroupStand, Labels>comparing(
-                            stand -> stand.group().labels(), LabelOrder.UPSTREAM)
-                    .thenComparing(stand -> stand.group().route().receiver());
+                            listed -> listed.group().labels(), LabelOrder.UPSTREAM)
+                    .thenComparing(listed -> listed.group().route().receiver());
 
     private final PipelinePart part;
 
@@ -191,11 +191,11 @@ public final class PipelineAlerting implements Alerting {
     public Parts<GroupView> groups(AlertFilter filter) throws InterruptedException {
         Instant now = now();
         List<Views.GroupStand> found = new ArrayList<>();
-        for (Views.GroupStand stand :
+        for (Views.GroupStand listed :
                 ask(pipeline ->
                         pipeline.views()
                                 .groups(receiver -> filter.receivers().test(view(receiver))))) {
-            Views.GroupStand passing = stand.with(passing(stand, filter, now));
+            Views.GroupStand passing = listed.with(passing(listed, filter, now));
             if (!passing.group().alerts().isEmpty()) {
                 found.add(passing);
             }
@@ -205,18 +205,18 @@ public final class PipelineAlerting implements Alerting {
         StateFilter states = states(filter);
         return new BatchedReader<>(
                 part.loop(),
-                inParts(found, stand -> 1 + stand.group().alerts().size()),
+                inParts(found, listed -> 1 + listed.group().alerts().size()),
                 some ->
                         some.stream()
-                                .map(stand -> part.pipeline().views().of(stand, holders, states))
+                                .map(listed -> part.pipeline().views().of(listed, holders, states))
                                 .filter(group -> !group.alerts().isEmpty())
                                 .toList(),
                 PipelineAlerting::view);
     }
 
-    private static List<Alert> passing(Views.GroupStand stand, AlertFilter filter, Instant now) {
+    private static List<Alert> passing(Views.GroupStand listed, AlertFilter filter, Instant now) {
         var passing = new ArrayList<Alert>();
-        for (Alert alert : stand.group().alerts()) {
+        for (Alert alert : listed.group().alerts()) {
             if (filter.labels().test(alert.labels()) && !alert.isResolved(now)) {
                 passing.add(alert);
             }

@@ -75,9 +75,9 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
             }
             var inOrder = new SampleBuffer();
             inOrder(fromExclusive, toInclusive, inOrder);
-            var lately = new SampleBuffer();
-            late.read(fromExclusive, toInclusive, lately);
-            Merging.merge(inOrder, lately, into);
+            var outOfOrder = new SampleBuffer();
+            late.read(fromExclusive, toInclusive, outOfOrder);
+            Merging.merge(inOrder, outOfOrder, into);
         } catch (CorruptDataException e) {
             throw new SourceException("a chunk of " + labels + " does not decode", e);
         }
@@ -122,9 +122,9 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
             }
         }
         if (late != null) {
-            var lately = new SampleBuffer();
-            late.read(fromExclusive, toInclusive, lately);
-            within.addAll(Recode.chunks(lately));
+            var outOfOrder = new SampleBuffer();
+            late.read(fromExclusive, toInclusive, outOfOrder);
+            within.addAll(Recode.chunks(outOfOrder));
             within.sort(Comparator.comparingLong(Chunk::minTime));
         }
         return within;

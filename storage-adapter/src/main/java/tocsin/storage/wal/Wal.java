@@ -250,10 +250,10 @@ public final class Wal implements LogSink, AutoCloseable {
         writing.lock();
         try {
             if (unsynced) {
-                long begun = System.nanoTime();
+                long started = System.nanoTime();
                 file.getFD().sync();
                 unsynced = false;
-                metrics.synced((System.nanoTime() - begun) / 1e9);
+                metrics.synced((System.nanoTime() - started) / 1e9);
             }
         } finally {
             writing.unlock();

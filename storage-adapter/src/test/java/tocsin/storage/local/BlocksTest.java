@@ -179,13 +179,13 @@ class BlocksTest {
                 assertThat(contents(selector)).isEqualTo(before);
             }
         }
-        try (var standing = store.prepare(List.of(ALL))) {
-            var series = standing.select(START + Duration.ofHours(9).toMillis(), Long.MAX_VALUE);
+        try (var cached = store.prepare(List.of(ALL))) {
+            var series = cached.select(START + Duration.ofHours(9).toMillis(), Long.MAX_VALUE);
             assertThat(series.series()).isNotEmpty();
             for (long limit = 0; limit < whole; limit += 1 + whole / 20) {
-                select(standing, limit);
+                select(cached, limit);
             }
-            assertThat(contents(standing)).isEqualTo(before);
+            assertThat(contents(cached)).isEqualTo(before);
         }
     }
 

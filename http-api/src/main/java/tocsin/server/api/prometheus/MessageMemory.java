@@ -61,9 +61,9 @@ public final class MessageMemory {
             var body = new BoundedInput(sent, MAX_BYTES);
             var all = new ByteArrayOutputStream(BUFFER_BYTES);
             byte[] part = new byte[BUFFER_BYTES];
-            long begun = System.nanoTime();
+            long started = System.nanoTime();
             for (int length = body.read(part); length >= 0; length = body.read(part)) {
-                if (System.nanoTime() - begun > READ_TIMEOUT.toNanos()) {
+                if (System.nanoTime() - started > READ_TIMEOUT.toNanos()) {
                     throw new RejectedExecutionException("the request body arrived too slowly");
                 }
                 take(2L * length);

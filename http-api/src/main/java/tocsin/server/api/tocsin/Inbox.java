@@ -35,7 +35,7 @@ public final class Inbox {
 
     private final EventLoop loop;
     private final ObjectMapper json = new ObjectMapper();
-    private final Deque<Letter> letters = new ArrayDeque<>();
+    private final Deque<Entry> notifications = new ArrayDeque<>();
 
     /// Creates an empty inbox, confined to `loop`.
     public Inbox(EventLoop loop) {
@@ -46,7 +46,7 @@ public final class Inbox {
     ///
     /// @param status `firing` or `resolved`
     /// @param title the names and number of its alerts
-    public record Letter(Instant at, String receiver, String status, String title, String body) {}
+    public record Entry(Instant at, String receiver, String status, String title, String body) {}
 
     /// Receives a notification.
     @POST
@@ -56,13 +56,13 @@ public final class Inbox {
         if (bytes.length > MAX_BODY_BYTES) {
             return refusal(Response.Status.REQUEST_ENTITY_TOO_LARGE, "more than 256 KiB");
         }
-        Letter letter;
+        Entry notification;
         try {
-            letter = letter(json.readTree(bytes));
+            notification = parse(json.readTree(bytes));
         } catch (JsonProcessingException e) {
             return refusal(Response.Status.BAD_REQUEST, "expected a JSON webhook payload");
         }
-        loop.execute(() -> keep(letter));
+        loop.execute(() -> keep(notification));
         return Response.ok().build();
     }
 
@@ -70,13 +70,13 @@ public final class Inbox {
         return Response.status(status).type(MediaType.TEXT_PLAIN_TYPE).entity(why + "\n").build();
     }
 
-    private Letter letter(JsonNode message) {
+    private Entry parse(JsonNode message) {
         var names = new ArrayList<String>();
         for (JsonNode alert : message.path("alerts")) {
             names.add(alert.path("labels").path("alertname").asText("(no alertname)"));
         }
         String title = String.join(", ", names.stream().distinct().limit(5).toList());
-        return new Letter(
+        return new Entry(
                 loop.now(),
                 message.path("receiver").asText(""),
                 message.path("status").asText(""),
@@ -84,17 +84,17 @@ public final class Inbox {
                 message.toPrettyString());
     }
 
-    private void keep(Letter letter) {
-        if (letters.size() == MAX_NOTIFICATIONS) {
-            letters.removeLast();
+    private void keep(Entry notification) {
+        if (notifications.size() == MAX_NOTIFICATIONS) {
+            notifications.removeLast();
         }
-        letters.addFirst(letter);
+        notifications.addFirst(notification);
     }
 
     /// The notifications, newest first.
-    public List<Letter> letters() {
+    public List<Entry> notifications() {
         try {
-            return loop.ask(() -> List.copyOf(letters)).join();
+            return loop.ask(() -> List.copyOf(notifications)).join();
         } catch (CompletionException e) {
             throw new IllegalStateException("reading the inbox failed", e);
         }
@@ -105,13 +105,13 @@ public final class Inbox {
     @Produces(MediaType.APPLICATION_JSON)
     public String get() throws IOException {
         var out = json.createArrayNode();
-        for (Letter letter : letters()) {
+        for (Entry notification : notifications()) {
             out.addObject()
-                    .put("at", letter.at().toString())
-                    .put("receiver", letter.receiver())
-                    .put("status", letter.status())
-                    .put("title", letter.title())
-                    .set("message", json.readTree(letter.body()));
+                    .put("at", notification.at().toString())
+                    .put("receiver", notification.receiver())
+                    .put("status", notification.status())
+                    .put("title", notification.title())
+                    .set("message", json.readTree(notification.body()));
         }
         return out.toString();
     }

@@ -117,8 +117,8 @@ class OidcLoginTest {
 
     private HttpResponse<String> logIn(String url, UnaryOperator<JWTClaimsSet.Builder> change)
             throws Exception {
-        var begun = server.send("GET", url);
-        var request = AuthenticationRequest.parse(URI.create(location(begun)));
+        var started = server.send("GET", url);
+        var request = AuthenticationRequest.parse(URI.create(location(started)));
         long seconds = Instant.now().getEpochSecond();
         var claims =
                 new JWTClaimsSet.Builder()
@@ -136,7 +136,7 @@ class OidcLoginTest {
                 "/token",
                 Map.of("token_type", "Bearer", "access_token", "a", "id_token", token.serialize()));
         return server.send(
-                "GET", "/-/login/callback?code=c&state=" + request.getState(), cookie(begun));
+                "GET", "/-/login/callback?code=c&state=" + request.getState(), cookie(started));
     }
 
     @Test
@@ -176,17 +176,20 @@ class OidcLoginTest {
 
     @Test
     void aCallbackNeedsTheCookieOfItsOwnAttempt() throws Exception {
-        var begun = server.send("GET", "/-/login");
+        var started = server.send("GET", "/-/login");
         String callback =
                 "/-/login/callback?error=%3Cb%3E&state="
-                        + AuthenticationRequest.parse(URI.create(location(begun))).getState();
+                        + AuthenticationRequest.parse(URI.create(location(started))).getState();
 
         assertThat(
                         server.send("GET", callback, cookie(server.send("GET", "/-/login")))
                                 .statusCode())
                 .isEqualTo(400);
-        assertThat(server.send("GET", callback, cookie(begun)).body()).contains("&lt;b&gt;");
-        assertThat(server.whoAmI("Cookie", cookie(begun)[1].replaceFirst(".*=", "tocsin_session=")))
+        assertThat(server.send("GET", callback, cookie(started)).body()).contains("&lt;b&gt;");
+        assertThat(
+                        server.whoAmI(
+                                "Cookie",
+                                cookie(started)[1].replaceFirst(".*=", "tocsin_session=")))
                 .isEqualTo("Unauthorized");
     }
 

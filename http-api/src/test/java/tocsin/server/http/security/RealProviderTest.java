@@ -36,17 +36,17 @@ class RealProviderTest {
                                     .formatted(provider.issuer()));
             try (var first = new SecuredServer(file, InstantSource.system());
                     var second = new SecuredServer(file, InstantSource.system())) {
-                var begun =
+                var started =
                         first.send(
                                 "GET",
                                 location(second.send("GET", "/whoami", "Accept", "text/html")));
-                String callback = provider.authorize(location(begun));
-                var completed = second.send("GET", callback, cookie(begun));
+                String callback = provider.authorize(location(started));
+                var completed = second.send("GET", callback, cookie(started));
 
                 assertThat(location(completed)).isEqualTo(EXTERNAL_URL + "/whoami");
                 assertThat(first.whoAmI(cookie(completed))).isEqualTo("oncall@example.org editor");
                 assertThat(second.whoAmI(cookie(completed))).isEqualTo("oncall@example.org editor");
-                assertThat(first.send("GET", callback, cookie(begun)).body())
+                assertThat(first.send("GET", callback, cookie(started)).body())
                         .as("a code works only once")
                         .contains("Login failed");
             }

@@ -98,10 +98,10 @@ class ReplayPageTest {
 
     @Test
     void theResultStartsWithAVerdict() throws Exception {
-        HttpResponse<String> begun =
+        HttpResponse<String> started =
                 post(FakeMaking.RUNS.replace("1767600000", "1767700000"), "same-origin");
-        assertThat(begun.statusCode()).as(begun.body()).isEqualTo(303);
-        assertThat(begun.headers().firstValue("Location")).hasValue("../rules/replay/r1");
+        assertThat(started.statusCode()).as(started.body()).isEqualTo(303);
+        assertThat(started.headers().firstValue("Location")).hasValue("../rules/replay/r1");
         while (!(replays.find("r1").orElseThrow().state() instanceof State.Done)) {
             Thread.onSpinWait();
         }
