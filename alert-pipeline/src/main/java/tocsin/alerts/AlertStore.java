@@ -287,6 +287,11 @@ public final class AlertStore {
         known.forEach(each);
     }
 
+    /// The alerts that pass a test, including resolved ones.
+    public List<Alert> select(Predicate<Tracked> test) {
+        return known.select(test);
+    }
+
     /// The number of firing alerts. For a large store it is an estimate, within about 1%.
     int firing(Instant now) {
         return known.firing(now);

@@ -2,11 +2,15 @@ package tocsin.alerts;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// A compact table of alerts by fingerprint. Every alert is in the store and in a group, so hash
 /// map nodes would use as much memory as the alerts. Confined to one loop.
@@ -151,6 +155,18 @@ public final class AlertTable {
         for (int index = 0; index < size; index++) {
             each.accept(at(index));
         }
+    }
+
+    /// The current versions of the alerts that pass a test.
+    public List<Alert> select(Predicate<Tracked> test) {
+        var found = new ArrayList<Alert>();
+        for (int index = 0; index < size; index++) {
+            Tracked entry = at(index);
+            if (test.test(entry)) {
+                found.add(entry.alert());
+            }
+        }
+        return found;
     }
 
     /// The number of firing alerts. Large tables are sampled, because scanning a million alerts

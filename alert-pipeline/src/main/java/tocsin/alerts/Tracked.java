@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 /// extends [Registers] to save an object for each alert. Confined to the pipeline's loop.
 public final class Tracked extends Registers {
     private Alert alert;
+    private long labelSummary;
     private @Nullable CompletableFuture<Void> pendingWrite;
     private boolean lastWriteFailed;
 
@@ -22,6 +23,7 @@ public final class Tracked extends Registers {
     /// Creates an entry with its first version.
     public Tracked(Alert first) {
         this.alert = first;
+        this.labelSummary = LabelSummary.of(first.labels());
     }
 
     /// The current version.
@@ -34,7 +36,15 @@ public final class Tracked extends Registers {
         return alert.labels().fingerprintBits();
     }
 
+    long labelSummary() {
+        return labelSummary;
+    }
+
     void alert(Alert value) {
+        // The labels change only if two alerts have the same fingerprint.
+        if (!value.labels().equals(alert.labels())) {
+            labelSummary = LabelSummary.of(value.labels());
+        }
         alert = value;
     }
 

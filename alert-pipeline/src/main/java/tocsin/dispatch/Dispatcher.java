@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Groups alerts and flushes each group on schedule. Every member forms every group. Timers are
 /// replicated, so that members flush at the same instants, also after a restart. [Notifications]
@@ -387,18 +388,22 @@ public final class Dispatcher implements AlertStore.Listener {
     /// The group of these labels on a route, if there is one.
     public Optional<Snapshot> group(Route route, Labels groupLabels) {
         return Optional.ofNullable(groups.get(GroupKey.of(route, groupLabels)))
-                .map(Dispatcher::snapshot);
+                .map(group -> snapshot(group, group.alerts()));
     }
 
-    private static Snapshot snapshot(Group group) {
-        return new Snapshot(
-                group.key(), group.route(), group.labels(), group.alerts(), group.state());
+    private static Snapshot snapshot(Group group, List<Alert> alerts) {
+        return new Snapshot(group.key(), group.route(), group.labels(), alerts, group.state());
     }
 
     /// All groups that hold alerts.
     public List<Snapshot> groups() {
+        return groups(_ -> true);
+    }
+
+    /// All groups, each with only the alerts that pass a test.
+    public List<Snapshot> groups(Predicate<Tracked> test) {
         var all = new ArrayList<Snapshot>(groups.size());
-        groups.values().forEach(group -> all.add(snapshot(group)));
+        groups.values().forEach(group -> all.add(snapshot(group, group.alerts(test))));
         return all;
     }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// The alerts of one route that share the labels it groups by.
 final class Group {
@@ -66,9 +67,11 @@ final class Group {
     }
 
     List<Alert> alerts() {
-        var all = new ArrayList<Alert>(alerts.size());
-        alerts.forEach(each -> all.add(each.alert()));
-        return all;
+        return alerts(_ -> true);
+    }
+
+    List<Alert> alerts(Predicate<Tracked> test) {
+        return alerts.select(test);
     }
 
     boolean has(Fingerprint alert) {

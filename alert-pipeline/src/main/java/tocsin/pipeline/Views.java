@@ -4,11 +4,13 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
+import tocsin.alerts.LabelSummary;
 import tocsin.dispatch.Dispatcher;
 import tocsin.inhibit.Inhibitor;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
 import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
 import tocsin.loop.EventLoop;
 import tocsin.notify.Receiver;
 import tocsin.routing.Route;
@@ -68,22 +70,17 @@ public final class Views {
     /// The firing alerts.
     public List<Alert> firing() {
         Instant now = loop.now();
-        var found = new ArrayList<Alert>(parts.alerts().size());
-        parts.alerts()
-                .forEach(tracked -> {
-                    Alert alert = tracked.alert();
-                    if (!alert.isResolved(now)) {
-                        found.add(alert);
-                    }
-                });
-        return found;
+        return parts.alerts().select(tracked -> !tracked.alert().isResolved(now));
     }
 
     /// All stored alerts, including resolved ones.
     public List<Alert> all() {
-        var found = new ArrayList<Alert>(parts.alerts().size());
-        parts.alerts().forEach(each -> found.add(each.alert()));
-        return found;
+        return candidates(List.of());
+    }
+
+    /// A superset of the stored alerts that satisfy the matchers.
+    public List<Alert> candidates(List<Matcher> matchers) {
+        return parts.alerts().select(LabelSummary.mayMatch(matchers));
     }
 
     /// Selects the alerts that are routed to one of these receivers.
@@ -178,6 +175,11 @@ public final class Views {
 
     /// The groups of the matching receivers.
     public List<GroupStand> groups(Predicate<Receiver> wanted) {
+        return groups(wanted, List.of());
+    }
+
+    /// The groups of the matching receivers, each with only the [#candidates] for the matchers.
+    public List<GroupStand> groups(Predicate<Receiver> wanted, List<Matcher> matchers) {
         Instant now = loop.now();
         Current rules = current.get();
         Set<String> passing =
@@ -185,7 +187,7 @@ public final class Views {
                         .filter(wanted)
                         .map(Receiver::name)
                         .collect(Collectors.toSet());
-        return parts.dispatcher().groups().stream()
+        return parts.dispatcher().groups(LabelSummary.mayMatch(matchers)).stream()
                 .filter(group -> passing.contains(group.route().receiver()))
                 .map(group -> new GroupStand(group, rules.calendar().mutedBy(group.route(), now)))
                 .toList();

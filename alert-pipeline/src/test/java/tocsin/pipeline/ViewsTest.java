@@ -7,13 +7,16 @@ import org.junit.jupiter.api.Test;
 import tocsin.alert.Alert;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.FingerprintMap;
+import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Filtering early gives the same result as filtering by the complete status.
 class ViewsTest {
@@ -98,5 +101,48 @@ class ViewsTest {
         List<Alert> all = views.firing();
         assertThat(views.receivedBy(all, Set.of("pager"))).isEqualTo(all);
         assertThat(views.receivedBy(all, Set.of("chat"))).isEmpty();
+    }
+
+    private Views withManyAlerts() {
+        var member = world.start("a", world.config(World.groupedByName()));
+        for (int i = 0; i < 300; i++) {
+            member.post(world.firing("A" + i % 7, "v" + i, "team", i % 4 == 0 ? "" : "v" + i % 5));
+        }
+        world.advance(1);
+        return member.pipeline.views();
+    }
+
+    @Test
+    void candidatesIncludeEveryMatch() {
+        Views views = withManyAlerts();
+        var random = new SplittableRandom(3);
+        for (int round = 0; round < 500; round++) {
+            List<Matcher> matchers =
+                    Stream.generate(() -> matcher(random)).limit(random.nextInt(3)).toList();
+            Predicate<Alert> matches = alert -> Matcher.all(matchers, alert.labels());
+            List<Alert> expected = views.firing().stream().filter(matches).toList();
+
+            assertThat(views.candidates(matchers).stream().filter(matches).toList())
+                    .as("%s", matchers)
+                    .isEqualTo(expected);
+            assertThat(
+                            views.groups(_ -> true, matchers).stream()
+                                    .flatMap(each -> each.group().alerts().stream())
+                                    .filter(matches))
+                    .hasSameSizeAs(expected);
+        }
+    }
+
+    private static Matcher matcher(SplittableRandom random) {
+        return Matcher.of(
+                List.of(MatchType.values()).get(random.nextInt(MatchType.values().length)),
+                List.of("instance", "team", "absent").get(random.nextInt(3)),
+                List.of("", "v1", "v2", "v.*").get(random.nextInt(4)));
+    }
+
+    @Test
+    void anEqualityMatcherLeavesFewCandidates() {
+        assertThat(withManyAlerts().candidates(List.of(Matcher.equal("instance", "v77"))))
+                .hasSizeBetween(1, 30);
     }
 }

@@ -100,7 +100,7 @@ public final class PipelineAlerting implements Alerting {
     @Override
     public Parts<AlertView> alerts(AlertFilter filter) throws InterruptedException {
         // The scan is bound by cache misses, so each alert is read once, and off the loop.
-        List<Alert> all = ask(pipeline -> pipeline.views().all());
+        List<Alert> all = ask(pipeline -> pipeline.views().candidates(filter.matchers()));
         Instant now = now();
         List<Alert> found = new ArrayList<>();
         for (Alert alert : all) {
@@ -194,7 +194,9 @@ public final class PipelineAlerting implements Alerting {
         for (Views.GroupStand listed :
                 ask(pipeline ->
                         pipeline.views()
-                                .groups(receiver -> filter.receivers().test(view(receiver))))) {
+                                .groups(
+                                        receiver -> filter.receivers().test(view(receiver)),
+                                        filter.matchers()))) {
             Views.GroupStand passing = listed.with(passing(listed, filter, now));
             if (!passing.group().alerts().isEmpty()) {
                 found.add(passing);

@@ -58,8 +58,7 @@ final class Filters {
     }
 
     /// Whether an alert's labels pass `filter`.
-    Predicate<Labels> labels() {
-        List<Matcher> matchers = matchers();
+    private static Predicate<Labels> labels(List<Matcher> matchers) {
         return labels -> {
             for (Matcher matcher : matchers) {
                 if (!passes(matcher, labels)) {
@@ -83,8 +82,10 @@ final class Filters {
     /// Combines all alert filters. A state that does not apply, such as `muted` outside a group,
     /// excludes nothing.
     AlertFilter alerts() {
+        List<Matcher> matchers = matchers();
         return new AlertFilter(
-                labels(),
+                labels(matchers),
+                matchers,
                 receivers(),
                 isOn("active"),
                 isOn("silenced"),

@@ -148,9 +148,7 @@ public final class AcksResource {
             throw JsonAnswer.refused(400, "expected a fingerprint, or matchers");
         }
         var found = new ArrayList<Fingerprint>();
-        var filter =
-                new AlertFilter(
-                        labels -> Matcher.all(wanted, labels), _ -> true, true, true, true, true);
+        var filter = AlertFilter.of(labels -> Matcher.all(wanted, labels));
         alerting.alerts(filter).rest().forEach(view -> found.add(view.alert().fingerprint()));
         if (found.size() > MAX_ALERTS) {
             throw JsonAnswer.refused(

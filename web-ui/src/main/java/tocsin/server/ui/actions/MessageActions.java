@@ -58,10 +58,7 @@ public record MessageActions(Alerting alerting, Responding responding, Supplier<
     }
 
     private Stream<Alert> find(Predicate<Labels> wanted) throws InterruptedException {
-        return alerting
-                .alerts(new AlertFilter(wanted, _ -> true, true, true, true, true))
-                .rest()
-                .stream()
+        return alerting.alerts(AlertFilter.of(wanted)).rest().stream()
                 .map(Alerting.AlertView::alert);
     }
 
