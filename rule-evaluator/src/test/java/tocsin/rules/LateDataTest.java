@@ -8,6 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.function.LongUnaryOperator;
 
 /// Compares rules over a lagging sender with the same rules over punctual samples.
 class LateDataTest {
+    private static final long CACHE_BYTES = 100_000;
     private static final String RULES =
             """
             groups:
@@ -162,26 +164,51 @@ class LateDataTest {
     @ValueSource(ints = {330, 390, 420, 540})
     void aStallChangesNoAlertWithoutMemoryForCaches(int end) {
         var cluster = new TestCluster();
-        cluster.caches =
-                new MemoryBudget(1 << 20, Map.of(MemoryUse.CACHES, 1L)).pool(MemoryUse.CACHES);
+        cluster.caches = fullCaches(CACHE_BYTES);
         start(cluster, stallUntil(end));
         cluster.pass(800);
 
         assertThat(cluster.events()).isEqualTo(punctualEvents(800));
-        assertThat(cluster.caches.used()).isZero();
+        assertThat(cluster.caches.used()).isEqualTo(CACHE_BYTES);
     }
 
     @Test
     void lateSeriesAreChargedToTheBudgetUntilTheirRulesAreRemoved() {
         var cluster = new TestCluster();
-        cluster.caches =
-                new MemoryBudget(1 << 20, Map.of(MemoryUse.CACHES, 1L)).pool(MemoryUse.CACHES);
+        cluster.caches = fullCaches(CACHE_BYTES);
         TestCluster.Member member = start(cluster, stallUntil(10_000));
         cluster.pass(300);
-        assertThat(cluster.caches.used()).isPositive();
+        assertThat(cluster.caches.used()).isGreaterThan(CACHE_BYTES);
 
         member.load("rules.yml", "groups: []");
         cluster.pass(60);
-        assertThat(cluster.caches.used()).isZero();
+        assertThat(cluster.caches.used()).isEqualTo(CACHE_BYTES);
+    }
+
+    @Test
+    void aRuleWithoutMemoryForItsLateSeriesFailsAndKeepsItsAlerts() {
+        var cluster = new TestCluster();
+        cluster.caches = fullCaches(1);
+        TestCluster.Member member = cluster.start("a");
+        scrape(cluster, "late", stallUntil(540));
+        cluster.pass(70);
+        member.load(
+                "rules.yml",
+                "groups: [{name: g, rules: [{alert: Rate, expr: 'rate(requests[1m]) > 0'}]}]");
+        cluster.pass(400);
+        assertThat(member.groups().getFirst().rules().getFirst().lastError())
+                .contains("cannot wait for late samples");
+        assertThat(cluster.caches.used()).isOne();
+
+        cluster.pass(200);
+        assertThat(member.groups().getFirst().rules().getFirst().lastError()).isEmpty();
+        assertThat(cluster.events()).hasSize(1).noneMatch(event -> event.contains("resolved"));
+    }
+
+    private static MemoryPool fullCaches(long limit) {
+        MemoryPool pool =
+                new MemoryBudget(1 << 20, Map.of(MemoryUse.CACHES, limit)).pool(MemoryUse.CACHES);
+        pool.lease().add(limit);
+        return pool;
     }
 }

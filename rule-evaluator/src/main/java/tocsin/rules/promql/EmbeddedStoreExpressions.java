@@ -2,6 +2,7 @@ package tocsin.rules.promql;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryLimitException;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
@@ -67,7 +68,7 @@ public final class EmbeddedStoreExpressions implements Expressions {
                         new SelectorMonitor(
                                 engine.source().prepare(input.matchers()),
                                 input.offset(),
-                                engine.planMemory().lease()));
+                                engine.planMemory()));
     }
 
     private final class Monitored implements Expression {
@@ -110,6 +111,8 @@ public final class EmbeddedStoreExpressions implements Expressions {
                         tolerance.get().toMillis(),
                         grace.toMillis(),
                         resuming);
+            } catch (MemoryLimitException e) {
+                throw new EvaluationException("cannot wait for late samples: " + e.getMessage(), e);
             } catch (SourceException e) {
                 throw new EvaluationException(String.valueOf(e.getMessage()));
             }

@@ -2,6 +2,8 @@ package tocsin.rules.promql;
 
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryLimitException;
+import tocsin.memory.MemoryPool;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Selection;
 import tocsin.promql.source.SourceException;
@@ -27,10 +29,14 @@ final class SelectorMonitor {
     /// A cadence and its entries in [OverdueSeries].
     private static final long OVERDUE_BYTES = 256;
 
+    private static final String LATE_SERIES = "late series";
+
     private final ReentrantLock lock = new ReentrantLock();
     private final SeriesSource.Selector selector;
     private final long offset;
-    private final MemoryLease memory;
+    private final MemoryPool pool;
+    private final MemoryLease cache;
+    private long overdueBytes;
     private Scan last =
             new Scan(Long.MIN_VALUE, Selection.EMPTY, new BitSet(), OverdueSeries.NONE, false);
 
@@ -46,13 +52,16 @@ final class SelectorMonitor {
         }
     }
 
-    SelectorMonitor(SeriesSource.Selector selector, long offsetMillis, MemoryLease memory) {
+    SelectorMonitor(SeriesSource.Selector selector, long offsetMillis, MemoryPool pool) {
         this.selector = selector;
         this.offset = offsetMillis;
-        this.memory = memory;
+        this.pool = pool;
+        this.cache = pool.lease();
     }
 
     /// Checks the selectors of one expression. All times are in milliseconds.
+    ///
+    /// @throws MemoryLimitException if there is no memory to wait for late series
     static LateInputs check(
             List<SelectorMonitor> monitors, long at, long tolerance, long grace, boolean resuming)
             throws SourceException {
@@ -104,8 +113,11 @@ final class SelectorMonitor {
                 behind.add(cadence);
             }
         }
-        retain(all, behind);
-        return new Scan(at, selection, live, OverdueSeries.of(behind, at, offset), streaming);
+        List<SeriesCadence> tracked = track(behind);
+        cache.close();
+        evicted = !cache.tryGrow(CADENCE_BYTES * (all.size() - tracked.size()));
+        cadences = evicted ? tracked : all;
+        return new Scan(at, selection, live, OverdueSeries.of(tracked, at, offset), streaming);
     }
 
     @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
@@ -120,17 +132,29 @@ final class SelectorMonitor {
                 .toList();
     }
 
-    /// Series that are behind are kept even above the limit, so that other caches make room for
-    /// them.
-    private void retain(List<SeriesCadence> all, List<SeriesCadence> behind) {
-        memory.close();
-        memory.add(OVERDUE_BYTES * behind.size());
-        evicted = !memory.tryGrow(CADENCE_BYTES * (all.size() - behind.size()));
-        cadences = evicted ? behind : all;
+    /// Returns the series, or none if they do not fit and nothing waits for them. Evaluating
+    /// without awaited series would resolve their alerts, so the rule fails instead.
+    private List<SeriesCadence> track(List<SeriesCadence> behind) {
+        try {
+            reserveOverdue(behind.size());
+            return behind;
+        } catch (MemoryLimitException e) {
+            if (behind.stream().anyMatch(SeriesCadence::isAwaited)) {
+                throw e;
+            }
+            reserveOverdue(0);
+            return List.of();
+        }
+    }
+
+    private void reserveOverdue(int series) {
+        pool.displaceLeases(LATE_SERIES, OVERDUE_BYTES * series - overdueBytes);
+        overdueBytes = OVERDUE_BYTES * series;
     }
 
     void close() {
         selector.close();
-        memory.close();
+        cache.close();
+        reserveOverdue(0);
     }
 }
