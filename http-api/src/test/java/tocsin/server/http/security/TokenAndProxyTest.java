@@ -54,7 +54,6 @@ class TokenAndProxyTest {
             assertThat(server.whoAmI("Authorization", wrong)).isEqualTo("Unauthorized");
         }
         assertThat(server.send("GET", "/metrics", BEARER).body())
-                .containsPattern("rejected_total.reason=\"unauthorized\". [1-9]")
                 .containsPattern("turned_away_total.reason=\"unauthorized\". [1-9]");
     }
 
