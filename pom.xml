@@ -15,25 +15,25 @@
   </licenses>
 
   <modules>
-    <module>gates</module>
-    <module>kernel</module>
-    <module>testkit</module>
-    <module>templates</module>
+    <module>testing/gates</module>
+    <module>libs/kernel</module>
+    <module>testing/testkit</module>
+    <module>libs/templates</module>
     <module>cluster-mesh</module>
     <module>alert-pipeline</module>
-    <module>promql</module>
+    <module>libs/promql</module>
     <module>rule-evaluator</module>
-    <module>http-client</module>
+    <module>libs/http-client</module>
     <module>notifiers</module>
     <module>storage-adapter</module>
     <module>config</module>
-    <module>replay</module>
-    <module>http-api</module>
-    <module>web-ui</module>
-    <module>cli</module>
-    <module>server</module>
-    <module>simulation</module>
-    <module>jepsen</module>
+    <module>app/replay</module>
+    <module>app/http-api</module>
+    <module>app/web-ui</module>
+    <module>app/cli</module>
+    <module>app/server</module>
+    <module>testing/simulation</module>
+    <module>testing/jepsen</module>
     <module>benchmarks</module>
   </modules>
 

@@ -1,0 +1,288 @@
+package tocsin.server.openapi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static tocsin.server.openapi.ExampleMember.ADMIN;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+/// Compares the OpenAPI description with the routes in the code and a member's responses.
+class OpenApiTest {
+    private static final String SOURCES = "app/http-api/src/main/resources/tocsin/server/openapi";
+    private static final ApiDescription API = ApiDescription.load();
+    private static final JsonSchemaFactory SCHEMAS =
+            JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
+    private static final ExampleMember member = new ExampleMember();
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        member.start(folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        member.close();
+    }
+
+    static List<Operation> operations() {
+        return API.operations();
+    }
+
+    @Test
+    void theDescriptionHasExactlyTheRoutesOfTheCode() {
+        Map<String, List<String>> declared = DeclaredRoutes.find();
+
+        assertThat(operations())
+                .map(Operation::toString)
+                .as(
+                        """
+                        Describe each route under `paths` in its API's file in %s:
+
+                          /api/tocsin/v1/things:
+                            get:
+                              summary: List things
+                              responses:
+                                "200": {description: OK, content: {application/json: {schema: ...}}}
+                                default: {$ref: "#/components/responses/TocsinError"}
+
+                        index.yml explains the rest. Then run ApiReferenceTest with -Dtocsin.update=true.
+                        """,
+                        SOURCES)
+                .containsExactlyInAnyOrderElementsOf(declared.keySet());
+        assertThat(operations()).map(Operation::id).doesNotHaveDuplicates();
+        for (Operation operation : operations()) {
+            assertThat(operation.node().path("parameters").findValuesAsText("name"))
+                    .as("`parameters` of %s in %s", operation, SOURCES)
+                    .containsAll(declared.get(operation.toString()));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("operations")
+    void theExampleGetsTheDescribedResponseWithTheDescribedRole(Operation operation)
+            throws Exception {
+        if (operation.body().has("example")) {
+            validate(
+                    operation + " example",
+                    operation.body().path("schema"),
+                    operation.body().get("example"));
+        }
+        // A zero byte is an empty message in Snappy's format.
+        String body =
+                operation.path().matches("/api/v1/(read|write)") ? "\0" : operation.exampleBody();
+        var response =
+                member.send(
+                        token(operation.role()),
+                        operation.method(),
+                        exampleUrl(operation),
+                        operation.bodyType(),
+                        body);
+
+        int first = Integer.parseInt(operation.node().path("responses").fieldNames().next());
+        assertThat(response.statusCode())
+                .as(
+                        "%s: fix its examples, x-role or x-example-status in %s. Body: %.300s",
+                        operation, SOURCES, response.body())
+                .isEqualTo(operation.node().path("x-example-status").asInt(first));
+        check(operation, response);
+    }
+
+    @ParameterizedTest
+    @MethodSource("operations")
+    void aLowerRoleIsRejected(Operation operation) throws Exception {
+        List<String> roles = List.of("none", "viewer", "editor", "admin");
+        for (String role : roles.subList(0, roles.indexOf(operation.role()))) {
+            var response =
+                    member.send(
+                            token(role),
+                            operation.method(),
+                            withUnknownIds(operation),
+                            operation.bodyType(),
+                            "");
+            assertThat(response.statusCode())
+                    .as("x-role of %s", operation)
+                    .isEqualTo(role.equals("none") ? 401 : 403);
+        }
+    }
+
+    @Test
+    void errorsForMissingInputAndUnknownObjectsAreDescribed() throws Exception {
+        for (Operation operation : operations()) {
+            if (operation.node().findValuesAsText("required").contains("true")) {
+                check(
+                        operation,
+                        member.send(
+                                ADMIN,
+                                operation.method(),
+                                withUnknownIds(operation),
+                                operation.bodyType(),
+                                ""));
+            }
+        }
+    }
+
+    @Test
+    void theMemberServesTheDescriptionAndItsPage() throws Exception {
+        JsonNode served = member.get("/api/openapi.json");
+
+        assertThat(served.get("paths")).isEqualTo(API.document().get("paths"));
+        assertThat(served.findValuesAsText("$ref"))
+                .allMatch(ref -> served.at(ref.substring(1)).isObject());
+        assertThat(member.send(ADMIN, "GET", "/api/docs", "", "").body())
+                .contains(operations().stream().map(Operation::id).toList())
+                .contains("silenceID: string");
+    }
+
+    @Test
+    void theProbePortNeedsNoCredentials() throws Exception {
+        assertThat(member.probe("/-/ready").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void silencesAndAcknowledgementsRecordTheAuthenticatedUser() throws Exception {
+        String id = member.valueOf("/silences/{id}", "id");
+        assertThat(authors(id)).containsExactly("admin", "");
+
+        member.send(
+                token("editor"),
+                "POST",
+                "/silences/" + id + "/extend",
+                ExampleMember.FORM,
+                "by=1h");
+        assertThat(authors(id)).containsExactly("admin", "editor");
+        assertThat(member.send(ADMIN, "GET", "/silences/" + id, "", "").body())
+                .contains("saved by editor");
+
+        var edited =
+                member.send(
+                        token("editor"),
+                        "POST",
+                        "/silences/" + id + "/edit",
+                        ExampleMember.FORM,
+                        "filter=a%3Db&comment=c&createdBy=other");
+        assertThat(
+                        authors(
+                                edited.headers()
+                                        .firstValue("Location")
+                                        .orElseThrow()
+                                        .replaceFirst(".*/", "")))
+                .containsExactly("admin", "editor");
+
+        JsonNode acknowledged =
+                member.post(
+                        "/api/tocsin/v1/acks",
+                        "{\"matchers\": [\"alertname=DiskFull\"], \"createdBy\": \"other\"}");
+        assertThat(acknowledged.at("/0/createdBy").asText()).isEqualTo("admin");
+    }
+
+    @Test
+    void aClientWithAPasswordKeepsItsCreatedBy() throws Exception {
+        String basic =
+                "Basic " + Base64.getEncoder().encodeToString("shared:password".getBytes(UTF_8));
+        var created =
+                member.send(
+                        basic,
+                        "POST",
+                        "/api/v2/silences",
+                        ExampleMember.JSON,
+                        ExampleMember.SILENCE);
+
+        assertThat(authors(ExampleMember.json(created).path("silenceID").asText()))
+                .containsExactly("other", "shared");
+    }
+
+    private static List<String> authors(String id) throws Exception {
+        JsonNode silence = member.get("/api/v2/silence/" + id);
+        return List.of(
+                silence.path("createdBy").asText(),
+                silence.at("/annotations/authenticated_user").asText());
+    }
+
+    private static String token(String role) {
+        return "Bearer " + role + "-0123456789";
+    }
+
+    private static String withUnknownIds(Operation operation) {
+        return operation.path().replaceAll("\\{\\w+}", "00000000-0000-0000-0000-000000000000");
+    }
+
+    private static String exampleUrl(Operation operation) throws Exception {
+        String url = operation.path() + "?" + operation.exampleQuery();
+        for (JsonNode parameter : operation.node().path("parameters")) {
+            if (parameter.path("required").asBoolean() && !parameter.has("example")) {
+                String name = parameter.path("name").asText();
+                String value = member.valueOf(operation.path(), name);
+                url =
+                        operation.pathParameters().contains(name)
+                                ? url.replace("{" + name + "}", value)
+                                : url + "&" + name + "=" + value;
+            }
+        }
+        return url;
+    }
+
+    private static void check(Operation operation, HttpResponse<String> response)
+            throws IOException {
+        JsonNode responses = operation.node().path("responses");
+        String status = String.valueOf(response.statusCode());
+        String what = operation + " response " + status;
+        JsonNode described =
+                API.resolve(
+                        responses.path(
+                                responses.has(status) || response.statusCode() < 400
+                                        ? status
+                                        : "default"));
+        assertThat(described.isObject()).as("Describe %s in %s", what, SOURCES).isTrue();
+        if (response.body().isEmpty()) {
+            return;
+        }
+        String type = response.headers().firstValue("Content-Type").orElseThrow().split(";", 2)[0];
+        assertThat(described.path("content").has(type))
+                .as("Add %s to the content of %s", type, what)
+                .isTrue();
+        if (type.equals(ExampleMember.JSON)) {
+            validate(
+                    what,
+                    described.get("content").get(type).required("schema"),
+                    ExampleMember.json(response));
+        }
+    }
+
+    /// Also rejects fields that are not described. The published schemas allow them, so that
+    /// clients keep working when fields are added.
+    private static void validate(String what, JsonNode schema, JsonNode value) {
+        ObjectNode strict = schema.deepCopy();
+        strict.putObject("components")
+                .set("schemas", API.document().at("/components/schemas").deepCopy());
+        forbidOtherFields(strict);
+        assertThat(SCHEMAS.getSchema(strict).validate(value))
+                .as("Update the schema of %s in %s", what, SOURCES)
+                .isEmpty();
+    }
+
+    private static void forbidOtherFields(JsonNode node) {
+        node.forEach(OpenApiTest::forbidOtherFields);
+        if (node instanceof ObjectNode object && object.has("properties")) {
+            object.putIfAbsent("additionalProperties", object.booleanNode(false));
+        }
+    }
+}

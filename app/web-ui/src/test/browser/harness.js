@@ -1,0 +1,59 @@
+// Starts a member and a browser.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { chromium } from "playwright-core";
+
+export const launchBrowser = () => chromium.launch({ executablePath: process.env.CHROMIUM, args: ["--disable-gpu", "--disable-quic"] });
+
+/** Repeats a check until it no longer throws. */
+export async function eventually(check, millis = 30_000) {
+  for (const deadline = Date.now() + millis; ; await sleep(100)) {
+    try {
+      return await check();
+    } catch (error) {
+      if (Date.now() > deadline) throw error;
+    }
+  }
+}
+
+export async function listen(handler) {
+  const server = createServer(handler).listen(0, "127.0.0.1").unref();
+  await once(server, "listening");
+  return { server, address: `127.0.0.1:${server.address().port}` };
+}
+
+/** Runs a member in a temporary directory with these files. TOCSIN_COMMAND has one argument on each line. */
+export async function startMember(files, flags, { prefix = "", headers = {} } = {}) {
+  const folder = mkdtempSync(join(tmpdir(), "tocsin-browser-"));
+  const write = (name, content) => writeFileSync(join(folder, name), JSON.stringify(content));
+  Object.entries(files).forEach(([name, content]) => write(name, content));
+  const { server, address } = await listen();
+  await once(server.close(), "close");
+
+  const url = `http://${address}${prefix}/`;
+  const [command, ...args] = process.env.TOCSIN_COMMAND.split("\n");
+  const log = openSync("member.log", "w");
+  args.push("--config.file=alertmanager.yml", "--storage.path=data", `--web.listen-address=${address}`, `--web.external-url=${url}`, ...flags);
+  const child = spawn(command, args, { cwd: folder, stdio: ["ignore", log, log] });
+  child.unref();
+  process.on("exit", () => {
+    child.kill("SIGKILL");
+    rmSync(folder, { recursive: true, maxRetries: 5 });
+  });
+  for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
+
+  async function api(path, body) {
+    const response = await fetch(url + path, { method: body ? "POST" : "GET", body: JSON.stringify(body), headers: { ...headers, "Content-Type": "application/json" } });
+    const text = await response.text();
+    if (!response.ok) throw new Error(`${path}: ${response.status} ${text}`);
+    return text && JSON.parse(text);
+  }
+  await eventually(() => child.exitCode ?? api("api/v2/status"), 300_000);
+  if (child.exitCode !== null) throw new Error("The member exited; see app/web-ui/target/browser/member.log");
+  return { url, api, write };
+}
