@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.tocsin</groupId>
     <artifactId>tocsin</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>notifiers</artifactId>
 

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.tocsin</groupId>
     <artifactId>tocsin</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>server</artifactId>
@@ -56,7 +56,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Every jar in lib/ is on the class path, so jars of an earlier build must go, with the AOT cache made from them. -->
+      <!-- Every jar here is on the class path, so jars of an earlier build must go, with the AOT cache made from them. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -69,7 +69,7 @@
               <filesets>
                 <fileset>
                   <directory>${project.build.directory}</directory>
-                  <includes><include>lib/*.jar</include><include>tocsin.aot</include></includes>
+                  <includes><include>*.jar</include><include>lib/*.jar</include><include>tocsin.aot</include></includes>
                 </fileset>
               </filesets>
             </configuration>

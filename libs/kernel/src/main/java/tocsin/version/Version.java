@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 /// Tocsin's version, and the upstream versions that it reports to clients.
 public final class Version {
     /// Tocsin's version.
-    public static final String TOCSIN = "0.1.0";
+    public static final String TOCSIN = BuildVersion.VALUE;
 
     /// The implemented Alertmanager version. amtool warns if its own differs.
     public static final String ALERTMANAGER = "0.34.0";
