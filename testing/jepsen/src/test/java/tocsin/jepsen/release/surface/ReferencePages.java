@@ -71,10 +71,15 @@ final class ReferencePages {
 
     private static Set<String> metricsInSource() throws IOException {
         var names = new TreeSet<String>();
-        for (var module :
-                ROOT.toFile()
-                        .listFiles(each -> Files.exists(each.toPath().resolve("src/main/java")))) {
-            try (Stream<Path> files = Files.walk(module.toPath().resolve("src/main/java"))) {
+        List<Path> sources;
+        try (Stream<Path> folders = Files.walk(ROOT, 2)) {
+            sources =
+                    folders.map(each -> each.resolve("src/main/java"))
+                            .filter(Files::exists)
+                            .toList();
+        }
+        for (Path source : sources) {
+            try (Stream<Path> files = Files.walk(source)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     METRIC_LITERAL
                             .matcher(Files.readString(file))
