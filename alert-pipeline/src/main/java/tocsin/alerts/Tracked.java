@@ -7,8 +7,8 @@ import tocsin.alert.Alert;
 import java.util.concurrent.CompletableFuture;
 
 /// This member's mutable entry for one alert. Holders see each refresh without a callback. It
-/// extends [Registers] to save an object for each alert. Confined to the pipeline's loop.
-public final class Tracked extends Registers {
+/// extends [AlertVersions] to save an object for each alert. Confined to the pipeline's loop.
+public final class Tracked extends AlertVersions {
     private Alert alert;
     private long labelSummary;
     private @Nullable CompletableFuture<Void> pendingWrite;

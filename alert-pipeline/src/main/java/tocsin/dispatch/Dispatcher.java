@@ -74,7 +74,7 @@ public final class Dispatcher implements AlertStore.Listener {
         parts.states().watch((key, _, after) -> after.ifPresent(state -> adopt(key, state)));
         parts.notifications().route(tree, groups::routes);
         parts.alerts().listen(this);
-        parts.alerts().forEach(alert -> place(alert, false, Before.NOTHING));
+        parts.alerts().forEach(alert -> place(alert, false, PreReloadState.NOTHING));
     }
 
     /// Starts flushing. Overdue groups are flushed at once.
@@ -113,7 +113,8 @@ public final class Dispatcher implements AlertStore.Listener {
                     place(
                             alert,
                             false,
-                            new Before(held.getOrDefault(id, Set.of()), Optional.of(oldTree)));
+                            new PreReloadState(
+                                    held.getOrDefault(id, Set.of()), Optional.of(oldTree)));
                 });
         before.forEach((id, group) -> {
             if (groups.get(id) == null || group.isEmpty()) {
@@ -149,7 +150,7 @@ public final class Dispatcher implements AlertStore.Listener {
 
     @Override
     public void changed(Tracked alert, boolean here) {
-        place(alert, here, Before.NOTHING);
+        place(alert, here, PreReloadState.NOTHING);
     }
 
     /// Reports alerts that were notified as firing. Those that have resolved return to their
@@ -159,13 +160,13 @@ public final class Dispatcher implements AlertStore.Listener {
         for (Fingerprint id : notified) {
             Tracked known = parts.alerts().tracked(id);
             if (known != null && known.alert().isResolved(now)) {
-                place(known, false, Before.NOTHING);
+                place(known, false, PreReloadState.NOTHING);
             }
         }
     }
 
     /// Adds an alert to the groups of its routes.
-    private void place(Tracked tracked, boolean here, Before before) {
+    private void place(Tracked tracked, boolean here, PreReloadState before) {
         Instant now = parts.loop().now();
         Alert alert = tracked.alert();
         boolean homeless = false;
@@ -363,7 +364,7 @@ public final class Dispatcher implements AlertStore.Listener {
     public void revive(Set<String> groupKeys, List<Alert> owed) {
         for (Alert alert : owed) {
             Tracked known = parts.alerts().tracked(alert.fingerprint());
-            place(known == null ? new Tracked(alert) : known, false, Before.NOTHING);
+            place(known == null ? new Tracked(alert) : known, false, PreReloadState.NOTHING);
         }
         groupKeys.stream()
                 .flatMap(key -> groups.withKey(key).stream())

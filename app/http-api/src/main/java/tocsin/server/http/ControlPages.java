@@ -83,7 +83,7 @@ public final class ControlPages {
     /// Reloads the configuration and waits for the result.
     @POST
     @Path("reload")
-    @Needs(Role.ADMIN)
+    @RequiresRole(Role.ADMIN)
     public Response reload() {
         try {
             reloading.reload();

@@ -37,11 +37,11 @@ public final class Roles implements DynamicFeature {
 
     /// The role that a method of a resource needs.
     public static Role needed(Method method) {
-        Needs own = method.getAnnotation(Needs.class);
+        RequiresRole own = method.getAnnotation(RequiresRole.class);
         if (own != null) {
             return own.value();
         }
-        Needs all = method.getDeclaringClass().getAnnotation(Needs.class);
+        RequiresRole all = method.getDeclaringClass().getAnnotation(RequiresRole.class);
         if (all != null) {
             return all.value();
         }

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.config.web.Role;
 import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.http.JsonAnswer;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /// `/api/tocsin/v1/backup`: streams an archive, one at a time.
 @Path("/api/tocsin/v1/backup")
-@Needs(Role.ADMIN)
+@RequiresRole(Role.ADMIN)
 public final class BackupResource {
     private static final Logger LOG = LoggerFactory.getLogger(BackupResource.class);
 

@@ -18,7 +18,7 @@ import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.Restoration;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.ProcessMetrics;
@@ -248,7 +248,7 @@ public final class ConfigPart {
     }
 
     /// The quarantined rule files.
-    public List<RuleStand.Quarantined> quarantined() {
+    public List<RuleStatusService.Quarantined> quarantined() {
         return ruleFiles.quarantined();
     }
 

@@ -8,7 +8,7 @@ import tocsin.config.RuleFiles.FileRead;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.server.api.tocsin.RuleStand.Quarantined;
+import tocsin.server.api.tocsin.RuleStatusService.Quarantined;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
 

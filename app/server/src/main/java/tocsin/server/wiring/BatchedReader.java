@@ -3,7 +3,7 @@ package tocsin.server.wiring;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.loop.EventLoop;
-import tocsin.server.api.alertmanager.Parts;
+import tocsin.server.api.alertmanager.BatchedList;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -17,7 +17,7 @@ import java.util.function.Function;
 /// @param <Q> a key
 /// @param <A> its state on the loop
 /// @param <V> its view
-final class BatchedReader<Q, A, V> implements Parts<V> {
+final class BatchedReader<Q, A, V> implements BatchedList<V> {
     private final EventLoop loop;
     private final Iterator<List<Q>> questions;
     private final Function<List<Q>, List<A>> onLoop;

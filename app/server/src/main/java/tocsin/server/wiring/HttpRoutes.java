@@ -37,17 +37,17 @@ import tocsin.server.api.silences.PolicyResource;
 import tocsin.server.api.silences.RecurringResource;
 import tocsin.server.api.tocsin.AcksResource;
 import tocsin.server.api.tocsin.ClusterResource;
+import tocsin.server.api.tocsin.EvaluationsResource;
 import tocsin.server.api.tocsin.ExplainResource;
 import tocsin.server.api.tocsin.HistoryResource;
 import tocsin.server.api.tocsin.Inbox;
-import tocsin.server.api.tocsin.LedgerResource;
 import tocsin.server.api.tocsin.NoiseResource;
 import tocsin.server.api.tocsin.OutboxResource;
-import tocsin.server.api.tocsin.Outgoing;
+import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.api.tocsin.ReplayResource;
-import tocsin.server.api.tocsin.RuleStand;
-import tocsin.server.api.tocsin.RuleStand.Quarantined;
+import tocsin.server.api.tocsin.RuleStatusService;
+import tocsin.server.api.tocsin.RuleStatusService.Quarantined;
 import tocsin.server.backup.BackupResource;
 import tocsin.server.backup.BackupSource;
 import tocsin.server.explain.ExplainService;
@@ -120,9 +120,9 @@ record HttpRoutes(
         pages.add(conventions);
         pages.add(promConventions);
         pages.addAll(alertmanagerApi());
-        Outgoing outgoing = new PipelineOutgoing(pipeline, externalUrl);
-        pages.add(new OutboxResource(outgoing));
-        pages.add(new ReceiversResource(outgoing));
+        OutboxService outbox = new PipelineOutboxService(pipeline, externalUrl);
+        pages.add(new OutboxResource(outbox));
+        pages.add(new ReceiversResource(outbox));
         Forwarding forwarding = storages.forwarding();
         pages.add(forwarding);
         pages.addAll(prometheusApi(forwarding));
@@ -135,14 +135,14 @@ record HttpRoutes(
                         explainService().source(),
                         alertmanagers::labelled,
                         externalUrl);
-        pages.addAll(UserInterface.pages(shown(inbox, outgoing, making, URI.create(externalUrl))));
+        pages.addAll(UserInterface.pages(shown(inbox, outbox, making, URI.create(externalUrl))));
         pages.add(
                 new ClusterResource(
                         mesh::inDetail,
                         () -> mesh.view().status(),
                         rules::members,
                         Version.TOCSIN));
-        pages.add(new LedgerResource(stand()));
+        pages.add(new EvaluationsResource(ruleStatus()));
         pages.add(new ReplayResource(replays, making, InstantSource.system()));
         pages.add(new ShadowResource(pipeline.shadow()));
         pages.add(slackActions());
@@ -179,7 +179,7 @@ record HttpRoutes(
         pages.add(new SilenceResource(alerting));
         pages.add(new RecurringResource(silences.service(), matchers));
         pages.add(new PolicyResource(silences.service()));
-        pages.add(new AcksResource(new PipelineResponding(pipeline), alerting, matchers));
+        pages.add(new AcksResource(new PipelineAckService(pipeline), alerting, matchers));
         pages.add(new ExplainResource(explain, matchers));
         pages.add(new NoiseResource(explain.source(), matchers));
         pages.add(new HistoryResource(explain.source(), matchers));
@@ -191,7 +191,7 @@ record HttpRoutes(
         var actions =
                 new MessageActions(
                         new PipelineAlerting(pipeline),
-                        new PipelineResponding(pipeline),
+                        new PipelineAckService(pipeline),
                         () -> pipeline.config().pipeline().route());
         return new SlackResource(
                 () -> pipeline.config().pipeline().receivers(),
@@ -237,8 +237,8 @@ record HttpRoutes(
                 new LoadedRuleSource(rules, storages.consoleQueries(), config));
     }
 
-    private RuleStand stand() {
-        return new RuleStand() {
+    private RuleStatusService ruleStatus() {
+        return new RuleStatusService() {
             @Override
             public List<RuleGroupView> groups() throws InterruptedException {
                 return rules.groups();
@@ -262,7 +262,7 @@ record HttpRoutes(
     }
 
     private UserInterface.Ports shown(
-            Inbox inbox, Outgoing outgoing, MemberReplayFactory making, URI external) {
+            Inbox inbox, OutboxService outbox, MemberReplayFactory making, URI external) {
         var versions = new LinkedHashMap<String, String>();
         versions.put("Tocsin", Version.TOCSIN);
         versions.put("Alertmanager API", Version.ALERTMANAGER);
@@ -272,14 +272,14 @@ record HttpRoutes(
                 new PipelineAlerting(pipeline),
                 pipeline.shadow(),
                 mesh::view,
-                stand(),
+                ruleStatus(),
                 new ReplayPage.Replaying(replays, making),
                 storages.consoleQueries(),
                 explainService(),
-                new PipelineResponding(pipeline),
+                new PipelineAckService(pipeline),
                 () -> pipeline.config().pipeline().route(),
                 () -> inbox.notifications().stream().map(HttpRoutes::received).toList(),
-                outgoing,
+                outbox,
                 new MatcherParser(settings.matchers(), "ui")::list,
                 new Build(
                         settings.process().started(), versions, config::refused, memory::problems),

@@ -13,7 +13,7 @@ import tocsin.pipeline.StateFilter;
 import tocsin.pipeline.Views;
 import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.alertmanager.Parts;
+import tocsin.server.api.alertmanager.BatchedList;
 import tocsin.server.http.ListingMemory;
 import tocsin.silence.Silence;
 import tocsin.silence.SilenceRequest;
@@ -98,7 +98,7 @@ public final class PipelineAlerting implements Alerting {
     }
 
     @Override
-    public Parts<AlertView> alerts(AlertFilter filter) throws InterruptedException {
+    public BatchedList<AlertView> alerts(AlertFilter filter) throws InterruptedException {
         // The scan is bound by cache misses, so each alert is read once, and off the loop.
         List<Alert> all = ask(pipeline -> pipeline.views().candidates(filter.matchers()));
         Instant now = now();
@@ -113,7 +113,7 @@ public final class PipelineAlerting implements Alerting {
         StateFilter states = states(filter);
         return new BatchedReader<>(
                 part.loop(),
-                inParts(candidates, _ -> 1),
+                inBatches(candidates, _ -> 1),
                 some -> part.pipeline().views().of(some, states),
                 PipelineAlerting::view);
     }
@@ -137,7 +137,7 @@ public final class PipelineAlerting implements Alerting {
         }
         return new BatchedReader<>(
                         part.loop(),
-                        inParts(alerts, _ -> 1),
+                        inBatches(alerts, _ -> 1),
                         some -> part.pipeline().views().receivedBy(some, passing),
                         Function.identity())
                 .rest();
@@ -158,7 +158,7 @@ public final class PipelineAlerting implements Alerting {
     /// Splits a list into batches for one loop task each.
     ///
     /// @param weight the number of alerts in an element
-    private static <T> List<List<T>> inParts(List<T> all, ToIntFunction<T> weight) {
+    private static <T> List<List<T>> inBatches(List<T> all, ToIntFunction<T> weight) {
         var cut = new ArrayList<List<T>>();
         int from = 0;
         int alerts = 0;
@@ -188,7 +188,7 @@ public final class PipelineAlerting implements Alerting {
     }
 
     @Override
-    public Parts<GroupView> groups(AlertFilter filter) throws InterruptedException {
+    public BatchedList<GroupView> groups(AlertFilter filter) throws InterruptedException {
         Instant now = now();
         List<Views.GroupStand> found = new ArrayList<>();
         for (Views.GroupStand listed :
@@ -207,7 +207,7 @@ public final class PipelineAlerting implements Alerting {
         StateFilter states = states(filter);
         return new BatchedReader<>(
                 part.loop(),
-                inParts(found, listed -> 1 + listed.group().alerts().size()),
+                inBatches(found, listed -> 1 + listed.group().alerts().size()),
                 some ->
                         some.stream()
                                 .map(listed -> part.pipeline().views().of(listed, holders, states))

@@ -5,9 +5,9 @@ import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.silences.SilenceService;
-import tocsin.server.api.tocsin.Outgoing;
-import tocsin.server.api.tocsin.Responding;
-import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.api.tocsin.AckService;
+import tocsin.server.api.tocsin.OutboxService;
+import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.ShadowMode;
@@ -31,11 +31,11 @@ import tocsin.server.ui.openapi.ApiPage;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.BannerPage;
-import tocsin.server.ui.page.ForeignCalls;
+import tocsin.server.ui.page.CrossSiteFilter;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.SameOrigin;
 import tocsin.server.ui.page.TypedMatchers;
-import tocsin.server.ui.rules.LedgerPage;
+import tocsin.server.ui.rules.EvaluationsPage;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.rules.RulesPage;
 import tocsin.server.ui.silences.RecurringPage;
@@ -69,14 +69,14 @@ public final class UserInterface {
             Alerting alerting,
             Optional<ShadowMode> shadow,
             Supplier<ClusterStatus> cluster,
-            RuleStand rules,
+            RuleStatusService rules,
             ReplayPage.Replaying replaying,
             Queries queries,
             ExplainService explain,
-            Responding responding,
+            AckService acks,
             Supplier<Route> routes,
             Supplier<List<Received>> received,
-            Outgoing outgoing,
+            OutboxService outbox,
             Function<String, List<Matcher>> matchers,
             Build build,
             SilenceService silences,
@@ -92,18 +92,18 @@ public final class UserInterface {
                 () -> ClusterOverview.of(ports.cluster().get(), ports.rules().members());
         var checks =
                 new ArrayList<>(
-                        new HealthChecks(ports.outgoing(), ports.rules(), ports.build(), cluster)
+                        new HealthChecks(ports.outbox(), ports.rules(), ports.build(), cluster)
                                 .all());
         checks.addAll(ports.checks());
         checks.addAll(0, ShadowPage.checks(ports.shadow()));
         var render = new Rendering(assets, new Banner(checks, ports.alerting()::now));
-        var snapshots = new Snapshots(ports.alerting(), ports.responding());
-        var finder = new AlertFinder(snapshots, matchers, ports.outgoing());
+        var snapshots = new Snapshots(ports.alerting(), ports.acks());
+        var finder = new AlertFinder(snapshots, matchers, ports.outbox());
         var alertRules = new AlertRules(ports.rules(), ports.queries());
         var origin = new SameOrigin(ports.externalOrigin());
         return List.of(
                 assets,
-                new ForeignCalls(origin),
+                new CrossSiteFilter(origin),
                 new BannerPage(render),
                 new ApiPage(render),
                 new ShadowPage(ports.shadow(), ports.alerting()::now, render),
@@ -111,11 +111,11 @@ public final class UserInterface {
                 new AlertPage(snapshots, alertRules, render),
                 new CompletionsResource(snapshots),
                 new ActionPage(
-                        new MessageActions(ports.alerting(), ports.responding(), ports.routes()),
+                        new MessageActions(ports.alerting(), ports.acks(), ports.routes()),
                         snapshots,
                         origin,
                         render),
-                new AcksPage(ports.responding(), finder, origin, render),
+                new AcksPage(ports.acks(), finder, origin, render),
                 new RecurringPage(ports.silences(), ports.alerting(), finder, origin, render),
                 new SilencesPage(
                         ports.alerting(), ports.silences()::settings, finder, origin, render),
@@ -127,7 +127,7 @@ public final class UserInterface {
                         origin,
                         render),
                 new RulesPage(ports.rules(), ports.queries(), ports.alerting()::now, render),
-                new LedgerPage(ports.rules(), ports.alerting()::now, render),
+                new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
                 new ReplayPage(ports.replaying(), ports.alerting()::now, origin, render),
                 new GraphPage(ports.queries(), ports.alerting()::now, render),
                 new WhyPage(ports.explain(), render),
@@ -135,11 +135,11 @@ public final class UserInterface {
                 new HistoryPage(ports.explain().source(), matchers, render),
                 new NoisePage(ports.explain().source(), render),
                 new RoutesPage(ports.routes(), matchers, render),
-                new ReceiverPage(ports.outgoing(), origin, render),
+                new ReceiverPage(ports.outbox(), origin, render),
                 new StatusPages(
                         ports.alerting(),
                         cluster,
-                        ports.outgoing(),
+                        ports.outbox(),
                         ports.received(),
                         ports.build(),
                         snapshots,

@@ -2,13 +2,13 @@ package tocsin.server.ui;
 
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
-import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.api.tocsin.RuleStatusService;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /// Rule state that a test sets.
-public final class FakeRules implements RuleStand {
+public final class FakeRules implements RuleStatusService {
     private final List<RuleGroupView> groups = new ArrayList<>();
     public final List<List<String>> cycles = new ArrayList<>();
     public final List<Quarantined> quarantined = new ArrayList<>();

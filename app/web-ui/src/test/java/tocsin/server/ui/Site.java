@@ -10,8 +10,8 @@ import tocsin.routing.RouteSpec;
 import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.alertmanager.FakeAlerting;
 import tocsin.server.api.silences.SilenceService;
-import tocsin.server.api.tocsin.FakeOutgoing;
-import tocsin.server.api.tocsin.FakeResponding;
+import tocsin.server.api.tocsin.FakeAckService;
+import tocsin.server.api.tocsin.FakeOutboxService;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
@@ -51,8 +51,8 @@ public final class Site implements AutoCloseable {
     public final FakeAlerting alerting = new FakeAlerting();
     final FakeRules rules = new FakeRules();
     final List<Received> received = new ArrayList<>();
-    private final FakeResponding responding = new FakeResponding(alerting);
-    public final FakeOutgoing outgoing = new FakeOutgoing(FakeAlerting.NOW);
+    private final FakeAckService acks = new FakeAckService(alerting);
+    public final FakeOutboxService outbox = new FakeOutboxService(FakeAlerting.NOW);
     final FakeQueries queries = new FakeQueries();
     private final LoopThread loop = new LoopThread("notebooks", 100);
     private final Replays replays = new Replays();
@@ -95,10 +95,10 @@ public final class Site implements AutoCloseable {
                                 new ReplayPage.Replaying(replays, new FakeMaking()),
                                 queries,
                                 EmptyExplainSource.service(),
-                                responding,
+                                acks,
                                 () -> ROUTES,
                                 () -> List.copyOf(received),
-                                outgoing,
+                                outbox,
                                 new MatcherParser(MatcherParser.Mode.FALLBACK, "ui")::list,
                                 new Build(
                                         FakeAlerting.NOW,

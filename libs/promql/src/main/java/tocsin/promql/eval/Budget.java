@@ -195,7 +195,7 @@ final class Budget implements AutoCloseable, Patience {
         for (int i = row * steps; column != null && i < (row + 1) * steps; i++) {
             FloatHistogram histogram = column[i];
             if (histogram != null) {
-                allocate((long) Weight.of(histogram) * Double.BYTES);
+                allocate((long) MemoryCost.of(histogram) * Double.BYTES);
             }
         }
     }

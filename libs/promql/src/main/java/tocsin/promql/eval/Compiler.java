@@ -34,7 +34,7 @@ final class Compiler {
         this.options = options;
         this.metrics = metrics;
         this.sharing = sharing;
-        this.occurrences = Repeats.count(expr);
+        this.occurrences = SubexpressionCache.count(expr);
     }
 
     EngineOptions options() {
@@ -62,14 +62,14 @@ final class Compiler {
 
     VectorNode vector(Expr given) {
         Expr expr = Expr.bare(given);
-        String text = Repeats.key(expr);
+        String text = SubexpressionCache.key(expr);
         String key = findsResets + text;
         if (occurrences.getOrDefault(text, 0) < 2) {
             return common(expr, key);
         }
         VectorNode found = shared.get(key);
         if (found == null) {
-            found = Repeats.shared(common(expr, key));
+            found = SubexpressionCache.shared(common(expr, key));
             shared.put(key, found);
         }
         return found;
@@ -92,7 +92,7 @@ final class Compiler {
 
     private VectorNode wrapped(Expr expr) {
         VectorNode node = plainVector(expr);
-        return Invariance.pays(expr) ? Repeats.invariant(node) : node;
+        return Invariance.pays(expr) ? SubexpressionCache.invariant(node) : node;
     }
 
     private VectorNode plainVector(Expr expr) {
@@ -145,7 +145,7 @@ final class Compiler {
     ScalarNode scalar(Expr given) {
         Expr expr = Expr.bare(given);
         ScalarNode node = plainScalar(expr);
-        return Invariance.pays(expr) ? Repeats.invariantNumber(node) : node;
+        return Invariance.pays(expr) ? SubexpressionCache.invariantNumber(node) : node;
     }
 
     private ScalarNode plainScalar(Expr expr) {

@@ -360,11 +360,11 @@ public final class Engine {
 
     /// Counts a result against the global budget until closed, while a client reads it.
     public Holding holding(Result.Value value) {
-        long weight = Weight.of(value);
+        long weight = MemoryCost.of(value);
         samples.addAndGet(weight);
         written.addAndGet(weight);
         MemoryLease memory = limits.evaluations().lease();
-        memory.add(Weight.bytes(value));
+        memory.add(MemoryCost.bytes(value));
         return () -> {
             memory.close();
             samples.addAndGet(-weight);
@@ -386,7 +386,7 @@ public final class Engine {
     /// Whether a response may be written. Slow clients may hold half the global budget; small
     /// responses are always allowed.
     public boolean hasRoomToWrite(Result.Value value) {
-        long weight = Weight.of(value);
+        long weight = MemoryCost.of(value);
         long most = limits.maxSamplesOfAll();
         return weight <= most / SMALL || written.get() + weight <= most / 2;
     }

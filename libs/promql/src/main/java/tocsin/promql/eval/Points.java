@@ -170,7 +170,7 @@ public final class Points extends AbstractList<Result.Point> implements RandomAc
         long bytes = values == column ? 0 : (long) size * (Long.BYTES + Double.BYTES);
         for (int i = 0; values != column && histograms != null && i < size; i++) {
             FloatHistogram histogram = histogram(i);
-            bytes += histogram == null ? 0 : 2L * Double.BYTES * Weight.of(histogram);
+            bytes += histogram == null ? 0 : 2L * Double.BYTES * MemoryCost.of(histogram);
         }
         return bytes;
     }

@@ -72,7 +72,7 @@ record Run(
         if (vector.histograms() != null) {
             for (FloatHistogram each : vector.histograms()) {
                 if (each != null) {
-                    budget.hold(Weight.of(each));
+                    budget.hold(MemoryCost.of(each));
                 }
             }
         }

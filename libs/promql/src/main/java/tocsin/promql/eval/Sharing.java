@@ -54,7 +54,7 @@ public final class Sharing {
     private void count(Expr given, Set<String> seen) {
         Expr expr = Expr.bare(given);
         if (isShareable(expr)) {
-            String key = Repeats.key(expr);
+            String key = SubexpressionCache.key(expr);
             occurrences.merge(key, 1, Integer::sum);
             if (!seen.add(key)) {
                 return;
@@ -114,7 +114,7 @@ public final class Sharing {
 
     /// Wraps the node in a cache lookup if the expression is shared.
     VectorNode share(Expr expr, String key, VectorNode node, EngineMetrics metrics) {
-        if (occurrences.getOrDefault(Repeats.key(expr), 0) < 2) {
+        if (occurrences.getOrDefault(SubexpressionCache.key(expr), 0) < 2) {
             return node;
         }
         return (run, grid) -> {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.server.api.alertmanager.Conventions;
-import tocsin.server.api.tocsin.FakeOutgoing;
+import tocsin.server.api.tocsin.FakeOutboxService;
 import tocsin.server.api.tocsin.OutboxResource;
 import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.cli.CliRun;
@@ -35,11 +35,11 @@ import java.util.List;
 class OutboxCommandsTest {
     private static final Path AMTOOL = Path.of("/usr/bin/amtool");
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
-    private static final String GROUP = FakeOutgoing.GROUP;
+    private static final String GROUP = FakeOutboxService.GROUP;
 
     @TempDir private Path folder;
 
-    private final FakeOutgoing fake = new FakeOutgoing(NOW);
+    private final FakeOutboxService fake = new FakeOutboxService(NOW);
     private HttpServer server;
 
     @BeforeEach

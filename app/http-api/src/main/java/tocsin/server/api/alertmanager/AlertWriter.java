@@ -26,11 +26,11 @@ final class AlertWriter {
         this.json = json;
     }
 
-    static Response alerts(Parts<AlertView> alerts) {
+    static Response alerts(BatchedList<AlertView> alerts) {
         return answer(alerts, AlertWriter::alert);
     }
 
-    static Response groups(Parts<GroupView> groups) {
+    static Response groups(BatchedList<GroupView> groups) {
         return answer(groups, AlertWriter::group);
     }
 
@@ -40,7 +40,7 @@ final class AlertWriter {
         void write(AlertWriter writer, T item) throws IOException;
     }
 
-    private static <T> Response answer(Parts<T> items, Each<T> each) {
+    private static <T> Response answer(BatchedList<T> items, Each<T> each) {
         StreamingOutput stream =
                 out ->
                         GoJson.ALERTMANAGER.write(
@@ -48,7 +48,7 @@ final class AlertWriter {
         return Response.ok(stream, MediaType.APPLICATION_JSON_TYPE).build();
     }
 
-    private <T> void all(Parts<T> items, Each<T> each) throws IOException {
+    private <T> void all(BatchedList<T> items, Each<T> each) throws IOException {
         json.writeStartArray();
         try {
             for (List<T> part = items.next(); !part.isEmpty(); part = items.next()) {

@@ -27,11 +27,11 @@ public interface Alerting {
 
     /// The unresolved alerts, sorted by fingerprint. The receiver filter needs to match only one of
     /// an alert's receivers.
-    Parts<AlertView> alerts(AlertFilter filter) throws InterruptedException;
+    BatchedList<AlertView> alerts(AlertFilter filter) throws InterruptedException;
 
     /// The groups that have matching unresolved alerts. Groups and alerts are in Alertmanager's
     /// order.
-    Parts<GroupView> groups(AlertFilter filter) throws InterruptedException;
+    BatchedList<GroupView> groups(AlertFilter filter) throws InterruptedException;
 
     /// All silences, expired ones included.
     List<SilenceView> silences() throws InterruptedException;

@@ -9,7 +9,7 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.config.web.Role;
 import tocsin.labels.Matcher;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 
 /// `/admin/tsdb`: deletion and snapshots, behind `--web.enable-admin-api`.
 @Path("/api/v1/admin/tsdb")
-@Needs(Role.ADMIN)
+@RequiresRole(Role.ADMIN)
 public final class AdminResource {
     private final Optional<TsdbAdmin> storage;
     private final Function<String, List<Matcher>> selectors;

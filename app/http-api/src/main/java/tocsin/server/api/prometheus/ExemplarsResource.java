@@ -16,7 +16,7 @@ import tocsin.promql.parse.ParseException;
 import tocsin.rules.promql.Selectors;
 import tocsin.server.api.prometheus.ExemplarSource.Exemplar;
 import tocsin.server.api.prometheus.ExemplarSource.OfSeries;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +46,7 @@ public final class ExemplarsResource {
 
     /// Also accepts form parameters.
     @POST
-    @Needs(Role.VIEWER)
+    @RequiresRole(Role.VIEWER)
     public Response query(@Context UriInfo uri, InputStream form) throws IOException {
         return answer(Parameters.of(uri, form));
     }

@@ -11,7 +11,7 @@ import tocsin.config.web.Role;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Pretty;
 import tocsin.promql.parse.ParseException;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +36,7 @@ public final class FormatResource {
 
     /// Also accepts form parameters.
     @POST
-    @Needs(Role.VIEWER)
+    @RequiresRole(Role.VIEWER)
     @Path("format_query")
     public Response format(@Context UriInfo uri, InputStream form) throws IOException {
         return format(Parameters.of(uri, form));

@@ -10,7 +10,7 @@ import jakarta.ws.rs.core.UriInfo;
 import tocsin.config.web.Role;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.parse.ParseException;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +36,7 @@ public final class ParseResource {
 
     /// Also accepts form parameters.
     @POST
-    @Needs(Role.VIEWER)
+    @RequiresRole(Role.VIEWER)
     public Response post(@Context UriInfo uri, InputStream form) throws IOException {
         return tree(Parameters.of(uri, form));
     }

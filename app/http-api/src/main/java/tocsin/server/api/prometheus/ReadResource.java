@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 import tocsin.config.web.Role;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,7 +31,7 @@ public final class ReadResource {
 
     /// Serves a request.
     @POST
-    @Needs(Role.VIEWER)
+    @RequiresRole(Role.VIEWER)
     public Response read(InputStream body) throws IOException, InterruptedException {
         byte[] message;
         try (MessageMemory.Lease lease = memory.lease()) {

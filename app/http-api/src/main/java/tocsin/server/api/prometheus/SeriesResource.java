@@ -19,7 +19,7 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.server.http.ListingMemory;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,7 +66,7 @@ public final class SeriesResource {
 
     /// Also accepts form parameters.
     @POST
-    @Needs(Role.VIEWER)
+    @RequiresRole(Role.VIEWER)
     @Path("series")
     public Response series(@Context UriInfo uri, InputStream form) throws IOException {
         return series(Parameters.of(uri, form));
@@ -99,7 +99,7 @@ public final class SeriesResource {
 
     /// Also accepts form parameters.
     @POST
-    @Needs(Role.VIEWER)
+    @RequiresRole(Role.VIEWER)
     @Path("labels")
     public Response labels(@Context UriInfo uri, InputStream form) throws IOException {
         return labels(Parameters.of(uri, form));

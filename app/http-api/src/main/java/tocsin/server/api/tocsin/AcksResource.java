@@ -24,8 +24,8 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Matcher;
 import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.tocsin.Responding.Acknowledged;
-import tocsin.server.api.tocsin.Responding.Word;
+import tocsin.server.api.tocsin.AckService.Acknowledged;
+import tocsin.server.api.tocsin.AckService.Word;
 import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
 
@@ -44,16 +44,15 @@ public final class AcksResource {
     private static final int MAX_TEXT_LENGTH = 4_096;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Responding responding;
+    private final AckService acks;
     private final Alerting alerting;
     private final Function<String, Matcher> matchers;
 
     /// Creates the resource.
     ///
     /// @param matchers parses one matcher, or throws IllegalArgumentException
-    public AcksResource(
-            Responding responding, Alerting alerting, Function<String, Matcher> matchers) {
-        this.responding = responding;
+    public AcksResource(AckService acks, Alerting alerting, Function<String, Matcher> matchers) {
+        this.acks = acks;
         this.alerting = alerting;
         this.matchers = matchers;
     }
@@ -61,7 +60,7 @@ public final class AcksResource {
     /// The acknowledged alerts, oldest first.
     @GET
     public Response list() throws InterruptedException {
-        return answer(responding.acknowledged());
+        return answer(acks.acknowledged());
     }
 
     /// Acknowledges alerts: one by its fingerprint, or all that fire and match.
@@ -76,7 +75,7 @@ public final class AcksResource {
                         length(text(request, "duration")));
         var found = new ArrayList<Acknowledged>();
         for (Fingerprint alert : alerts(request)) {
-            responding.acknowledge(alert, word).ifPresent(found::add);
+            acks.acknowledge(alert, word).ifPresent(found::add);
         }
         if (found.isEmpty()) {
             throw JsonAnswer.refused(404, "no matching firing alert found");
@@ -175,7 +174,7 @@ public final class AcksResource {
             @QueryParam("by") @Nullable String by,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        if (!responding.unacknowledge(fingerprint(text), author(by == null ? "" : by, headers))) {
+        if (!acks.unacknowledge(fingerprint(text), author(by == null ? "" : by, headers))) {
             throw JsonAnswer.refused(404, "no acknowledgement found for alert " + text);
         }
         return answer(List.of());

@@ -13,7 +13,7 @@ import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
-import tocsin.server.api.tocsin.Outgoing.Tested;
+import tocsin.server.api.tocsin.OutboxService.Tested;
 import tocsin.server.http.JsonAnswer;
 import tocsin.template.TemplateData.AlertFacts;
 import tocsin.template.TemplateData.Facts;

@@ -19,10 +19,10 @@ import java.util.function.Predicate;
 /// Lists, retries and discards the cluster's undelivered notifications.
 @Path("/api/tocsin/v1/outbox")
 public final class OutboxResource {
-    private final Outgoing outgoing;
+    private final OutboxService outbox;
 
-    public OutboxResource(Outgoing outgoing) {
-        this.outgoing = outgoing;
+    public OutboxResource(OutboxService outbox) {
+        this.outbox = outbox;
     }
 
     /// The entries, oldest first.
@@ -44,7 +44,7 @@ public final class OutboxResource {
                 entry ->
                         (state == null || entry.letter().state().word().equals(state))
                                 && (receiver == null || entry.key().receiver().equals(receiver));
-        return outgoing.letters().stream().filter(wanted).toList();
+        return outbox.letters().stream().filter(wanted).toList();
     }
 
     /// One entry.
@@ -57,7 +57,7 @@ public final class OutboxResource {
 
     private List<Letters.Entry> byId(String id) throws InterruptedException {
         List<Letters.Entry> found =
-                outgoing.letters().stream()
+                outbox.letters().stream()
                         .filter(entry -> OutboxJson.id(entry.key()).equals(id))
                         .toList();
         if (found.isEmpty()) {
@@ -104,7 +104,7 @@ public final class OutboxResource {
 
     private Response decided(List<Letters.Entry> letters, Letter.State as)
             throws InterruptedException {
-        int done = outgoing.decide(letters.stream().map(Letters.Entry::key).toList(), as);
+        int done = outbox.decide(letters.stream().map(Letters.Entry::key).toList(), as);
         return OutboxJson.answer(pages -> pages.count(done));
     }
 }

@@ -48,10 +48,10 @@ public final class ReceiverHealth {
     }
 
     /// All integrations, in configuration order.
-    public static List<Line> of(Outgoing outgoing) throws InterruptedException {
-        Instant now = outgoing.now();
+    public static List<Line> of(OutboxService outbox) throws InterruptedException {
+        Instant now = outbox.now();
         Map<Place, Backlog> backlogs = new HashMap<>();
-        for (Letters.Entry entry : outgoing.letters()) {
+        for (Letters.Entry entry : outbox.letters()) {
             Backlog backlog = backlogs.computeIfAbsent(Place.of(entry.key()), _ -> new Backlog());
             Duration age = Duration.between(entry.letter().since(), now);
             backlog.oldest = age.compareTo(backlog.oldest) > 0 ? age : backlog.oldest;
@@ -62,9 +62,9 @@ public final class ReceiverHealth {
             }
         }
         Map<Place, Destination> known = new HashMap<>();
-        outgoing.destinations().forEach(each -> known.put(each.place(), each));
+        outbox.destinations().forEach(each -> known.put(each.place(), each));
         var lines = new ArrayList<Line>();
-        for (Receiver receiver : outgoing.receivers()) {
+        for (Receiver receiver : outbox.receivers()) {
             for (Integration each : receiver.integrations()) {
                 var place = new Place(receiver.name(), each.name(), each.index());
                 lines.add(

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 import tocsin.config.web.Role;
 import tocsin.integration.Degradation;
 import tocsin.integration.WordingException;
-import tocsin.server.api.tocsin.Outgoing.Tested;
+import tocsin.server.api.tocsin.OutboxService.Tested;
 import tocsin.server.api.tocsin.ReceiverHealth.Line;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 import tocsin.template.TemplateData.Facts;
 
 import java.io.IOException;
@@ -30,17 +30,17 @@ import java.util.Optional;
 /// Receiver health, test notifications and template previews.
 @Path("/api/tocsin/v1")
 public final class ReceiversResource {
-    private final Outgoing outgoing;
+    private final OutboxService outbox;
 
-    public ReceiversResource(Outgoing outgoing) {
-        this.outgoing = outgoing;
+    public ReceiversResource(OutboxService outbox) {
+        this.outbox = outbox;
     }
 
     /// Every integration of every receiver.
     @GET
     @Path("receivers")
     public Response list() throws InterruptedException {
-        List<Line> lines = ReceiverHealth.of(outgoing);
+        List<Line> lines = ReceiverHealth.of(outbox);
         return OutboxJson.answer(pages -> {
             pages.json().writeStartArray();
             for (Line line : lines) {
@@ -108,7 +108,7 @@ public final class ReceiversResource {
     @Path("receivers/{name}/test")
     public Response test(@PathParam("name") String name) throws InterruptedException {
         List<Tested> tested =
-                outgoing.test(name)
+                outbox.test(name)
                         .orElseThrow(() ->
                                 OutboxJson.refused(404, "there is no receiver \"" + name + "\""));
         return OutboxJson.answer(pages -> pages.tested(tested));
@@ -117,12 +117,12 @@ public final class ReceiversResource {
     /// The template data of a current or past group, in Alertmanager's format.
     @GET
     @Path("template/data")
-    @Needs(Role.EDITOR)
+    @RequiresRole(Role.EDITOR)
     public Response data(@QueryParam("group") @Nullable String group) throws InterruptedException {
         if (group == null || group.isEmpty()) {
             throw OutboxJson.refused(400, "group: expected a group's key");
         }
-        Facts facts = outgoing.facts(group).orElseThrow(() -> unknown(group));
+        Facts facts = outbox.facts(group).orElseThrow(() -> unknown(group));
         return OutboxJson.answer(pages -> pages.facts(facts));
     }
 
@@ -143,7 +143,7 @@ public final class ReceiversResource {
         }
         try {
             String text =
-                    outgoing.render(group, template, "html".equals(type))
+                    outbox.render(group, template, "html".equals(type))
                             .orElseThrow(() -> unknown(group));
             return Response.ok(text, "text/plain; charset=utf-8").build();
         } catch (WordingException e) {

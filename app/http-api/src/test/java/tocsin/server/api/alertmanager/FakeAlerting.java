@@ -39,8 +39,8 @@ public final class FakeAlerting implements Alerting {
     }
 
     @Override
-    public Parts<AlertView> alerts(AlertFilter filter) {
-        return Parts.of(views(filter));
+    public BatchedList<AlertView> alerts(AlertFilter filter) {
+        return BatchedList.of(views(filter));
     }
 
     private List<AlertView> views(AlertFilter filter) {
@@ -53,13 +53,13 @@ public final class FakeAlerting implements Alerting {
     }
 
     @Override
-    public Parts<GroupView> groups(AlertFilter filter) {
+    public BatchedList<GroupView> groups(AlertFilter filter) {
         var all = new ArrayList<GroupView>();
         List<AlertView> views = views(filter);
         if (!views.isEmpty()) {
             all.add(new GroupView(Labels.of("alertname", "A"), "team-x", Labels.EMPTY, views));
         }
-        return Parts.of(all);
+        return BatchedList.of(all);
     }
 
     @Override

@@ -40,7 +40,7 @@ class AcksResourceTest {
                         List.of(
                                 new Errors(List.of()),
                                 new AcksResource(
-                                        new FakeResponding(alerting), alerting, matchers::one)),
+                                        new FakeAckService(alerting), alerting, matchers::one)),
                         new PrometheusRegistry());
         fires("web-1");
         fires("web-2");

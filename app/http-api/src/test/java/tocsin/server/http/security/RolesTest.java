@@ -22,7 +22,7 @@ import tocsin.server.http.Caller;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -70,7 +70,7 @@ class RolesTest {
         }
 
         @DELETE
-        @Needs(Role.ADMIN)
+        @RequiresRole(Role.ADMIN)
         public String delete() {
             return "deleted";
         }

@@ -8,7 +8,7 @@ import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
-import tocsin.server.api.tocsin.Responding;
+import tocsin.server.api.tocsin.AckService;
 import tocsin.server.ui.silences.SilencePlan;
 
 import java.time.Duration;
@@ -24,7 +24,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// Acknowledges or silences the alerts of a message. Its methods return when the change is durable.
-public record MessageActions(Alerting alerting, Responding responding, Supplier<Route> routes) {
+public record MessageActions(Alerting alerting, AckService acks, Supplier<Route> routes) {
     static final String NOT_FIRING = "The alerts of this message are no longer firing.";
 
     /// Concurrent writes share disk syncs and replication round trips.
@@ -63,8 +63,8 @@ public record MessageActions(Alerting alerting, Responding responding, Supplier<
     }
 
     Result acknowledge(Request request) throws RejectedException, InterruptedException {
-        var ack = new Responding.Word(request.author(), request.comment(), request.duration());
-        List<Responding.Acknowledged> done =
+        var ack = new AckService.Word(request.author(), request.comment(), request.duration());
+        List<AckService.Acknowledged> done =
                 firing(request.alerts()).stream()
                         .gather(
                                 Gatherers.mapConcurrent(
@@ -77,9 +77,9 @@ public record MessageActions(Alerting alerting, Responding responding, Supplier<
         return new Result(count(done.size()) + " acknowledged", done.getFirst().by().until());
     }
 
-    private Optional<Responding.Acknowledged> acknowledgeOne(Labels alert, Responding.Word ack) {
+    private Optional<AckService.Acknowledged> acknowledgeOne(Labels alert, AckService.Word ack) {
         try {
-            return responding.acknowledge(alert.fingerprint(), ack);
+            return acks.acknowledge(alert.fingerprint(), ack);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.empty();

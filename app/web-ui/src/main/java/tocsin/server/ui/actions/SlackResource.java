@@ -22,7 +22,7 @@ import tocsin.incident.Acknowledgements;
 import tocsin.notify.Delivery;
 import tocsin.notify.Receiver;
 import tocsin.server.http.JsonAnswer;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 import tocsin.slack.SlackButtons;
 import tocsin.slack.SlackClick;
 import tocsin.slack.SlackResponder;
@@ -91,7 +91,7 @@ public final class SlackResource {
     }
 
     @POST
-    @Needs(Role.VIEWER)
+    @RequiresRole(Role.VIEWER)
     public Response receive(InputStream stream, @Context HttpHeaders headers)
             throws IOException, InterruptedException {
         Map<String, SlackButtons> configured = SlackButtons.of(receivers.get());

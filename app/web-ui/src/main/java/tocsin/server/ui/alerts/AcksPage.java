@@ -14,8 +14,8 @@ import jakarta.ws.rs.core.UriInfo;
 import tocsin.duration.DurationText;
 import tocsin.incident.Acknowledgements;
 import tocsin.labels.Fingerprint;
-import tocsin.server.api.tocsin.Responding;
-import tocsin.server.api.tocsin.Responding.Word;
+import tocsin.server.api.tocsin.AckService;
+import tocsin.server.api.tocsin.AckService.Word;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.SameOrigin;
@@ -35,14 +35,13 @@ public final class AcksPage {
     /// Concurrent writes share disk syncs and replication round trips.
     private static final int CONCURRENCY = 200;
 
-    private final Responding responding;
+    private final AckService acks;
     private final AlertFinder finder;
     private final SameOrigin origin;
     private final Rendering render;
 
-    public AcksPage(
-            Responding responding, AlertFinder finder, SameOrigin origin, Rendering render) {
-        this.responding = responding;
+    public AcksPage(AckService acks, AlertFinder finder, SameOrigin origin, Rendering render) {
+        this.acks = acks;
         this.finder = finder;
         this.origin = origin;
         this.render = render;
@@ -87,7 +86,7 @@ public final class AcksPage {
             return render.error(
                     422, "Alerts", "Invalid duration", String.valueOf(e.getMessage()), uri);
         }
-        return change(target, form, uri, alert -> responding.acknowledge(alert, ack).isPresent());
+        return change(target, form, uri, alert -> acks.acknowledge(alert, ack).isPresent());
     }
 
     @POST
@@ -107,7 +106,7 @@ public final class AcksPage {
                 form,
                 uri,
                 alert -> {
-                    responding.unacknowledge(alert, author.isEmpty() ? "anonymous" : author);
+                    acks.unacknowledge(alert, author.isEmpty() ? "anonymous" : author);
                     return true;
                 });
     }

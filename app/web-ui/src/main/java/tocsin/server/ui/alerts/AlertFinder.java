@@ -3,7 +3,7 @@ package tocsin.server.ui.alerts;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.notify.Destination;
-import tocsin.server.api.tocsin.Outgoing;
+import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
 
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 /// Finds the alerts that a view lists.
 public record AlertFinder(
-        Snapshots snapshots, Function<String, List<Matcher>> parser, Outgoing outgoing) {
+        Snapshots snapshots, Function<String, List<Matcher>> parser, OutboxService outbox) {
     /// Applies the search and the receiver filter. If either is invalid, nothing matches.
     public AlertListing find(AlertQuery query) throws InterruptedException {
         Snapshot snapshot = snapshots.latest();
@@ -48,10 +48,10 @@ public record AlertFinder(
         if (text.isEmpty()) {
             return _ -> true;
         }
-        boolean isName = outgoing.receivers().stream().anyMatch(each -> each.name().equals(text));
+        boolean isName = outbox.receivers().stream().anyMatch(each -> each.name().equals(text));
         Matcher wanted = Matcher.of(isName ? MatchType.EQUAL : MatchType.MATCHES, "receiver", text);
         var forwarding = new HashSet<String>();
-        for (Destination each : outgoing.destinations()) {
+        for (Destination each : outbox.destinations()) {
             if (each.terms().fallback().filter(to -> wanted.matches(to.receiver())).isPresent()
                     || each.terms().escalations().stream()
                             .anyMatch(to -> wanted.matches(to.receiver()))) {

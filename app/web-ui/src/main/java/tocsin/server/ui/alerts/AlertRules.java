@@ -7,7 +7,7 @@ import tocsin.labels.Matcher;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
-import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
 
@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /// Finds the rule behind an alert: a loaded rule or, for an alert from Prometheus, the expression
 /// in its generator URL.
-public record AlertRules(RuleStand rules, Queries queries) {
+public record AlertRules(RuleStatusService rules, Queries queries) {
     private static final Pattern EXPRESSION = Pattern.compile("[?&]g0\\.expr=([^&#]+)");
     private static final Duration MARGIN = Duration.ofMinutes(30);
     private static final Duration MAX_GRAPH_RANGE = Duration.ofDays(1);

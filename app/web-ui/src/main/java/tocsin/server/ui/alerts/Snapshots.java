@@ -9,7 +9,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.GroupView;
-import tocsin.server.api.tocsin.Responding;
+import tocsin.server.api.tocsin.AckService;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,13 +29,13 @@ public final class Snapshots {
     private static final Duration LARGE_MAX_AGE = Duration.ofSeconds(15);
 
     private final Alerting alerting;
-    private final Responding responding;
+    private final AckService acks;
     private final Semaphore loading = new Semaphore(1);
     private volatile @Nullable Snapshot latest;
 
-    public Snapshots(Alerting alerting, Responding responding) {
+    public Snapshots(Alerting alerting, AckService acks) {
         this.alerting = alerting;
-        this.responding = responding;
+        this.acks = acks;
     }
 
     public Snapshot latest() throws InterruptedException {
@@ -75,10 +75,10 @@ public final class Snapshots {
     }
 
     private Snapshot load() throws InterruptedException {
-        Map<Fingerprint, Acknowledgement> acks = new HashMap<>();
-        responding.acknowledged().forEach(each -> acks.put(each.alert().fingerprint(), each.by()));
+        Map<Fingerprint, Acknowledgement> byAlert = new HashMap<>();
+        acks.acknowledged().forEach(each -> byAlert.put(each.alert().fingerprint(), each.by()));
         List<GroupView> groups = alerting.groups(AlertFilter.ALL).rest();
-        Snapshot loaded = Snapshot.of(alerting.now(), groups, acks);
+        Snapshot loaded = Snapshot.of(alerting.now(), groups, byAlert);
         latest = loaded;
         return loaded;
     }

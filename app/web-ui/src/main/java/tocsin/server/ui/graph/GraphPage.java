@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.config.web.Role;
 import tocsin.promql.eval.QueryException;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
@@ -66,7 +66,7 @@ public final class GraphPage {
     /// Scripts post the query, which may be too long for a URL.
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
-    @Needs(Role.VIEWER)
+    @RequiresRole(Role.VIEWER)
     public Response submit(
             MultivaluedMap<String, String> body,
             @Context UriInfo uri,

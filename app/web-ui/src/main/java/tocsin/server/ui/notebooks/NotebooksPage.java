@@ -15,7 +15,7 @@ import jakarta.ws.rs.core.UriInfo;
 import tocsin.alert.Alert;
 import tocsin.config.web.Role;
 import tocsin.server.http.Caller;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 import tocsin.server.notebooks.Notebook;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.notebooks.NotebookStore.Outcome;
@@ -236,7 +236,7 @@ public final class NotebooksPage {
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     @Path("text")
-    @Needs(Role.VIEWER)
+    @RequiresRole(Role.VIEWER)
     public Response text(
             MultivaluedMap<String, String> body,
             @Context UriInfo uri,

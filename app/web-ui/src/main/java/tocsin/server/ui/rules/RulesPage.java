@@ -15,7 +15,7 @@ import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
-import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.graph.GraphPage;
@@ -45,12 +45,13 @@ public final class RulesPage {
     private static final List<String> KINDS =
             List.of("all", "firing", "pending", "inactive", "unhealthy", "recording");
 
-    private final RuleStand rules;
+    private final RuleStatusService rules;
     private final Queries queries;
     private final Supplier<Instant> clock;
     private final Rendering render;
 
-    public RulesPage(RuleStand rules, Queries queries, Supplier<Instant> clock, Rendering render) {
+    public RulesPage(
+            RuleStatusService rules, Queries queries, Supplier<Instant> clock, Rendering render) {
         this.rules = rules;
         this.queries = queries;
         this.clock = clock;
@@ -144,7 +145,7 @@ public final class RulesPage {
         return new Model(
                 all.isEmpty(),
                 !all.isEmpty() && wanted.isEmpty(),
-                rules.quarantined().stream().map(RuleStand.Quarantined::message).toList(),
+                rules.quarantined().stream().map(RuleStatusService.Quarantined::message).toList(),
                 search,
                 kind,
                 counters(named, kind, search),

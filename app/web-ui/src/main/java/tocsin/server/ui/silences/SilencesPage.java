@@ -19,7 +19,7 @@ import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
 import tocsin.server.http.Caller;
-import tocsin.server.http.Needs;
+import tocsin.server.http.RequiresRole;
 import tocsin.server.ui.alerts.AlertFinder;
 import tocsin.server.ui.alerts.AlertListing;
 import tocsin.server.ui.alerts.AlertQuery;
@@ -197,7 +197,7 @@ public final class SilencesPage {
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     @Path("preview")
-    @Needs(Role.VIEWER)
+    @RequiresRole(Role.VIEWER)
     public Response previewForm(
             MultivaluedMap<String, String> body, @Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {

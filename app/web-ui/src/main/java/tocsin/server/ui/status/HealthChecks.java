@@ -1,7 +1,7 @@
 package tocsin.server.ui.status;
 
-import tocsin.server.api.tocsin.Outgoing;
-import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.api.tocsin.OutboxService;
+import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.Banner.Notice;
 import tocsin.server.ui.page.Phrases;
@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 
 /// The banner's checks of receivers, rules, configuration and cluster.
 public record HealthChecks(
-        Outgoing outgoing, RuleStand rules, Build build, Supplier<ClusterOverview> cluster) {
+        OutboxService outbox,
+        RuleStatusService rules,
+        Build build,
+        Supplier<ClusterOverview> cluster) {
     public List<Banner.Check> all() {
         return List.of(
                 this::failingReceivers,
@@ -29,17 +32,17 @@ public record HealthChecks(
     /// Outbox entries count too, because another member may be the one that fails to deliver.
     private Optional<Notice> failingReceivers() throws InterruptedException {
         Stream<String> local =
-                outgoing.destinations().stream()
+                outbox.destinations().stream()
                         .filter(each -> each.health().failures() > 0)
                         .map(each -> each.place().receiver());
         Stream<String> undelivered =
-                outgoing.letters().stream()
+                outbox.letters().stream()
                         .filter(each -> each.letter().attempts() > 0)
                         .map(each -> each.key().receiver());
         Set<String> failing = Stream.concat(local, undelivered).collect(Collectors.toSet());
         return failing(
                 "receiver",
-                outgoing.receivers().stream()
+                outbox.receivers().stream()
                         .map(each -> each.name())
                         .filter(failing::contains)
                         .toList(),

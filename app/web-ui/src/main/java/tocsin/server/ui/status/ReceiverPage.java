@@ -18,8 +18,8 @@ import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
-import tocsin.server.api.tocsin.Outgoing;
-import tocsin.server.api.tocsin.Outgoing.Tested;
+import tocsin.server.api.tocsin.OutboxService;
+import tocsin.server.api.tocsin.OutboxService.Tested;
 import tocsin.server.api.tocsin.ReceiverHealth;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Message;
@@ -35,12 +35,12 @@ import java.util.List;
 public final class ReceiverPage {
     private static final int MAX_ENTRIES = 100;
 
-    private final Outgoing outgoing;
+    private final OutboxService outbox;
     private final SameOrigin origin;
     private final Rendering render;
 
-    public ReceiverPage(Outgoing outgoing, SameOrigin origin, Rendering render) {
-        this.outgoing = outgoing;
+    public ReceiverPage(OutboxService outbox, SameOrigin origin, Rendering render) {
+        this.outbox = outbox;
         this.origin = origin;
         this.render = render;
     }
@@ -98,7 +98,7 @@ public final class ReceiverPage {
         switch (form.field("do")) {
             case "test" ->
                     results =
-                            outgoing.test(form.name()).orElse(List.of()).stream()
+                            outbox.test(form.name()).orElse(List.of()).stream()
                                     .map(ReceiverPage::testResult)
                                     .toList();
             case "retry" -> decide(form, Letter.State.ASKED);
@@ -138,11 +138,11 @@ public final class ReceiverPage {
                         .map(Letters.Entry::key)
                         .filter(key -> key.toString().equals(form.field("letter")))
                         .toList();
-        outgoing.decide(chosen, as);
+        outbox.decide(chosen, as);
     }
 
     private List<Letters.Entry> outboxEntries(String receiver) throws InterruptedException {
-        return outgoing.letters().stream()
+        return outbox.letters().stream()
                 .filter(entry -> entry.key().receiver().equals(receiver))
                 .toList();
     }
@@ -150,15 +150,15 @@ public final class ReceiverPage {
     private Response respond(Form form, List<TestResult> results, UriInfo uri, HttpHeaders headers)
             throws InterruptedException {
         String name = form.name();
-        if (outgoing.receivers().stream().noneMatch(each -> each.name().equals(name))) {
+        if (outbox.receivers().stream().noneMatch(each -> each.name().equals(name))) {
             var message =
                     new Message(
                             "No such receiver", "The configuration has no receiver " + name + ".");
             return render.answer(
                     404, Page.still("message", "No such receiver", "Receivers", message), uri);
         }
-        Instant now = outgoing.now();
-        List<OutboxRow> outbox =
+        Instant now = outbox.now();
+        List<OutboxRow> rows =
                 outboxEntries(name).stream()
                         .limit(MAX_ENTRIES)
                         .map(each -> outboxRow(each, now))
@@ -166,12 +166,12 @@ public final class ReceiverPage {
         var model =
                 new Model(
                         name,
-                        ReceiverHealth.of(outgoing).stream()
+                        ReceiverHealth.of(outbox).stream()
                                 .filter(line -> line.place().receiver().equals(name))
                                 .map(line -> StatusPages.integrationRow(line, now))
                                 .toList(),
-                        outbox,
-                        !outbox.isEmpty(),
+                        rows,
+                        !rows.isEmpty(),
                         results,
                         !results.isEmpty(),
                         preview(form));
@@ -196,7 +196,7 @@ public final class ReceiverPage {
         String group = form.field("group");
         boolean html = form.field("type").equals("html");
         List<Choice> groups =
-                outgoing.groups(form.name()).stream()
+                outbox.groups(form.name()).stream()
                         .map(key -> new Choice(key, key.equals(group)))
                         .toList();
         boolean renders = form.posted() && form.field("do").equals("render");
@@ -204,7 +204,7 @@ public final class ReceiverPage {
             return new TemplatePreview(template, html, groups, "", "");
         }
         try {
-            return outgoing.render(group, template, html)
+            return outbox.render(group, template, html)
                     .map(text -> new TemplatePreview(template, html, groups, text, ""))
                     .orElseGet(() ->
                             new TemplatePreview(

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.integration.Degradation;
 import tocsin.outbox.Health;
 import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.tocsin.Outgoing;
+import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.ReceiverHealth;
 import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
 import tocsin.server.ui.alerts.Snapshots;
@@ -36,7 +36,7 @@ public final class StatusPages {
 
     private final Alerting alerting;
     private final Supplier<ClusterOverview> cluster;
-    private final Outgoing outgoing;
+    private final OutboxService outbox;
     private final Supplier<List<Received>> received;
     private final Build build;
     private final Snapshots snapshots;
@@ -45,14 +45,14 @@ public final class StatusPages {
     public StatusPages(
             Alerting alerting,
             Supplier<ClusterOverview> cluster,
-            Outgoing outgoing,
+            OutboxService outbox,
             Supplier<List<Received>> received,
             Build build,
             Snapshots snapshots,
             Rendering render) {
         this.alerting = alerting;
         this.cluster = cluster;
-        this.outgoing = outgoing;
+        this.outbox = outbox;
         this.received = received;
         this.build = build;
         this.snapshots = snapshots;
@@ -123,9 +123,7 @@ public final class StatusPages {
                         .map(each -> arrival(each, now))
                         .toList();
         List<IntegrationRow> integrations =
-                ReceiverHealth.of(outgoing).stream()
-                        .map(line -> integrationRow(line, now))
-                        .toList();
+                ReceiverHealth.of(outbox).stream().map(line -> integrationRow(line, now)).toList();
         return new Receivers(receivers, integrations, arrivals, !arrivals.isEmpty());
     }
 

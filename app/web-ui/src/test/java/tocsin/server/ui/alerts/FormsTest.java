@@ -109,7 +109,7 @@ class FormsTest {
                         Terms.Digest.NEVER,
                         Optional.empty(),
                         List.of(new Terms.Escalation("lead", Duration.ofMinutes(15))));
-        site.outgoing.otherDestinations.add(
+        site.outbox.otherDestinations.add(
                 new Destination(new Place("team-x", "webhook", 0), terms, Health.UNKNOWN, 0, NOW));
         assertThat(site.get("/?receiver=lead").body()).contains("1 firing of 1 alert");
     }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import tocsin.server.api.tocsin.FakeOutgoing;
+import tocsin.server.api.tocsin.FakeOutboxService;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
@@ -29,15 +29,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 class ReceiverPageTest {
-    private final FakeOutgoing outgoing = new FakeOutgoing(Instant.parse("2026-01-02T03:04:05Z"));
+    private final FakeOutboxService outbox =
+            new FakeOutboxService(Instant.parse("2026-01-02T03:04:05Z"));
     private final HttpClient client = HttpClient.newHttpClient();
     private HttpServer server;
 
     @BeforeEach
     void start() throws Exception {
         var page =
-                new ReceiverPage(
-                        outgoing, new SameOrigin("https://am"), new Rendering(new Assets()));
+                new ReceiverPage(outbox, new SameOrigin("https://am"), new Rendering(new Assets()));
         server =
                 LoopbackServer.start(
                         "", List.of(new Errors(List.of()), page), new PrometheusRegistry());
@@ -91,7 +91,7 @@ class ReceiverPageTest {
 
     @Test
     void aQueryStringDoesNotRenderTemplates() throws Exception {
-        String group = URLEncoder.encode(FakeOutgoing.GROUP, StandardCharsets.UTF_8);
+        String group = URLEncoder.encode(FakeOutboxService.GROUP, StandardCharsets.UTF_8);
         assertThat(page("pager&do=render&template=a&group=" + group))
                 .contains("Try a template")
                 .doesNotContain("text &lt;a&gt;");
@@ -106,14 +106,14 @@ class ReceiverPageTest {
             String key = id.group(1).replace("&quot;", "\"").replace("&#39;", "'");
             post("same-origin", "name", name, "letter", key, "do", what);
         }
-        assertThat(outgoing.decided()).containsExactly("ASKED chat", "DROPPED pager");
+        assertThat(outbox.decided()).containsExactly("ASKED chat", "DROPPED pager");
     }
 
     @Test
     void rendersATemplateWithANotifiedGroup() throws Exception {
         assertThat(page("pager")).contains("<option>{}:{alertname=&quot;Down&quot;}</option>");
         String[] fields = {
-            "name", "pager", "do", "render", "group", FakeOutgoing.GROUP, "template", "a"
+            "name", "pager", "do", "render", "group", FakeOutboxService.GROUP, "template", "a"
         };
         assertThat(post("same-origin", fields).body()).contains("<code>text &lt;a&gt;</code>");
         fields[7] = "{{";

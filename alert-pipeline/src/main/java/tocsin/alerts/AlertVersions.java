@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// The versions of one alert, by source. The common case of one source needs no map.
-class Registers {
+class AlertVersions {
     private String source = "";
     private @Nullable Alert merged;
     private @Nullable Map<String, Alert> several;

@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// Avoids repeated evaluation of step-invariant and duplicate expressions.
-final class Repeats {
-    private Repeats() {}
+final class SubexpressionCache {
+    private SubexpressionCache() {}
 
     /// Evaluates at the first step only.
     static VectorNode invariant(VectorNode inner) {

@@ -10,12 +10,12 @@ import java.util.Set;
 /// Rejects cross-site writes to Tocsin's API, which a browser would send with the user's
 /// credentials. Other clients send no origin and pass. The upstream APIs need no check, because
 /// their content types require a CORS preflight.
-public final class ForeignCalls implements ContainerRequestFilter {
+public final class CrossSiteFilter implements ContainerRequestFilter {
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
     private final SameOrigin origin;
 
-    public ForeignCalls(SameOrigin origin) {
+    public CrossSiteFilter(SameOrigin origin) {
         this.origin = origin;
     }
 

@@ -17,7 +17,7 @@ import tocsin.rules.RuleGroupView.EvaluationView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.server.api.tocsin.Finding;
-import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Counter;
 import tocsin.server.ui.page.Link;
@@ -39,17 +39,17 @@ import java.util.stream.Collectors;
 
 /// `/rules/ledger`: the recent evaluations of each rule, and any problems with them.
 @Path("/rules/ledger")
-public final class LedgerPage {
+public final class EvaluationsPage {
     private static final int RULES = 100;
 
     /// A page with at most this many rules also lists each evaluation.
     private static final int MAX_DETAILED_RULES = 12;
 
-    private final RuleStand rules;
+    private final RuleStatusService rules;
     private final Supplier<Instant> clock;
     private final Rendering render;
 
-    public LedgerPage(RuleStand rules, Supplier<Instant> clock, Rendering render) {
+    public EvaluationsPage(RuleStatusService rules, Supplier<Instant> clock, Rendering render) {
         this.rules = rules;
         this.clock = clock;
         this.render = render;
@@ -57,7 +57,7 @@ public final class LedgerPage {
 
     /// One evaluation.
     ///
-    /// @param kind as in [Strip.Bar]
+    /// @param kind as in [EvaluationChart.Bar]
     /// @param in samples read; empty if unknown
     /// @param detail the error, or why it was skipped
     record Line(
@@ -80,7 +80,7 @@ public final class LedgerPage {
             String kind,
             int line,
             List<String> findings,
-            Strip strip,
+            EvaluationChart chart,
             boolean evaluated,
             boolean elsewhere,
             String lateness,
@@ -102,7 +102,7 @@ public final class LedgerPage {
             String file,
             String interval,
             String members,
-            Strip slots,
+            EvaluationChart slots,
             boolean any,
             List<Row> rows) {}
 
@@ -127,7 +127,7 @@ public final class LedgerPage {
         int page = Paging.page(parameters.getOrDefault("page", List.of("1")).getFirst());
         Model model = model(rules.groups(), show, search, page);
         return render.answer(
-                new Page("ledger", "Rule evaluations", "Rules", 5, model), uri, headers);
+                new Page("evaluations", "Rule evaluations", "Rules", 5, model), uri, headers);
     }
 
     private Model model(List<RuleGroupView> all, String show, String search, int page)
@@ -253,7 +253,7 @@ public final class LedgerPage {
                         .distinct()
                         .sorted()
                         .collect(Collectors.joining(", ")),
-                Strip.ofSlots(view.ticks(), view.interval()),
+                EvaluationChart.ofSlots(view.ticks(), view.interval()),
                 !view.ticks().isEmpty(),
                 view.rules().stream().map(rule -> row(view, rule, detailed, now)).toList());
     }
@@ -274,16 +274,16 @@ public final class LedgerPage {
                 alerting ? "alerting" : "recording",
                 spec.line(),
                 Finding.of(view).stream().map(Finding::toString).toList(),
-                Strip.of(all, group.interval()),
+                EvaluationChart.of(all, group.interval()),
                 !all.isEmpty(),
                 all.isEmpty() && view.lastEvaluation().isPresent(),
                 all.stream()
                         .map(EvaluationView::lateness)
                         .max(Duration::compareTo)
-                        .map(Strip::millis)
+                        .map(EvaluationChart::millis)
                         .orElse(""),
-                last.map(each -> Strip.millis(each.took())).orElse(""),
-                last.map(LedgerPage::in).orElse(""),
+                last.map(each -> EvaluationChart.millis(each.took())).orElse(""),
+                last.map(EvaluationsPage::in).orElse(""),
                 last.map(each -> "" + each.seriesOut()).orElse(""),
                 view.history().lastFired().map(at -> Ago.of(at, now)).orElse(null),
                 alerting,
@@ -302,9 +302,9 @@ public final class LedgerPage {
         boolean ran = each.skipped().isEmpty();
         return new Line(
                 each.due().toString(),
-                Strip.kind(each, interval),
-                Strip.millis(each.lateness()),
-                ran ? Strip.millis(each.took()) : "",
+                EvaluationChart.kind(each, interval),
+                EvaluationChart.millis(each.lateness()),
+                ran ? EvaluationChart.millis(each.took()) : "",
                 in(each),
                 ran ? "" + each.seriesOut() : "",
                 ran ? each.error() : each.skipped());

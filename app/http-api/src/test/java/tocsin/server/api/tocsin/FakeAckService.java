@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Acknowledgements that are kept as given, for tests of API and pages.
-public final class FakeResponding implements Responding {
+public final class FakeAckService implements AckService {
     private final FakeAlerting alerting;
     private final Map<Fingerprint, Acknowledged> known = new LinkedHashMap<>();
 
     /// Acknowledgements of these alerts.
-    public FakeResponding(FakeAlerting alerting) {
+    public FakeAckService(FakeAlerting alerting) {
         this.alerting = alerting;
     }
 

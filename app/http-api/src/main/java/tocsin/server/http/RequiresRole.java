@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
 /// otherwise.
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.TYPE})
-public @interface Needs {
+public @interface RequiresRole {
     /// The minimum role.
     Role value();
 }

@@ -14,7 +14,7 @@ import tocsin.rules.RuleGroupView.EvaluationView;
 import tocsin.rules.RuleGroupView.History;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
-import tocsin.server.api.tocsin.RuleStand;
+import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.ui.FakeQueries;
@@ -37,7 +37,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 
-class LedgerPageTest {
+class EvaluationsPageTest {
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
     private static final Duration INTERVAL = Duration.ofSeconds(30);
 
@@ -55,7 +55,7 @@ class LedgerPageTest {
                                 assets,
                                 new RulesPage(
                                         rules, new FakeQueries(), () -> NOW, new Rendering(assets)),
-                                new LedgerPage(rules, () -> NOW, new Rendering(assets))));
+                                new EvaluationsPage(rules, () -> NOW, new Rendering(assets))));
     }
 
     @AfterEach
@@ -183,13 +183,13 @@ class LedgerPageTest {
 
     @Test
     void barsAreChronologicalAndScaledByDuration() {
-        Strip strip =
-                Strip.of(
+        EvaluationChart chart =
+                EvaluationChart.of(
                         List.of(ran(0, 0, 40, ""), ran(30, 0, 20, ""), ran(60, 0, 0, "")),
                         INTERVAL);
-        assertThat(strip.bars()).extracting(Strip.Bar::height).containsExactly(3, 13, 22);
-        assertThat(strip.bars()).extracting(Strip.Bar::x).isSorted();
-        assertThat(strip.bars()).allMatch(bar -> bar.y() + bar.height() == 22);
+        assertThat(chart.bars()).extracting(EvaluationChart.Bar::height).containsExactly(3, 13, 22);
+        assertThat(chart.bars()).extracting(EvaluationChart.Bar::x).isSorted();
+        assertThat(chart.bars()).allMatch(bar -> bar.y() + bar.height() == 22);
     }
 
     @Test
@@ -226,7 +226,8 @@ class LedgerPageTest {
     void reportsInvalidFilesAndDependencyCycles() throws Exception {
         web();
         rules.cycles.add(List.of("a.yml;a", "b.yml;b"));
-        rules.quarantined.add(new RuleStand.Quarantined("bad.yml", NOW, true, "bad.yml:1: no"));
+        rules.quarantined.add(
+                new RuleStatusService.Quarantined("bad.yml", NOW, true, "bad.yml:1: no"));
         assertThat(get("/rules/ledger").body())
                 .contains("a.yml;a → b.yml;b", "bad.yml has errors since");
         assertThat(get("/rules").body()).contains("bad.yml has errors since", "rules/ledger");

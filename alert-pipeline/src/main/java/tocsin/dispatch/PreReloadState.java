@@ -9,8 +9,8 @@ import java.util.Set;
 /// The state before a reload.
 ///
 /// @param held the groups that contained the alert and may still have to resolve it
-record Before(Set<GroupKey> held, Optional<Route> tree) {
-    static final Before NOTHING = new Before(Set.of(), Optional.empty());
+record PreReloadState(Set<GroupKey> held, Optional<Route> tree) {
+    static final PreReloadState NOTHING = new PreReloadState(Set.of(), Optional.empty());
 
     /// Whether a resolved alert that is in no group was already flushed on this route.
     boolean wasFlushed(Alert end, Route route) {

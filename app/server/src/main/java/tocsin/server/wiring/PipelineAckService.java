@@ -5,7 +5,7 @@ import tocsin.incident.Acknowledgement;
 import tocsin.labels.Fingerprint;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
-import tocsin.server.api.tocsin.Responding;
+import tocsin.server.api.tocsin.AckService;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,11 +16,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /// Implements the acknowledgement API on the pipeline's loop.
-public final class PipelineResponding implements Responding {
+public final class PipelineAckService implements AckService {
     private final PipelinePart part;
 
     /// Wraps a pipeline.
-    public PipelineResponding(PipelinePart part) {
+    public PipelineAckService(PipelinePart part) {
         this.part = part;
     }
 

@@ -22,11 +22,11 @@ import java.util.Optional;
 
 /// Recent rule evaluations, and the rules that need attention.
 @Path("/api/tocsin/v1/rules")
-public final class LedgerResource {
+public final class EvaluationsResource {
 
-    private final RuleStand rules;
+    private final RuleStatusService rules;
 
-    public LedgerResource(RuleStand rules) {
+    public EvaluationsResource(RuleStatusService rules) {
         this.rules = rules;
     }
 
@@ -166,7 +166,7 @@ public final class LedgerResource {
             }
             json.writeEndArray();
             json.writeArrayFieldStart("quarantined");
-            for (RuleStand.Quarantined file : rules.quarantined()) {
+            for (RuleStatusService.Quarantined file : rules.quarantined()) {
                 json.writeStartObject();
                 json.writeStringField("file", file.file());
                 json.writeStringField("since", file.since().toString());

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// A member with one dead and one pending outbox entry.
-public final class FakeOutgoing implements Outgoing {
+public final class FakeOutboxService implements OutboxService {
     public static final String GROUP = "{}:{alertname=\"Down\"}";
 
     /// In addition to the chat receiver's.
@@ -34,7 +34,7 @@ public final class FakeOutgoing implements Outgoing {
     private final List<String> decided = new ArrayList<>();
     private final Instant now;
 
-    public FakeOutgoing(Instant now) {
+    public FakeOutboxService(Instant now) {
         this.now = now;
         letters.add(letter("pager", Letter.State.DEAD, 9, "400: no such channel"));
         letters.add(letter("chat", Letter.State.PENDING, 3, "503: <busy>"));

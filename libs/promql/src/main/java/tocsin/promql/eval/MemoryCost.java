@@ -5,13 +5,13 @@ import tocsin.promql.value.FloatHistogram;
 import java.util.List;
 
 /// How much memory values take, counted in samples.
-final class Weight {
+final class MemoryCost {
     private static final int FIELDS = 7;
 
     /// The overhead of a series. Its labels are shared with the store.
     private static final int SERIES = 8;
 
-    private Weight() {}
+    private MemoryCost() {}
 
     /// A histogram, in samples of 16 bytes.
     static int of(FloatHistogram histogram) {

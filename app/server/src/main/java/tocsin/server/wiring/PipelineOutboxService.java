@@ -25,7 +25,7 @@ import tocsin.outbox.Place;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.Views;
-import tocsin.server.api.tocsin.Outgoing;
+import tocsin.server.api.tocsin.OutboxService;
 import tocsin.template.TemplateData;
 
 import java.time.Duration;
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 
 /// Implements the outbox API on the pipeline's loop. Test notifications are sent on the caller's
 /// thread, and bypass the queue and the notification log.
-public final class PipelineOutgoing implements Outgoing {
+public final class PipelineOutboxService implements OutboxService {
     /// The number of past notifications that are searched for groups.
     private static final int MAX_PAST = 500;
 
@@ -52,7 +52,7 @@ public final class PipelineOutgoing implements Outgoing {
     private final String externalUrl;
 
     /// Wraps a pipeline.
-    public PipelineOutgoing(PipelinePart part, String externalUrl) {
+    public PipelineOutboxService(PipelinePart part, String externalUrl) {
         this.part = part;
         this.externalUrl = externalUrl;
     }

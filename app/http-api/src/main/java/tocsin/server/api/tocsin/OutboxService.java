@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The outbox and receivers, as the API and pages use them. Methods block.
-public interface Outgoing {
+public interface OutboxService {
     Instant now();
 
     /// The undelivered notifications, oldest first.

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Acknowledgements, as the API and pages use them. Methods block.
-public interface Responding {
+public interface AckService {
     /// A firing alert and its acknowledgement.
     record Acknowledged(Alert alert, Acknowledgement by) {}
 

@@ -8,7 +8,7 @@ import java.util.List;
 ///
 /// @param <T> the element type
 @FunctionalInterface
-public interface Parts<T> {
+public interface BatchedList<T> {
     /// The next batch; empty at the end.
     List<T> next() throws InterruptedException;
 
@@ -22,7 +22,7 @@ public interface Parts<T> {
     }
 
     /// Wraps a list as a single batch.
-    static <T> Parts<T> of(List<T> all) {
+    static <T> BatchedList<T> of(List<T> all) {
         var left = new ArrayList<>(List.of(all));
         return () -> left.isEmpty() ? List.of() : left.removeFirst();
     }

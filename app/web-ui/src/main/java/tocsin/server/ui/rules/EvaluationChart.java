@@ -12,7 +12,7 @@ import java.util.Locale;
 /// A bar chart of evaluations, oldest first. Height shows the duration and colour the outcome.
 ///
 /// @param description the text for screen readers
-record Strip(int width, List<Bar> bars, String description) {
+record EvaluationChart(int width, List<Bar> bars, String description) {
     private static final int STEP = 7;
     private static final int HEIGHT = 22;
     private static final int MIN_HEIGHT = 3;
@@ -26,7 +26,7 @@ record Strip(int width, List<Bar> bars, String description) {
     record Bar(int x, int y, int height, String kind, String title) {}
 
     /// The evaluations of a rule.
-    static Strip of(List<EvaluationView> newestFirst, Duration interval) {
+    static EvaluationChart of(List<EvaluationView> newestFirst, Duration interval) {
         double longest = longest(newestFirst.stream().map(EvaluationView::took).toList());
         var bars = new ArrayList<Bar>();
         for (EvaluationView each : newestFirst.reversed()) {
@@ -41,7 +41,7 @@ record Strip(int width, List<Bar> bars, String description) {
     }
 
     /// The evaluations of a group.
-    static Strip ofSlots(List<Tick> newestFirst, Duration interval) {
+    static EvaluationChart ofSlots(List<Tick> newestFirst, Duration interval) {
         double longest = longest(newestFirst.stream().map(Tick::took).toList());
         var bars = new ArrayList<Bar>();
         for (Tick each : newestFirst.reversed()) {
@@ -55,7 +55,7 @@ record Strip(int width, List<Bar> bars, String description) {
         return of(bars);
     }
 
-    private static Strip of(List<Bar> bars) {
+    private static EvaluationChart of(List<Bar> bars) {
         var counts = new ArrayList<String>();
         for (String kind : List.of("ok", "late", "failed", "skipped")) {
             long count = bars.stream().filter(bar -> bar.kind().equals(kind)).count();
@@ -64,7 +64,7 @@ record Strip(int width, List<Bar> bars, String description) {
             }
         }
         String description = bars.size() + " evaluations: " + String.join(", ", counts);
-        return new Strip(Math.max(1, bars.size() * STEP), List.copyOf(bars), description);
+        return new EvaluationChart(Math.max(1, bars.size() * STEP), List.copyOf(bars), description);
     }
 
     private static double longest(List<Duration> took) {

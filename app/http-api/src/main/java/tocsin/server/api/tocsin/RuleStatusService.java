@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 
 /// The state of the rules, as the API and pages use it.
-public interface RuleStand {
+public interface RuleStatusService {
     /// The groups in order of file and name. Blocks until the rules' loop has answered.
     List<RuleGroupView> groups() throws InterruptedException;
 

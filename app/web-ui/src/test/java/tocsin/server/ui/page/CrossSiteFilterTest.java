@@ -21,7 +21,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 
-class ForeignCallsTest {
+class CrossSiteFilterTest {
     @Path("/api/tocsin/v1/acks")
     public static final class Acks {
         @GET
@@ -54,7 +54,7 @@ class ForeignCallsTest {
         List<Object> pages =
                 List.of(
                         new Errors(List.of()),
-                        new ForeignCalls(new SameOrigin("https://am")),
+                        new CrossSiteFilter(new SameOrigin("https://am")),
                         new Acks());
         try (var server = LoopbackServer.start("", pages, new PrometheusRegistry())) {
             assertThat(post(server, "Sec-Fetch-Site", "cross-site")).isEqualTo(403);
