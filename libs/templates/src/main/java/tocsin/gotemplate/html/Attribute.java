@@ -6,13 +6,12 @@ import java.util.regex.Pattern;
 
 /// Classifies attributes by the language of their value.
 enum Attribute {
-    PLAIN("None", ""),
-    SCRIPT_TYPE("ScriptType", ""),
-    STYLE("Style", "style"),
-    SRCSET("Srcset", "srcset"),
-    HANDLER("Script", "on.*"),
+    PLAIN(""),
+    SCRIPT_TYPE(""),
+    STYLE("style"),
+    SRCSET("srcset"),
+    HANDLER("on.*"),
     URL(
-            "URL",
             """
             action | archive | background | cite | classid | codebase | data | formaction | href
             | icon | longdesc | manifest | poster | profile | usemap | xmlns
@@ -31,11 +30,9 @@ enum Attribute {
                     | (?:form)? (?:enctype|method|novalidate)
                     """);
 
-    final String label;
     private final Pattern names;
 
-    Attribute(String label, String names) {
-        this.label = label;
+    Attribute(String names) {
         this.names = Pattern.compile("(?sx)" + names);
     }
 

@@ -11,9 +11,6 @@ sealed interface Content permits Content.Plain, Content.Url, Script, Style {
     /// The encodings that make a value safe here, in order.
     List<Encoding> encodings();
 
-    /// The name of the state in error messages.
-    String label();
-
     default Content afterValue() {
         return this;
     }
@@ -45,11 +42,6 @@ sealed interface Content permits Content.Plain, Content.Url, Script, Style {
         public List<Encoding> encodings() {
             return List.of();
         }
-
-        @Override
-        public String label() {
-            return "Attr";
-        }
     }
 
     /// One URL, or the list of them in a `srcset` attribute.
@@ -69,11 +61,6 @@ sealed interface Content permits Content.Plain, Content.Url, Script, Style {
         @Override
         public Content blurred() {
             return new Url(list, UrlProgress.AMBIGUOUS);
-        }
-
-        @Override
-        public String label() {
-            return list ? "Srcset" : "URL";
         }
     }
 }

@@ -5,23 +5,21 @@ import java.util.regex.Pattern;
 
 /// The elements whose body is not parsed as markup, and `OTHER` for the rest.
 enum Element {
-    OTHER("None"),
-    SCRIPT("Script"),
-    STYLE("Style"),
-    TEXTAREA("Textarea"),
-    TITLE("Title");
+    OTHER,
+    SCRIPT,
+    STYLE,
+    TEXTAREA,
+    TITLE;
 
-    final String label;
     final Pattern endTag;
 
-    Element(String label) {
-        this.label = label;
-        this.endTag = Pattern.compile("(?i)</" + label + "[ \\t\\n\\f/>]");
+    Element() {
+        this.endTag = Pattern.compile("(?i)</" + name() + "[ \\t\\n\\f/>]");
     }
 
     static Element named(String name) {
         return Arrays.stream(values())
-                .filter(element -> element.label.equalsIgnoreCase(name))
+                .filter(element -> element.name().equalsIgnoreCase(name))
                 .findFirst()
                 .orElse(OTHER);
     }

@@ -50,7 +50,7 @@ public final class Escaper {
         blocks = 0;
         Position end = variant(name, Position.TEXT, () -> "").end;
         if (!end.equals(Position.TEXT)) {
-            throw new EscapeException("ends in a non-text context: " + end.describe());
+            throw new EscapeException("ends in a non-text context: " + GoNotation.of(end));
         }
         return Map.copyOf(escaped);
     }

@@ -129,7 +129,10 @@ final class FlowAnalysis {
                         new EscapeException(
                                 tree.place(node),
                                 "{{%s}} branches end in different contexts: %s, %s"
-                                        .formatted(keyword(node), a.describe(), b.describe())));
+                                        .formatted(
+                                                keyword(node),
+                                                GoNotation.of(a),
+                                                GoNotation.of(b))));
     }
 
     private Step output(Node.Action action, Position position) throws EscapeException {

@@ -11,33 +11,24 @@ import java.util.stream.Stream;
 record Position(Markup markup, Element element, Attribute attribute, Content content) {
     static final Position TEXT = of(Markup.DATA, Element.OTHER);
 
-    /// States of the HTML tokenizer, each with its name in errors and the encodings that it needs.
+    /// States of the HTML tokenizer, each with the encoding that it needs.
     enum Markup {
-        DATA("Text", Encoding.HTML),
-        RCDATA("RCDATA", Encoding.RCDATA),
-        RAW_TEXT("None", null),
-        COMMENT("HTMLCmt", Encoding.OMIT),
-        BEFORE_NAME("Tag", null),
-        NAME("AttrName", Encoding.ATTRIBUTE_NAME),
-        AFTER_NAME("AfterName", null),
-        BEFORE_VALUE("BeforeValue", null),
-        DOUBLE_QUOTED("DoubleQuote", Encoding.QUOTED),
-        SINGLE_QUOTED("SingleQuote", Encoding.QUOTED),
-        UNQUOTED("SpaceOrTagEnd", Encoding.UNQUOTED);
+        DATA(Encoding.HTML),
+        RCDATA(Encoding.RCDATA),
+        RAW_TEXT(null),
+        COMMENT(Encoding.OMIT),
+        BEFORE_NAME(null),
+        NAME(Encoding.ATTRIBUTE_NAME),
+        AFTER_NAME(null),
+        BEFORE_VALUE(null),
+        DOUBLE_QUOTED(Encoding.QUOTED),
+        SINGLE_QUOTED(Encoding.QUOTED),
+        UNQUOTED(Encoding.UNQUOTED);
 
-        private final String label;
         private final @Nullable Encoding encoding;
 
-        Markup(String label, @Nullable Encoding encoding) {
-            this.label = label;
+        Markup(@Nullable Encoding encoding) {
             this.encoding = encoding;
-        }
-
-        private boolean embeds() {
-            return this == RAW_TEXT
-                    || this == DOUBLE_QUOTED
-                    || this == SINGLE_QUOTED
-                    || this == UNQUOTED;
         }
     }
 
@@ -88,18 +79,5 @@ record Position(Markup markup, Element element, Attribute attribute, Content con
 
     private Position blurred() {
         return with(content.blurred());
-    }
-
-    /// The notation of Alertmanager's error messages.
-    String describe() {
-        Script.Slash slash = content instanceof Script script ? script.slash() : Script.Slash.REGEX;
-        return "{state%s delim%s urlPart%s jsCtx%s attr%s element%s <nil>}"
-                .formatted(
-                        markup.embeds() ? content.label() : markup.label,
-                        markup.embeds() ? markup.label : "None",
-                        content.progress().label,
-                        slash.label,
-                        attribute.label,
-                        element.label);
     }
 }

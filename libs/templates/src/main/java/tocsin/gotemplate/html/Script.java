@@ -27,41 +27,28 @@ record Script(Span span, Slash slash, String brackets) implements Content {
     private static final Pattern OPEN_CLASS = Pattern.compile("(?s)\\[(?:[^\\\\]|\\\\.)*+");
 
     enum Slash {
-        REGEX("Regexp"),
-        DIVISION("DivOp"),
-        AMBIGUOUS("Unknown");
-
-        final String label;
-
-        Slash(String label) {
-            this.label = label;
-        }
+        REGEX,
+        DIVISION,
+        AMBIGUOUS
     }
 
     /// A kind of token that can contain an action: its delimiters, and a pattern for one unit
     /// inside.
     enum Span {
-        CODE("JS", "", "[^/\"'`{}]", "", Encoding.JS_VALUE),
-        DOUBLE_QUOTED("JSDqStr", "\"", "[^\"\\\\]|\\\\.", "\"", Encoding.JS_STRING),
-        SINGLE_QUOTED("JSSqStr", "'", "[^'\\\\]|\\\\.", "'", Encoding.JS_STRING),
-        TEMPLATE("JSTmplLit", "`", "(?!\\$\\{)[^`\\\\]|\\\\.", "`", Encoding.JS_TEMPLATE),
-        REGEX(
-                "JSRegexp",
-                "/",
-                "[^/\\[\\\\]|\\\\.|\\[(?:[^]\\\\]|\\\\.)*+]",
-                "/",
-                Encoding.JS_REGEX),
-        BLOCK_COMMENT("JSBlockCmt", "/*", "(?!\\*/).", "*/", Encoding.OMIT),
-        LINE_COMMENT("JSLineCmt", "//", "[^\\n\\r\\u2028\\u2029]", "", Encoding.OMIT);
+        CODE("", "[^/\"'`{}]", "", Encoding.JS_VALUE),
+        DOUBLE_QUOTED("\"", "[^\"\\\\]|\\\\.", "\"", Encoding.JS_STRING),
+        SINGLE_QUOTED("'", "[^'\\\\]|\\\\.", "'", Encoding.JS_STRING),
+        TEMPLATE("`", "(?!\\$\\{)[^`\\\\]|\\\\.", "`", Encoding.JS_TEMPLATE),
+        REGEX("/", "[^/\\[\\\\]|\\\\.|\\[(?:[^]\\\\]|\\\\.)*+]", "/", Encoding.JS_REGEX),
+        BLOCK_COMMENT("/*", "(?!\\*/).", "*/", Encoding.OMIT),
+        LINE_COMMENT("//", "[^\\n\\r\\u2028\\u2029]", "", Encoding.OMIT);
 
-        private final String label;
         private final String opener;
         private final Pattern body;
         private final String closer;
         private final Encoding encoding;
 
-        Span(String label, String opener, String unit, String closer, Encoding encoding) {
-            this.label = label;
+        Span(String opener, String unit, String closer, Encoding encoding) {
             this.opener = opener;
             this.body = Pattern.compile("(?s)(?:" + unit + ")*+");
             this.closer = closer;
@@ -162,10 +149,5 @@ record Script(Span span, Slash slash, String brackets) implements Content {
     @Override
     public boolean inBlockComment() {
         return span == Span.BLOCK_COMMENT;
-    }
-
-    @Override
-    public String label() {
-        return span.label;
     }
 }

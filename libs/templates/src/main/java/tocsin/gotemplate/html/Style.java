@@ -16,21 +16,19 @@ record Style(Span span, UrlProgress progress) implements Content {
 
     /// A kind of token that can contain an action, with a pattern for its end.
     enum Span {
-        CODE("CSS", ""),
-        DOUBLE_QUOTED("CSSDqStr", "\""),
-        SINGLE_QUOTED("CSSSqStr", "'"),
-        DOUBLE_QUOTED_URL("CSSDqURL", "\""),
-        SINGLE_QUOTED_URL("CSSSqURL", "'"),
-        BARE_URL("CSSURL", "[) \\t\\n\\f\\r]"),
-        BLOCK_COMMENT("CSSBlockCmt", "\\*/"),
-        LINE_COMMENT("CSSLineCmt", "(?=[\\n\\f\\r])");
+        CODE(""),
+        DOUBLE_QUOTED("\""),
+        SINGLE_QUOTED("'"),
+        DOUBLE_QUOTED_URL("\""),
+        SINGLE_QUOTED_URL("'"),
+        BARE_URL("[) \\t\\n\\f\\r]"),
+        BLOCK_COMMENT("\\*/"),
+        LINE_COMMENT("(?=[\\n\\f\\r])");
 
-        private final String label;
         private final Pattern end;
         private final Pattern endOrEscape;
 
-        Span(String label, String end) {
-            this.label = label;
+        Span(String end) {
             this.end = Pattern.compile(end);
             this.endOrEscape = Pattern.compile(end + "|\\\\");
         }
@@ -114,10 +112,5 @@ record Style(Span span, UrlProgress progress) implements Content {
     @Override
     public boolean inBlockComment() {
         return span == Span.BLOCK_COMMENT;
-    }
-
-    @Override
-    public String label() {
-        return span.label;
     }
 }

@@ -4,16 +4,10 @@ import java.util.List;
 
 /// How much of a URL the template's literal text has supplied.
 enum UrlProgress {
-    EMPTY("None"),
-    PATH("PreQuery"),
-    PARAMETERS("QueryOrFrag"),
-    AMBIGUOUS("Unknown");
-
-    final String label;
-
-    UrlProgress(String label) {
-        this.label = label;
-    }
+    EMPTY,
+    PATH,
+    PARAMETERS,
+    AMBIGUOUS;
 
     UrlProgress after(String text) {
         if (text.contains("?") || text.contains("#")) {
