@@ -360,9 +360,10 @@ public final class Dispatcher implements AlertStore.Listener {
 
     /// Flushes groups early, after a crash, a manual retry or an escalation timeout.
     ///
-    /// @param owed resolved alerts that no group holds and that still need a notification
-    public void revive(Set<String> groupKeys, List<Alert> owed) {
-        for (Alert alert : owed) {
+    /// @param needsResolution resolved alerts that no group holds and that still need a
+    ///   notification
+    public void revive(Set<String> groupKeys, List<Alert> needsResolution) {
+        for (Alert alert : needsResolution) {
             Tracked known = parts.alerts().tracked(alert.fingerprint());
             place(known == null ? new Tracked(alert) : known, false, PreReloadState.NOTHING);
         }

@@ -80,7 +80,7 @@ public final class Escalations {
 
     /// Forgets alerts that resolved without a notification, so that their next occurrence restarts
     /// the escalation.
-    public void letGo(String group, String receiver, Set<Fingerprint> ended) {
+    public void recordResolved(String group, String receiver, Set<Fingerprint> ended) {
         var key = new IncidentKey(group, receiver);
         map.get(key)
                 .filter(known -> !Collections.disjoint(known.since().keySet(), ended))
@@ -153,5 +153,12 @@ public final class Escalations {
         lastFlushed.put(key, loop.now());
         arm(key, map.get(key));
         flush.accept(key.group());
+    }
+
+    /// @deprecated use [#recordResolved]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void letGo(String group, String receiver, Set<Fingerprint> ended) {
+        recordResolved(group, receiver, ended);
     }
 }

@@ -11,12 +11,11 @@ import java.util.function.Predicate;
 
 /// A snapshot of a log entry. A write based on it does not override what peers have written since.
 ///
-/// @param perhapsTold alerts in doubt: the receiver may have seen them firing, but the entry lacks
-///   them
-public record Basis(Optional<Versioned<SharedEntry>> entry, Set<Fingerprint> perhapsTold) {
+/// @param inDoubt alerts in doubt: the receiver may have seen them firing, but the entry lacks them
+public record Basis(Optional<Versioned<SharedEntry>> entry, Set<Fingerprint> inDoubt) {
     /// Copies the set.
     public Basis {
-        perhapsTold = Set.copyOf(perhapsTold);
+        inDoubt = Set.copyOf(inDoubt);
     }
 
     /// Adds the notified alerts that this member has not received to those in doubt, so that they
@@ -28,31 +27,31 @@ public record Basis(Optional<Versioned<SharedEntry>> entry, Set<Fingerprint> per
         Set<Fingerprint> firing =
                 entry.map(known -> known.value().together())
                         .filter(version -> version.at().isAfter(since))
-                        .map(LogEntry::standing)
+                        .map(LogEntry::notified)
                         .orElse(Set.of());
         if (firing.stream().allMatch(isKnown)) {
             return this;
         }
-        var inDoubt = new HashSet<>(perhapsTold);
-        firing.stream().filter(isKnown.negate()).forEach(inDoubt::add);
-        return new Basis(entry, inDoubt);
+        var widened = new HashSet<>(inDoubt);
+        firing.stream().filter(isKnown.negate()).forEach(widened::add);
+        return new Basis(entry, widened);
     }
 
     /// The alerts that may need a resolved notification.
     public Set<Fingerprint> open() {
         Set<Fingerprint> notified =
                 entry.map(known -> known.value().together().awaited()).orElse(Set.of());
-        if (perhapsTold.isEmpty()) {
+        if (inDoubt.isEmpty()) {
             return notified;
         }
         var open = new HashSet<>(notified);
-        open.addAll(perhapsTold);
+        open.addAll(inDoubt);
         return open;
     }
 
     /// The alerts that the next entry carries over even if its notification omits them.
     Set<Fingerprint> kept() {
-        var kept = new HashSet<>(perhapsTold);
+        var kept = new HashSet<>(inDoubt);
         entry.ifPresent(known -> kept.addAll(known.value().together().carriedOver()));
         return kept;
     }
@@ -65,5 +64,11 @@ public record Basis(Optional<Versioned<SharedEntry>> entry, Set<Fingerprint> per
     /// The entry, with concurrent versions combined.
     public Optional<LogEntry> last() {
         return entry.map(known -> known.value().together());
+    }
+
+    /// @deprecated use [#inDoubt]
+    @Deprecated
+    public Set<Fingerprint> perhapsTold() {
+        return inDoubt;
     }
 }

@@ -99,7 +99,7 @@ public final class LogSchema implements MapSchema<LogKey, SharedEntry> {
             fields.instant(version.at());
             write(fields, version.firing());
             write(fields, version.resolved());
-            write(fields, version.owed());
+            write(fields, version.needsResolution());
             fields.texts(version.receiverData()).instant(version.expiresAt());
         }
 

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /// and written after it. Confined to the loop of its map.
 public final class NotificationLog {
     /// The number of omitted alerts that an entry carries over for later resolution.
-    private static final int MAX_OWED = 1000;
+    private static final int MAX_CARRIED_OVER = 1000;
 
     /// How long an entry with unresolved alerts is kept. An alert can be acknowledged, silenced or
     /// undeliverable for this long.
@@ -67,18 +67,18 @@ public final class NotificationLog {
     }
 
     /// The member that wrote the entry, or the empty string.
-    public String teller(LogKey key) {
+    public String writer(LogKey key) {
         return map.versioned(key).map(found -> found.stamp().member()).orElse("");
     }
 
     /// A snapshot on which to base a later write.
     ///
-    /// @param perhapsTold the alerts in doubt
-    public Basis basis(LogKey key, Set<Fingerprint> perhapsTold) {
-        return new Basis(map.versioned(key), perhapsTold);
+    /// @param inDoubt the alerts in doubt
+    public Basis basis(LogKey key, Set<Fingerprint> inDoubt) {
+        return new Basis(map.versioned(key), inDoubt);
     }
 
-    private static Set<Fingerprint> owed(
+    private static Set<Fingerprint> needsResolution(
             Basis basis, Set<Fingerprint> firing, Set<Fingerprint> resolved) {
         Set<Fingerprint> kept = basis.kept();
         if (kept.isEmpty()) {
@@ -87,7 +87,7 @@ public final class NotificationLog {
         return kept.stream()
                 .filter(id -> !firing.contains(id) && !resolved.contains(id))
                 .sorted()
-                .limit(MAX_OWED)
+                .limit(MAX_CARRIED_OVER)
                 .collect(Collectors.toSet());
     }
 
@@ -126,7 +126,7 @@ public final class NotificationLog {
                 loop.now(),
                 firing,
                 resolved,
-                owed(basis, firing, resolved),
+                needsResolution(basis, firing, resolved),
                 receiverData,
                 Instant.EPOCH);
     }
@@ -157,13 +157,17 @@ public final class NotificationLog {
 
     /// Records that alerts resolved without a notification, so that their next occurrence counts as
     /// new.
-    public void letGo(LogKey key, Basis basis, Set<Fingerprint> ended, Duration repeatInterval) {
+    public void recordResolved(
+            LogKey key, Basis basis, Set<Fingerprint> ended, Duration repeatInterval) {
         last(key)
                 .ifPresent(last -> {
-                    Set<Fingerprint> owed = new HashSet<>(owed(basis, last.firing(), ended));
-                    owed.addAll(last.letGo());
-                    last.firing().stream().filter(ended::contains).forEach(owed::add);
-                    map.put(key, next(basis, last.saying(last.firing(), owed), repeatInterval));
+                    Set<Fingerprint> needsResolution =
+                            new HashSet<>(needsResolution(basis, last.firing(), ended));
+                    needsResolution.addAll(last.resolvedWhileMuted());
+                    last.firing().stream().filter(ended::contains).forEach(needsResolution::add);
+                    map.put(
+                            key,
+                            next(basis, last.with(last.firing(), needsResolution), repeatInterval));
                 });
     }
 
@@ -174,23 +178,24 @@ public final class NotificationLog {
                 .ifPresent(last -> {
                     Set<Fingerprint> firing = new HashSet<>(last.firing());
                     firing.removeAll(refired);
-                    Set<Fingerprint> owed = new HashSet<>(owed(basis, firing, Set.of()));
-                    owed.addAll(last.letGo());
-                    owed.addAll(refired);
-                    map.put(key, next(basis, last.saying(firing, owed), repeatInterval));
+                    Set<Fingerprint> needsResolution =
+                            new HashSet<>(needsResolution(basis, firing, Set.of()));
+                    needsResolution.addAll(last.resolvedWhileMuted());
+                    needsResolution.addAll(refired);
+                    map.put(key, next(basis, last.with(firing, needsResolution), repeatInterval));
                 });
     }
 
     /// Adds the snapshot's alerts in doubt to the entry, so that they will be resolved.
     public void keepInDoubt(LogKey key, Basis basis, Duration repeatInterval) {
-        if (basis.perhapsTold().isEmpty()) {
+        if (basis.inDoubt().isEmpty()) {
             return;
         }
         LogEntry last =
                 basis.last().orElseGet(() -> delivered(basis, Set.of(), Set.of(), Map.of()));
-        var owed = new HashSet<>(owed(basis, last.firing(), last.resolved()));
-        owed.addAll(last.letGo());
-        map.put(key, next(basis, last.saying(last.firing(), owed), repeatInterval));
+        var needsResolution = new HashSet<>(needsResolution(basis, last.firing(), last.resolved()));
+        needsResolution.addAll(last.resolvedWhileMuted());
+        map.put(key, next(basis, last.with(last.firing(), needsResolution), repeatInterval));
     }
 
     private SharedEntry next(Basis basis, LogEntry entry, Duration repeatInterval) {
@@ -217,5 +222,19 @@ public final class NotificationLog {
 
     private static Duration longer(Duration a, Duration b) {
         return a.compareTo(b) > 0 ? a : b;
+    }
+
+    /// @deprecated use [#writer]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public String teller(LogKey key) {
+        return writer(key);
+    }
+
+    /// @deprecated use [#recordResolved]
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void letGo(LogKey key, Basis basis, Set<Fingerprint> ended, Duration repeatInterval) {
+        recordResolved(key, basis, ended, repeatInterval);
     }
 }

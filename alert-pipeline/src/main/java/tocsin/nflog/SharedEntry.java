@@ -73,7 +73,7 @@ public record SharedEntry(
         }
 
         /// Whether a version has been replaced.
-        boolean isOver(Stamp version) {
+        boolean hasReplaced(Stamp version) {
             Long upTo = taken.get(version.member());
             return upTo != null
                     && Long.compareUnsigned(version.hlc(), upTo) <= 0
@@ -93,7 +93,8 @@ public record SharedEntry(
         Stamp newest = versions.firstKey();
         versions.keySet()
                 .removeIf(stamp ->
-                        !stamp.equals(newest) && (left.isOver(stamp) || right.isOver(stamp)));
+                        !stamp.equals(newest)
+                                && (left.hasReplaced(stamp) || right.hasReplaced(stamp)));
         var taken = new HashMap<>(left.taken);
         right.taken.forEach((member, hlc) -> taken.merge(member, hlc, Side::later));
         versions.keySet().forEach(stamp -> taken.remove(stamp.member(), stamp.hlc()));
@@ -122,38 +123,40 @@ public record SharedEntry(
         var versions = new ArrayList<LogEntry>();
         versions.add(latest);
         beside.forEach(version -> versions.add(version.value()));
-        Set<Fingerprint> firing = standing(versions, LogEntry::standing);
-        Set<Fingerprint> owed = standing(versions, LogEntry::carriedOver);
-        owed.removeAll(firing);
-        Set<Fingerprint> letGo = standing(versions, LogEntry::letGo);
-        letGo.removeIf(id -> firing.contains(id) || owed.contains(id));
-        firing.addAll(letGo);
-        owed.addAll(letGo);
+        Set<Fingerprint> firing = unresolved(versions, LogEntry::notified);
+        Set<Fingerprint> needsResolution = unresolved(versions, LogEntry::carriedOver);
+        needsResolution.removeAll(firing);
+        Set<Fingerprint> resolvedWhileMuted = unresolved(versions, LogEntry::resolvedWhileMuted);
+        resolvedWhileMuted.removeIf(id -> firing.contains(id) || needsResolution.contains(id));
+        firing.addAll(resolvedWhileMuted);
+        needsResolution.addAll(resolvedWhileMuted);
         Set<Fingerprint> resolved = new HashSet<>();
         versions.forEach(version -> resolved.addAll(version.resolved()));
         resolved.removeAll(firing);
-        resolved.removeAll(owed);
+        resolved.removeAll(needsResolution);
         Instant expiresAt =
                 versions.stream()
                         .map(LogEntry::expiresAt)
                         .max(Comparator.naturalOrder())
                         .orElseThrow();
-        return new LogEntry(latest.at(), firing, resolved, owed, latest.receiverData(), expiresAt);
+        return new LogEntry(
+                latest.at(), firing, resolved, needsResolution, latest.receiverData(), expiresAt);
     }
 
     /// The alerts that some version lists and no later version resolves.
-    private static Set<Fingerprint> standing(
+    private static Set<Fingerprint> unresolved(
             List<LogEntry> versions, Function<LogEntry, Set<Fingerprint>> listed) {
-        Set<Fingerprint> standing = new HashSet<>();
+        Set<Fingerprint> unresolved = new HashSet<>();
         for (LogEntry version : versions) {
             listed.apply(version).stream()
-                    .filter(id -> !isOver(id, version.at(), versions))
-                    .forEach(standing::add);
+                    .filter(id -> !isResolvedLater(id, version.at(), versions))
+                    .forEach(unresolved::add);
         }
-        return standing;
+        return unresolved;
     }
 
-    private static boolean isOver(Fingerprint id, Instant firingAt, List<LogEntry> versions) {
+    private static boolean isResolvedLater(
+            Fingerprint id, Instant firingAt, List<LogEntry> versions) {
         return versions.stream()
                 .filter(version -> version.resolved().contains(id))
                 .anyMatch(version -> version.at().isAfter(firingAt.plus(Replication.CLOCKS_APART)));

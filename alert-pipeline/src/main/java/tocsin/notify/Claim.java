@@ -9,17 +9,23 @@ import java.util.Set;
 ///
 /// @param version the group's flush count, and at least that of the previous lease
 /// @param epoch incremented when the holder changes
-/// @param perhapsTold alerts in doubt: this or an earlier holder may have sent them as firing, and
-///   the notification log lacks them
+/// @param inDoubt alerts in doubt: this or an earlier holder may have sent them as firing, and the
+///   notification log lacks them
 public record Claim(
-        long version, long epoch, String holder, Instant until, Set<Fingerprint> perhapsTold) {
+        long version, long epoch, String holder, Instant until, Set<Fingerprint> inDoubt) {
     /// Copies the set.
     public Claim {
-        perhapsTold = Set.copyOf(perhapsTold);
+        inDoubt = Set.copyOf(inDoubt);
     }
 
     /// A copy that expires at `at`, with other alerts in doubt.
     Claim released(Instant at, Set<Fingerprint> before) {
         return new Claim(version, epoch, holder, at, before);
+    }
+
+    /// @deprecated use [#inDoubt]
+    @Deprecated
+    public Set<Fingerprint> perhapsTold() {
+        return inDoubt;
     }
 }

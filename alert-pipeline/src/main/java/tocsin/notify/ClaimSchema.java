@@ -70,8 +70,8 @@ public final class ClaimSchema implements MapSchema<LogKey, Claim> {
                             .number(claim.epoch())
                             .text(claim.holder())
                             .instant(claim.until())
-                            .number(claim.perhapsTold().size());
-            claim.perhapsTold().stream().sorted().forEach(id -> fields.fixed(id.bits()));
+                            .number(claim.inDoubt().size());
+            claim.inDoubt().stream().sorted().forEach(id -> fields.fixed(id.bits()));
             return fields.bytes();
         }
 
@@ -82,14 +82,14 @@ public final class ClaimSchema implements MapSchema<LogKey, Claim> {
             long epoch = fields.number();
             String holder = fields.text();
             Instant until = fields.instant();
-            var perhapsTold = new HashSet<Fingerprint>();
+            var inDoubt = new HashSet<Fingerprint>();
             for (int left = fields.version() == 1 ? 0 : fields.count(Long.BYTES);
                     left > 0;
                     left--) {
-                perhapsTold.add(new Fingerprint(fields.fixed()));
+                inDoubt.add(new Fingerprint(fields.fixed()));
             }
             fields.end();
-            return new Claim(version, epoch, holder, until, perhapsTold);
+            return new Claim(version, epoch, holder, until, inDoubt);
         }
     }
 }

@@ -82,7 +82,7 @@ record DeliveryStore(
     /// The receiver may have seen these alerts resolve, so they must be sent again if they fire
     /// again.
     void recordResolvedInDoubt(LogKey key, Set<Fingerprint> resolved, Duration repeatInterval) {
-        var notified = new HashSet<>(log.last(key).map(LogEntry::standing).orElse(Set.of()));
+        var notified = new HashSet<>(log.last(key).map(LogEntry::notified).orElse(Set.of()));
         notified.retainAll(resolved);
         if (!notified.isEmpty()) {
             // Firing alerts in doubt stay with the lease, where they still count as unsent.
@@ -111,8 +111,8 @@ record DeliveryStore(
                 leases.timing().peerTimeout().multipliedBy(leases.rank(key)),
                 () -> {
                     if (log.stamp(key).equals(before)) {
-                        log.letGo(key, snapshot(key, selection), ended, repeatInterval);
-                        escalations.letGo(key.group(), key.receiver(), ended);
+                        log.recordResolved(key, snapshot(key, selection), ended, repeatInterval);
+                        escalations.recordResolved(key.group(), key.receiver(), ended);
                     }
                 });
     }
@@ -130,11 +130,11 @@ record DeliveryStore(
                 flush.alerts().stream()
                         .filter(alert -> alert.startsAt().isAfter(latestStart))
                         .map(Alert::fingerprint)
-                        .filter(old.get().standing()::contains)
+                        .filter(old.get().notified()::contains)
                         .collect(Collectors.toSet());
         if (!refired.isEmpty()) {
             log.doubt(key, snapshot(key), refired, repeatInterval);
-            escalations.letGo(key.group(), key.receiver(), refired);
+            escalations.recordResolved(key.group(), key.receiver(), refired);
         }
     }
 

@@ -338,7 +338,7 @@ public final class Notifications {
 
     private void logChanged(LogKey key, LogEntry entry) {
         orphans.watch(key);
-        String writer = store.log().teller(key);
+        String writer = store.log().writer(key);
         if (!writer.equals(peers.self())) {
             recorder.deliveredByPeer(key, entry, writer);
             post(key, new DeliveryEvent.PeerDelivered());

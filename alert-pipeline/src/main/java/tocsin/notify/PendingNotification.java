@@ -105,7 +105,7 @@ final class PendingNotification {
         // An alert in doubt is sent again as firing, unless its resolution is already under way.
         Set<Fingerprint> resolving =
                 entry.filter(Letter::isOpen).map(Letter::resolved).orElse(Set.of());
-        for (Fingerprint id : log.perhapsTold()) {
+        for (Fingerprint id : log.inDoubt()) {
             if (!resolving.contains(id)) {
                 due.add(id);
             }

@@ -109,8 +109,8 @@ final class SendLeases {
         return unrecorded(key)
                 .map(lease ->
                         isOwn(lease)
-                                ? inherited.getOrDefault(key, lease.perhapsTold())
-                                : lease.perhapsTold())
+                                ? inherited.getOrDefault(key, lease.inDoubt())
+                                : lease.inDoubt())
                 .orElse(Set.of());
     }
 
@@ -160,7 +160,7 @@ final class SendLeases {
         map.get(key)
                 .filter(this::isOwn)
                 .ifPresent(lease -> {
-                    Set<Fingerprint> inDoubt = outcomeUnknown ? lease.perhapsTold() : inDoubt(key);
+                    Set<Fingerprint> inDoubt = outcomeUnknown ? lease.inDoubt() : inDoubt(key);
                     inherited.put(key, inDoubt);
                     map.put(key, lease.released(loop.now(), inDoubt));
                 });

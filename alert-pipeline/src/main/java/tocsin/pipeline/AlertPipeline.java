@@ -210,14 +210,14 @@ public final class AlertPipeline {
         duty.begin();
         dispatcher.open();
         var unfinished = new HashSet<>(notifications.unfinished());
-        var owed = new ArrayList<Alert>();
+        var needsResolution = new ArrayList<Alert>();
         for (Letters.Entry entry : notifications.letters().open()) {
             if (entry.letter().state() != Letter.State.DEAD) {
                 unfinished.add(entry.key().group());
-                owed.addAll(entry.letter().ends());
+                needsResolution.addAll(entry.letter().ends());
             }
         }
-        dispatcher.revive(unfinished, owed);
+        dispatcher.revive(unfinished, needsResolution);
         notifications.open();
         escalations.open(group -> dispatcher.revive(Set.of(group), List.of()));
     }

@@ -190,8 +190,8 @@ final class Explainer {
                 .map(entry ->
                         new LastTold(
                                 entry.at(),
-                                log.teller(key),
-                                (alert.isResolved(now) ? entry.open() : entry.standing())
+                                log.writer(key),
+                                (alert.isResolved(now) ? entry.open() : entry.notified())
                                         .contains(id),
                                 entry.resolved().contains(id)));
     }

@@ -22,14 +22,15 @@ class SharedEntryTest {
     private static final Fingerprint Y = new Fingerprint(2);
     private static final LogSchema SCHEMA = new LogSchema();
 
-    private static LogEntry word(long second, Set<Fingerprint> firing, Set<Fingerprint> resolved) {
+    private static LogEntry version(
+            long second, Set<Fingerprint> firing, Set<Fingerprint> resolved) {
         Instant at = START.plusSeconds(second);
         return new LogEntry(at, firing, resolved, Set.of(), Map.of(), at.plusSeconds(3600));
     }
 
     /// The entry after all its alerts resolved while muted.
-    private static LogEntry letGo(LogEntry word) {
-        return word.saying(word.firing(), word.firing());
+    private static LogEntry resolvedWhileMuted(LogEntry version) {
+        return version.with(version.firing(), version.firing());
     }
 
     private static Versioned<SharedEntry> written(SharedEntry entry, String member) {
@@ -39,52 +40,52 @@ class SharedEntryTest {
 
     /// A member's value after it has replaced the previous one.
     private static Versioned<SharedEntry> next(
-            Versioned<SharedEntry> held, LogEntry word, String member) {
-        return SCHEMA.merge(held, written(SharedEntry.after(held, word), member));
+            Versioned<SharedEntry> held, LogEntry version, String member) {
+        return SCHEMA.merge(held, written(SharedEntry.after(held, version), member));
     }
 
     @Test
     void aWriteReplacesTheVersionsItsWriterKnew() {
-        var first = written(SharedEntry.first(word(1, Set.of(X), Set.of())), "a");
-        var second = next(first, word(2, Set.of(Y), Set.of()), "b");
+        var first = written(SharedEntry.first(version(1, Set.of(X), Set.of())), "a");
+        var second = next(first, version(2, Set.of(Y), Set.of()), "b");
         assertThat(second.value().together().firing()).containsExactly(Y);
         assertThat(SCHEMA.merge(second, first)).isEqualTo(second);
     }
 
     @Test
     void firingAlertsOfBothSidesOfAPartitionAreKept() {
-        var common = written(SharedEntry.first(word(1, Set.of(), Set.of(X))), "a");
-        var left = next(common, word(10, Set.of(X), Set.of()), "a");
-        var right = next(common, word(20, Set.of(Y), Set.of()), "b");
+        var common = written(SharedEntry.first(version(1, Set.of(), Set.of(X))), "a");
+        var left = next(common, version(10, Set.of(X), Set.of()), "a");
+        var right = next(common, version(20, Set.of(Y), Set.of()), "b");
         var together = SCHEMA.merge(left, right);
         assertThat(together.value().together().firing()).containsExactlyInAnyOrder(X, Y);
-        var after = next(together, word(30, Set.of(), Set.of(X, Y)), "b");
+        var after = next(together, version(30, Set.of(), Set.of(X, Y)), "b");
         assertThat(after.value().beside()).isEmpty();
         assertThat(SCHEMA.merge(after, left)).isEqualTo(after);
     }
 
     @Test
     void aConcurrentResolutionWinsOnlyIfClearlyLater() {
-        var common = written(SharedEntry.first(word(1, Set.of(X), Set.of())), "a");
-        var ended = next(common, word(20, Set.of(), Set.of(X)), "a");
-        var before = next(common, word(10, Set.of(X), Set.of()), "b");
-        var about = next(common, word(19, Set.of(X), Set.of()), "b");
+        var common = written(SharedEntry.first(version(1, Set.of(X), Set.of())), "a");
+        var ended = next(common, version(20, Set.of(), Set.of(X)), "a");
+        var before = next(common, version(10, Set.of(X), Set.of()), "b");
+        var about = next(common, version(19, Set.of(X), Set.of()), "b");
         assertThat(SCHEMA.merge(ended, before).value().together().firing()).isEmpty();
         assertThat(SCHEMA.merge(ended, about).value().together().firing()).containsExactly(X);
     }
 
     @Test
     void aMutedResolutionIsOutstandingOnlyIfAConcurrentVersionNeedsIt() {
-        LogEntry sent = word(1, Set.of(X), Set.of());
+        LogEntry sent = version(1, Set.of(X), Set.of());
         var common = written(SharedEntry.first(sent), "a");
-        var left = next(common, letGo(word(2, Set.of(X), Set.of())), "a");
-        var right = next(common, letGo(word(2, Set.of(X), Set.of())), "b");
+        var left = next(common, resolvedWhileMuted(version(2, Set.of(X), Set.of())), "a");
+        var right = next(common, resolvedWhileMuted(version(2, Set.of(X), Set.of())), "b");
         LogEntry both = SCHEMA.merge(left, right).value().together();
         assertThat(both.firing()).containsExactly(X);
-        assertThat(both.standing()).isEmpty();
+        assertThat(both.notified()).isEmpty();
         assertThat(both.awaited()).isEmpty();
-        var refired = next(common, word(3, Set.of(X), Set.of()), "b");
-        assertThat(SCHEMA.merge(left, refired).value().together().standing()).containsExactly(X);
+        var refired = next(common, version(3, Set.of(X), Set.of()), "b");
+        assertThat(SCHEMA.merge(left, refired).value().together().notified()).containsExactly(X);
     }
 
     @Test
@@ -108,7 +109,7 @@ class SharedEntryTest {
 
     /// Every value held by three members that write and merge at random.
     private static List<Versioned<SharedEntry>> history(SplittableRandom random) {
-        var begin = written(SharedEntry.first(word(0, Set.of(X), Set.of())), "a");
+        var begin = written(SharedEntry.first(version(0, Set.of(X), Set.of())), "a");
         var held = new ArrayList<>(List.of(begin, begin, begin));
         var seen = new ArrayList<>(held);
         for (int second = 1; second < 30; second++) {
@@ -118,11 +119,11 @@ class SharedEntryTest {
             } else {
                 Set<Fingerprint> ids = Set.of(new Fingerprint(random.nextInt(5)));
                 boolean fires = random.nextBoolean();
-                LogEntry word = word(second, fires ? ids : Set.of(), fires ? Set.of() : ids);
+                LogEntry version = version(second, fires ? ids : Set.of(), fires ? Set.of() : ids);
                 if (random.nextInt(4) == 0) {
-                    word = letGo(word);
+                    version = resolvedWhileMuted(version);
                 }
-                held.set(who, next(held.get(who), word, "abc".substring(who, who + 1)));
+                held.set(who, next(held.get(who), version, "abc".substring(who, who + 1)));
             }
             seen.add(held.get(who));
         }

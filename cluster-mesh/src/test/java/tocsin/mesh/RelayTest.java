@@ -35,14 +35,14 @@ final class RelayTest {
             for (String writer : List.of(members.getFirst(), members.get(7), members.getLast())) {
                 var steps = new TreeMap<String, Integer>();
                 steps.put(writer, 0);
-                var telling = new ArrayDeque<>(List.of(writer));
+                var senders = new ArrayDeque<>(List.of(writer));
                 var recipients = new ArrayList<String>();
-                while (!telling.isEmpty()) {
-                    String teller = telling.remove();
-                    for (String next : new Relay(teller, members).next(writer)) {
+                while (!senders.isEmpty()) {
+                    String sender = senders.remove();
+                    for (String next : new Relay(sender, members).next(writer)) {
                         recipients.add(next);
-                        steps.put(next, steps.get(teller) + 1);
-                        telling.add(next);
+                        steps.put(next, steps.get(sender) + 1);
+                        senders.add(next);
                     }
                 }
                 assertThat(recipients).as("%d members", count).doesNotHaveDuplicates();

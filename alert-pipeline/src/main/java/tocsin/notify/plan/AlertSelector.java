@@ -39,7 +39,7 @@ final class AlertSelector {
     private AlertSelector(PlanInput input) {
         this.input = input;
         this.now = input.now();
-        this.notified = input.last().map(LogEntry::standing).orElse(Set.of());
+        this.notified = input.last().map(LogEntry::notified).orElse(Set.of());
         this.awaited = input.last().map(LogEntry::awaited).orElse(Set.of());
     }
 

@@ -26,7 +26,7 @@ public record Deduplication(
                             || !Collections.disjoint(open, resolved);
             return wasFiring ? Optional.of(SendReason.ALL_RESOLVED) : Optional.empty();
         }
-        Set<Fingerprint> notified = last.map(LogEntry::standing).orElse(Set.of());
+        Set<Fingerprint> notified = last.map(LogEntry::notified).orElse(Set.of());
         if (!notified.containsAll(firing)) {
             return Optional.of(notified.isEmpty() ? SendReason.FIRST : SendReason.NEW_ALERTS);
         }

@@ -54,7 +54,7 @@ final class Compiler {
         return selections;
     }
 
-    private CachedSelector standing(Expr.VectorSelector selector) {
+    private CachedSelector cached(Expr.VectorSelector selector) {
         var cached = new CachedSelector(source, selector.matchers(), findsResets);
         selections.add(cached);
         return cached;
@@ -119,15 +119,14 @@ final class Compiler {
 
     VectorNode selector(Expr.VectorSelector selector, InstantSelector.Takes takes) {
         return selector.extension() == Expr.Extension.SMOOTHED
-                ? new SmoothedSelector(selector, standing(selector))
-                : new InstantSelector(selector, standing(selector), takes);
+                ? new SmoothedSelector(selector, cached(selector))
+                : new InstantSelector(selector, cached(selector), takes);
     }
 
     RangeNode range(Expr given) {
         Expr expr = Expr.bare(given);
         return switch (expr) {
-            case Expr.MatrixSelector matrix ->
-                    new RangeSelector(matrix, standing(matrix.selector()));
+            case Expr.MatrixSelector matrix -> new RangeSelector(matrix, cached(matrix.selector()));
             case Expr.Subquery subquery ->
                     new Subquery(
                             subquery,
