@@ -15,7 +15,6 @@
   </licenses>
 
   <modules>
-    <module>testing/gates</module>
     <module>libs/kernel</module>
     <module>testing/testkit</module>
     <module>libs/templates</module>
@@ -90,18 +89,12 @@
     <jspecify.version>1.0.1</jspecify.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
-    <!-- Error Prone checks sources and tests; NullAway checks sources only. -->
-    <errorprone>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/generated-sources/.*</errorprone>
-    <errorprone.main>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:JSpecifyMode=true</errorprone.main>
-    <!-- Tests bind to loopback literals, split their own fixtures and name their configuration templates. -->
-    <errorprone.test>${errorprone} -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:StringSplitter:OFF -Xep:InlineFormatString:OFF -XepCompilingTestOnlyCode</errorprone.test>
-    <quick>false</quick>
-
     <!-- Test tiers are JUnit tags: see CONTRIBUTING.md. -->
     <extended.tags>peers,release,containers,namespaces,long,browser</extended.tags>
     <excludedGroups>${extended.tags},soak</excludedGroups>
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <coverage.agent/>
     <surefire.jvm>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.jit} -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</surefire.jvm>
   </properties>
 
@@ -230,59 +223,30 @@
         <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
+        <plugin><groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.14</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>templating-maven-plugin</artifactId><version>3.0.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <fork>true</fork>
             <release>${jdk.release}</release>
             <showWarnings>true</showWarnings>
+            <!-- If Maven runs on an older JDK, each compilation is a short-lived process. -->
             <compilerArgs>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xlint:all,-processing,-classfile,-path</arg>
-              <arg>-Xdoclint:all,-missing</arg>
-              <arg>-Werror</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-XX:+UseCompactObjectHeaders</arg>
               <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
               <arg>-J-XX:+UseTransparentHugePages</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-              <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-            </annotationProcessorPaths>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration><compilerArgs combine.children="append"><arg>${errorprone.main}</arg></compilerArgs></configuration>
-            </execution>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration><compilerArgs combine.children="append"><arg>${errorprone.test}</arg></compilerArgs></configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${surefire.jvm}</argLine>
+            <argLine>@{coverage.agent} ${surefire.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <tocsin.root>${maven.multiModuleProjectDirectory}</tocsin.root>
@@ -295,7 +259,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${surefire.jvm}</argLine>
+            <argLine>@{coverage.agent} ${surefire.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <tocsin.root>${maven.multiModuleProjectDirectory}</tocsin.root>
@@ -333,34 +297,6 @@
           <execution>
             <goals><goal>select-jdk-toolchain</goal></goals>
             <configuration><version>[25,)</version></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
-        <executions>
-          <execution>
-            <id>rules</id>
-            <goals><goal>enforce</goal></goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
-                <dependencyConvergence/>
-                <bannedDependencies>
-                  <excludes>
-                    <exclude>org.springframework*</exclude>
-                    <exclude>org.springframework.boot</exclude>
-                    <exclude>org.jetbrains.kotlin</exclude>
-                    <exclude>org.camunda.bpm.model</exclude>
-                    <exclude>io.camunda:zeebe-bpmn-model</exclude>
-                    <exclude>commons-logging</exclude>
-                    <exclude>log4j</exclude>
-                  </excludes>
-                </bannedDependencies>
-              </rules>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -404,32 +340,109 @@
         <excludedGroups/>
       </properties>
     </profile>
-    <!-- Compiles without Error Prone and NullAway, and leaves a marker in target/ that says so. -->
+    <!-- Runs the tests of both tiers in one build. -->
     <profile>
-      <id>quick</id>
+      <id>all-tests</id>
       <properties>
-        <quick>true</quick>
-        <errorprone.main>-Xlint:none</errorprone.main>
-        <errorprone.test>-Xlint:none</errorprone.test>
-        <enforcer.skip>true</enforcer.skip>
+        <excludedGroups>soak</excludedGroups>
+      </properties>
+    </profile>
+    <!-- The linters: compiler warnings, Error Prone, NullAway, Enforcer, the formatter and the conventions. -->
+    <profile>
+      <id>lint</id>
+      <modules>
+        <module>testing/gates</module>
+      </modules>
+      <properties>
+        <!-- Error Prone checks sources and tests; NullAway checks sources only. -->
+        <errorprone>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/generated-sources/.*</errorprone>
+        <errorprone.main>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:JSpecifyMode=true</errorprone.main>
+        <!-- Tests bind to loopback literals, split their own fixtures and name their configuration templates. -->
+        <errorprone.test>${errorprone} -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:StringSplitter:OFF -Xep:InlineFormatString:OFF -XepCompilingTestOnlyCode</errorprone.test>
       </properties>
       <build>
         <plugins>
+          <!-- Classes that were compiled without this profile would look up to date, and escape the checks. -->
           <plugin>
-            <artifactId>maven-resources-plugin</artifactId>
+            <artifactId>maven-clean-plugin</artifactId>
             <executions>
               <execution>
-                <id>mark-unchecked</id>
+                <id>discard-classes</id>
                 <phase>initialize</phase>
-                <goals><goal>copy-resources</goal></goals>
+                <goals><goal>clean</goal></goals>
                 <configuration>
-                  <outputDirectory>${project.build.directory}</outputDirectory>
-                  <resources>
-                    <resource>
-                      <directory>${maven.multiModuleProjectDirectory}/.mvn</directory>
-                      <includes><include>unchecked</include></includes>
-                    </resource>
-                  </resources>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes><include>*classes/**/*.class</include></includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xlint:all,-processing,-classfile,-path</arg>
+                <arg>-Xdoclint:all,-missing</arg>
+                <arg>-Werror</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration><compilerArgs combine.children="append"><arg>${errorprone.main}</arg></compilerArgs></configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration><compilerArgs combine.children="append"><arg>${errorprone.test}</arg></compilerArgs></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.7.0</version>
+            <executions>
+              <execution>
+                <id>rules</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                    <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+                    <dependencyConvergence/>
+                    <bannedDependencies>
+                      <excludes>
+                        <exclude>org.springframework*</exclude>
+                        <exclude>org.springframework.boot</exclude>
+                        <exclude>org.jetbrains.kotlin</exclude>
+                        <exclude>org.camunda.bpm.model</exclude>
+                        <exclude>io.camunda:zeebe-bpmn-model</exclude>
+                        <exclude>commons-logging</exclude>
+                        <exclude>log4j</exclude>
+                      </excludes>
+                    </bannedDependencies>
+                  </rules>
                 </configuration>
               </execution>
             </executions>
@@ -437,20 +450,24 @@
         </plugins>
       </build>
     </profile>
-    <!-- A full build that finds the marker compiles the module again, so -Pquick hides no warning. -->
+    <!-- Writes a coverage report to testing/coverage/target/site/jacoco-aggregate. No figure in it fails the build. -->
     <profile>
-      <id>recheck</id>
-      <activation><file><exists>${basedir}/target/unchecked</exists></file></activation>
+      <id>coverage</id>
+      <modules>
+        <module>testing/coverage</module>
+      </modules>
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-clean-plugin</artifactId>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>discard-unchecked</id>
-                <phase>initialize</phase>
-                <goals><goal>clean</goal></goals>
-                <configuration><skip>${quick}</skip></configuration>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration>
+                  <propertyName>coverage.agent</propertyName>
+                  <includes><include>tocsin.*</include></includes>
+                </configuration>
               </execution>
             </executions>
           </plugin>
