@@ -7,19 +7,26 @@ import org.junit.jupiter.api.Test;
 import tocsin.dispatch.GroupSchema;
 import tocsin.dispatch.GroupState;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Matcher;
 import tocsin.notify.Claim;
 import tocsin.notify.ClaimSchema;
 import tocsin.replica.MapSchema;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
+import tocsin.silence.RecurringEntry;
+import tocsin.silence.RecurringSchema;
+import tocsin.silence.RecurringSilence;
+import tocsin.silence.Schedule;
+import tocsin.timeinterval.TimeInterval;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/// The merges of leases and group timers are commutative, associative and idempotent. Values come
-/// from small ranges, so that ties in every field are common.
+/// The merges of leases, group timers and recurring silences are commutative, associative and
+/// idempotent. Values come from small ranges, so that ties in every field are common.
 final class MergeLawsTest {
     private final SplittableRandom random = new SplittableRandom(1);
 
@@ -41,6 +48,25 @@ final class MergeLawsTest {
         check(
                 new GroupSchema(),
                 () -> new GroupState(random.nextInt(3), time(), random.nextBoolean()));
+    }
+
+    @Test
+    void recurringSilences() {
+        var always = new Schedule(List.of(TimeInterval.ALWAYS));
+        check(
+                new RecurringSchema(),
+                () ->
+                        new RecurringEntry(
+                                new RecurringSilence(
+                                        "name",
+                                        List.of(Matcher.equal("job", "db")),
+                                        always,
+                                        member(),
+                                        "why"),
+                                List.of(RecurringEntry.Status.values()).get(random.nextInt(3)),
+                                random.nextInt(2),
+                                time(),
+                                time()));
     }
 
     private <V> void check(MapSchema<?, V> schema, Supplier<V> values) {
