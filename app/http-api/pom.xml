@@ -15,6 +15,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>cluster-mesh</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId></dependency>
     <!-- Dropwizard's command line, YAML configuration, JMX reporter and setuid support are not used. -->
     <dependency>
       <groupId>io.dropwizard</groupId><artifactId>dropwizard-core</artifactId>

@@ -68,7 +68,7 @@ public final class ShadowPage {
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers) {
         ReportQuery query;
         try {
-            query = ReportQuery.parse(uri.getQueryParameters());
+            query = ReportQuery.parse(uri.getQueryParameters()::getFirst);
         } catch (IllegalArgumentException e) {
             return render.error(
                     400, "Status", "Invalid report parameter", String.valueOf(e.getMessage()), uri);

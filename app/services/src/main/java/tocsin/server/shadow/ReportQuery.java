@@ -1,12 +1,13 @@
 package tocsin.server.shadow;
 
-import jakarta.ws.rs.core.MultivaluedMap;
+import org.jspecify.annotations.Nullable;
 
 import tocsin.duration.DurationText;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The parameters of a report, shared by the API and the page.
@@ -14,24 +15,25 @@ import java.util.stream.Stream;
 /// @param tolerance how much later than Alertmanager a notification may be and still match
 public record ReportQuery(
         Duration since, Duration tolerance, Optional<ShadowReport.Result> result) {
-    /// Parses query parameters.
+    /// Parses query parameters, which are looked up by name.
     ///
     /// @throws IllegalArgumentException if one is invalid
-    public static ReportQuery parse(MultivaluedMap<String, String> parameters) {
+    public static ReportQuery parse(Function<String, @Nullable String> parameters) {
         return new ReportQuery(
                 duration(parameters, "since", "7d"),
                 duration(parameters, "tolerance", "30s"),
                 value(parameters, "result").map(ReportQuery::named));
     }
 
-    private static Optional<String> value(MultivaluedMap<String, String> parameters, String name) {
-        return Optional.ofNullable(parameters.getFirst(name))
+    private static Optional<String> value(
+            Function<String, @Nullable String> parameters, String name) {
+        return Optional.ofNullable(parameters.apply(name))
                 .map(String::strip)
                 .filter(text -> !text.isEmpty());
     }
 
     private static Duration duration(
-            MultivaluedMap<String, String> parameters, String name, String otherwise) {
+            Function<String, @Nullable String> parameters, String name, String otherwise) {
         try {
             return DurationText.parse(value(parameters, name).orElse(otherwise));
         } catch (IllegalArgumentException e) {

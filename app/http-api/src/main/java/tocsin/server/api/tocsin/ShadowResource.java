@@ -1,4 +1,4 @@
-package tocsin.server.shadow;
+package tocsin.server.api.tocsin;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
@@ -10,6 +10,11 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.shadow.GroupNotification;
+import tocsin.server.shadow.Observation;
+import tocsin.server.shadow.ReportQuery;
+import tocsin.server.shadow.ShadowMode;
+import tocsin.server.shadow.ShadowReport;
 
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
@@ -32,7 +37,7 @@ public final class ShadowResource {
     public Response receive(String body) {
         GroupNotification copy;
         try {
-            copy = AlertmanagerJson.webhook(AlertmanagerJson.parse(body));
+            copy = GroupNotification.fromWebhook(body);
         } catch (IllegalArgumentException e) {
             throw JsonAnswer.refused(400, "not an Alertmanager webhook payload: " + e.getMessage());
         }
@@ -44,7 +49,7 @@ public final class ShadowResource {
     public Response report(@Context UriInfo uri) {
         ReportQuery query;
         try {
-            query = ReportQuery.parse(uri.getQueryParameters());
+            query = ReportQuery.parse(uri.getQueryParameters()::getFirst);
         } catch (IllegalArgumentException e) {
             throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
         }

@@ -15,6 +15,13 @@ public record GroupNotification(
         List<Labels> firing,
         List<Labels> resolved,
         int truncated) {
+    /// Reads Alertmanager's webhook payload.
+    ///
+    /// @throws IllegalArgumentException if it is malformed
+    public static GroupNotification fromWebhook(String body) {
+        return AlertmanagerJson.webhook(AlertmanagerJson.parse(body));
+    }
+
     static GroupNotification of(Notification notification) {
         var firing = new ArrayList<Labels>();
         var resolved = new ArrayList<Labels>();
