@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Host;
@@ -17,7 +20,6 @@ import tocsin.jepsen.process.Waiting;
 import tocsin.jepsen.process.WebhookSink;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,8 +32,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Upgrades a cluster of released processes one member at a time, then rolls one member back.
+/// Upgrades a cluster of each release one member at a time, then rolls one member back.
 @Tag("release")
+@Execution(ExecutionMode.CONCURRENT)
 final class RollingUpgradeIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int RULE_GROUPS = 12;
@@ -52,18 +55,25 @@ final class RollingUpgradeIT {
     private final List<String> paged = new ArrayList<>();
     private final List<String> silenced = new ArrayList<>();
     private final Map<String, String> pendingSince = new HashMap<>();
+    private Optional<AddedFeatures> added = Optional.empty();
 
-    @Test
-    void keepsStateAndPagesOnceThroughUpgradeAndRollback() throws Exception {
+    @ParameterizedTest(name = "from {0}")
+    @ValueSource(strings = {"0.1.0", "0.2.0"})
+    void keepsStateAndPagesOnceThroughUpgradeAndRollback(String release) throws Exception {
+        if (!release.equals("0.1.0")) {
+            added = Optional.of(new AddedFeatures(TIMEOUT));
+        }
         Product product =
                 new Product.Upgraded(
-                                new Product.Launched(buildRelease().resolve("tocsin"), List.of()),
+                                new Product.Launched(
+                                        Releases.build(release).resolve("tocsin"), List.of()),
                                 new Product.Tocsin(List.of()))
                         .with(
                                 List.of(
                                         "--rules=" + writeRules(),
                                         "--cluster.peer-timeout=2s",
-                                        "--cluster.reconnect-interval=1s"));
+                                        "--cluster.reconnect-interval=1s"))
+                        .with(added.isPresent() ? AddedFeatures.FLAGS : List.of());
         try (var sink = new WebhookSink("127.0.0.1");
                 var cluster =
                         Cluster.on(
@@ -77,9 +87,13 @@ final class RollingUpgradeIT {
             Member b = cluster.member(1);
             cluster.start();
             exchange("Released", cluster, sink);
-            assertThat(a.folder().resolve("format-version")).doesNotExist();
+            if (release.equals("0.1.0")) {
+                assertThat(a.folder().resolve("format-version")).doesNotExist();
+            } else {
+                assertThat(a.folder().resolve("format-version")).hasContent("1");
+            }
 
-            a.daemon().terminate();
+            stop(a, b);
             startOtherVersion(a);
             cluster.awaitWhole();
             assertThat(a.folder().resolve("format-version")).hasContent("1");
@@ -105,11 +119,17 @@ final class RollingUpgradeIT {
 
     /// Restarts a member while its peer is paused, so that its state can only come from its disk.
     private void switchVersionFromDisk(Member member, Member peer) {
-        member.daemon().terminate();
+        stop(member, peer);
         peer.daemon().pause();
         startOtherVersion(member);
         assertState(member);
+        added.ifPresent(features -> features.assertState(member));
         peer.daemon().resume();
+    }
+
+    private void stop(Member member, Member peer) {
+        member.daemon().terminate();
+        added.ifPresent(features -> features.writeMissedSample(peer));
     }
 
     private static void startOtherVersion(Member member) {
@@ -163,6 +183,7 @@ final class RollingUpgradeIT {
                     return paged.stream()
                             .allMatch(name -> sink.notificationCount(name, "firing") > 0);
                 });
+        added.ifPresent(features -> features.exchange(phase, cluster, paged));
         for (Member member : cluster.members()) {
             assertRulesRun(member);
             assertThat(Http.get(member.uri("/metrics")).required().body().lines())
@@ -222,15 +243,5 @@ final class RollingUpgradeIT {
 
     private static List<String> values(Member member, String path, String field) {
         return Http.get(member.uri(path)).required().json().findValuesAsText(field);
-    }
-
-    private Path buildRelease() throws IOException, InterruptedException {
-        Path script = Path.of(System.getProperty("tocsin.root"), "tools", "build-release");
-        Path log = folder.resolve("build-release.log");
-        Process build = new ProcessBuilder(script.toString()).redirectError(log.toFile()).start();
-        String directory =
-                new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(build.waitFor()).as("%s", Files.readString(log)).isZero();
-        return Path.of(directory.strip());
     }
 }
