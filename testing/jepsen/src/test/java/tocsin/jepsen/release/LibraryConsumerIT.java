@@ -1,0 +1,153 @@
+package tocsin.jepsen.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Document;
+import org.w3c.dom.NodeList;
+
+import tocsin.jepsen.process.Commands;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPathFactory;
+
+/// Builds and runs `library-consumer`, a Maven project whose only dependency is `rule-evaluator`.
+///
+/// Maven gets a local repository of symbolic links. `io/tocsin` leads to the files that `mvn
+/// install` would copy, and everything else to the usual local repository.
+@Tag("release")
+final class LibraryConsumerIT {
+    private static final Path ROOT = Path.of(System.getProperty("tocsin.root"));
+    private static final Path CONSUMER =
+            ROOT.resolve("testing/jepsen/src/test/resources/library-consumer");
+
+    @TempDir private Path project;
+    @TempDir private Path repository;
+
+    @BeforeEach
+    void prepare() throws Exception {
+        for (Path file : walk(CONSUMER)) {
+            if (Files.isRegularFile(file)) {
+                Path copy = project.resolve(CONSUMER.relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy);
+            }
+        }
+        Path local = localRepository();
+        linkChildren(local, repository, "io");
+        linkChildren(local.resolve("io"), repository.resolve("io"), "tocsin");
+    }
+
+    /// JUnit would warn about each link that leads out of the temporary directory.
+    @AfterEach
+    void removeLinks() throws IOException {
+        for (Path file : walk(repository)) {
+            if (Files.isSymbolicLink(file)) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    @Test
+    void worksWithThisBuild() throws Exception {
+        assertWorks(install(ROOT, "target/flattened-pom.xml"));
+    }
+
+    /// Keeps the project from being adapted to a later API.
+    @Test
+    void worksWithTheReleaseThatItWasWrittenFor() throws Exception {
+        assertWorks(install(Releases.build("0.1.0"), "pom.xml"));
+    }
+
+    private void assertWorks(String version) {
+        String output =
+                Commands.run(
+                                List.of(
+                                        "env",
+                                        "JAVA_HOME=" + System.getProperty("java.home"),
+                                        "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1",
+                                        "mvn",
+                                        "--batch-mode",
+                                        "--quiet",
+                                        "--file=" + project.resolve("pom.xml"),
+                                        "-Dmaven.repo.local=" + repository,
+                                        "-Dtocsin.version=" + version,
+                                        "compile",
+                                        "exec:exec"))
+                        .required();
+        assertThat(output)
+                .contains(
+                        """
+                        selector: [job=~"db.*"]
+                        problems: []
+                        failures of right: 0
+                        failures of wrong: 1
+                        replay fired: [Down]\
+                        """);
+    }
+
+    /// Links the artifacts of a build into the repository, and returns their version.
+    ///
+    /// @param pom the POM to install, relative to each module
+    private String install(Path build, String pom) throws Exception {
+        assertThat(build.resolve(pom)).as("the POM that mvn verify writes").exists();
+        Document parent = parse(build.resolve(pom));
+        String version = text(parent, "/project/version");
+        link(build, pom, version);
+        NodeList modules = parent.getElementsByTagName("module");
+        for (int i = 0; i < modules.getLength(); i++) {
+            link(build.resolve(modules.item(i).getTextContent()), pom, version);
+        }
+        return version;
+    }
+
+    /// Maven takes a link to a file that was not built for a missing artifact.
+    private void link(Path module, String pom, String version) throws Exception {
+        String artifact = text(parse(module.resolve("pom.xml")), "/project/artifactId");
+        Path folder = Files.createDirectories(repository.resolve("io/tocsin", artifact, version));
+        String name = artifact + "-" + version;
+        Files.createSymbolicLink(folder.resolve(name + ".pom"), module.resolve(pom));
+        Files.createSymbolicLink(
+                folder.resolve(name + ".jar"), module.resolve("target", name + ".jar"));
+    }
+
+    /// The repository of the running build, which has `org/assertj/assertj-core/VERSION/JAR`.
+    private static Path localRepository() throws Exception {
+        var jar = Assertions.class.getProtectionDomain().getCodeSource().getLocation();
+        return Path.of(jar.toURI()).getParent().resolve("../../../..").normalize();
+    }
+
+    private static void linkChildren(Path from, Path into, String except) throws IOException {
+        Files.createDirectories(into);
+        try (Stream<Path> children = Files.list(from)) {
+            for (Path child : children.filter(each -> !each.endsWith(except)).toList()) {
+                Files.createSymbolicLink(into.resolve(child.getFileName()), child);
+            }
+        }
+    }
+
+    private static Document parse(Path pom) throws Exception {
+        return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(pom.toFile());
+    }
+
+    private static String text(Document pom, String path) throws Exception {
+        return XPathFactory.newInstance().newXPath().evaluate(path, pom);
+    }
+
+    private static List<Path> walk(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.toList();
+        }
+    }
+}
