@@ -4,32 +4,37 @@ import com.sun.net.httpserver.HttpServer;
 
 import tocsin.ports.FreePort;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.remote.Transport;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// Drives a released program over HTTP until it has written every kind of file, then archives its
-/// data directory. Run by `tools/make-data-fixture`; [ReleasedDataTest] asserts what is sent here.
+/// Drives a released program over HTTP until it has written every kind of file, then takes a backup
+/// and archives its data directory. Run by `tools/make-data-fixture`; [ReleasedDataTest] and
+/// [ReleasedAdditionsTest] assert what is sent here.
 ///
-/// The first run ends cleanly, which writes the head snapshot. The second is killed, so that its
-/// samples exist only in the WAL. All paths are relative, to keep them out of the data.
+/// Four runs share the directory:
+///
+/// 1. Alertmanager, which leaves the files to import.
+/// 2. The member `fixture` in shadow mode, while the member `peer` runs separately.
+/// 3. Both as a cluster. The clean stop writes the head snapshot.
+/// 4. `fixture` alone. It is killed, so that its last samples exist only in the WAL.
+///
+/// The fixture of 0.1.0 has only the data of [#writeSamples] and of the last run. All paths are
+/// relative, to keep them out of the data.
 final class DataFixtureGenerator {
     private static final String ALERTMANAGER =
             """
@@ -47,6 +52,13 @@ final class DataFixtureGenerator {
     private static final String TOCSIN =
             """
             self_scrape: {interval: 0s}
+            evaluation: {quarantine: true}
+            silences:
+              recurring:
+                - name: from-file
+                  matchers: [env=staging]
+                  comment: patching
+                  time_intervals: [{months: [february], days_of_month: ['29']}]
             outbox:
               receivers:
                 pager: {escalations: [{receiver: lead, after: 1h}]}
@@ -69,15 +81,37 @@ final class DataFixtureGenerator {
                   - {record: fixture_exported, expr: vector(42)}
             """;
 
-    private final HttpClient client = HttpClient.newHttpClient();
+    private static final String NOTEBOOK = "/notebooks/00000000-0000-0000-0000-000000000001";
+    private static final String DELETED_NOTEBOOK =
+            "/notebooks/00000000-0000-0000-0000-000000000002";
+    private static final String RECURRING = "/api/tocsin/v1/recurring-silences";
+
     private final Instant origin = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    private final String address = "127.0.0.1:" + FreePort.find();
-    private final String launcher;
+    private final Instant end = origin.plus(Duration.ofDays(1));
+    private final String peerAddress = "127.0.0.1:" + FreePort.find();
     private final Path work;
+    private final FixtureProcess member;
+    private final FixtureProcess peer;
 
     private DataFixtureGenerator(String launcher, Path work) {
-        this.launcher = launcher;
         this.work = work;
+        this.member = member(launcher, "fixture", "data", "127.0.0.1:" + FreePort.find());
+        this.peer = member(launcher, "peer", "peer-data", peerAddress);
+    }
+
+    private FixtureProcess member(String launcher, String name, String data, String address) {
+        return new FixtureProcess(
+                work,
+                launcher,
+                "--config.file=alertmanager.yml",
+                "--tocsin.config=tocsin.yml",
+                "--rules=rules.yml",
+                "--storage.path=" + data,
+                "--storage.samples.out-of-order-window=30m",
+                "--ha-tracker.replica-label=replica",
+                "--web.enable-admin-api",
+                "--cluster.listen-address=" + address,
+                "--cluster.peer-name=" + name);
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -95,6 +129,15 @@ final class DataFixtureGenerator {
                         exchange.sendResponseHeaders(status, -1);
                     }
                 });
+        // The shadowed Alertmanager, which has no silences and no alerts.
+        mock.createContext(
+                "/api/v2/",
+                exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, 2);
+                        exchange.getResponseBody().write("[]".getBytes(StandardCharsets.UTF_8));
+                    }
+                });
         mock.start();
         try {
             new DataFixtureGenerator(arguments[0], Path.of(arguments[1]))
@@ -110,48 +153,161 @@ final class DataFixtureGenerator {
         Files.writeString(work.resolve("alertmanager.yml"), ALERTMANAGER.replace("MOCK", mockUrl));
         Files.writeString(work.resolve("tocsin.yml"), TOCSIN.replace("MOCK", mockUrl));
         Files.writeString(work.resolve("rules.yml"), "groups: []\n");
-        Process first = start();
+        runAlertmanager(mockUrl);
+
+        member.start("--shadow.alertmanager-url=" + mockUrl);
+        peer.start();
+        writeShadowNotifications();
+        writeRecurringSilences();
+        writeNotebooks();
         writeSamples();
-        first.destroy();
-        first.waitFor();
+        failOverHaPair();
+        writeOnPeer();
+        member.stop();
+
+        member.start("--cluster.peer=" + peerAddress);
+        replicateFromPeer();
+        peer.stop();
+        member.stop();
 
         Files.writeString(work.resolve("rules.yml"), RULES);
-        Process second = start();
+        member.start();
         writeAlerts();
-        remoteWrite(series("fixture_wal_only").message(2, sample(0, 2)));
-        remoteWrite(series("fixture_wal_only").message(2, sample(-60, 1)));
+        member.remoteWrite(series("fixture_wal_only").message(2, sample(0, 2)));
+        member.remoteWrite(series("fixture_wal_only").message(2, sample(-60, 1)));
         // Several evaluations, and time for the throttled notification to reach the outbox.
         Thread.sleep(Duration.ofSeconds(10));
-        second.destroyForcibly().waitFor();
+        member.run("backup", "backup.zip", "--samples");
+        member.kill();
         archive();
     }
 
-    private Process start() throws Exception {
-        var builder =
-                new ProcessBuilder(
-                        launcher,
-                        "--config.file=alertmanager.yml",
-                        "--tocsin.config=tocsin.yml",
-                        "--rules=rules.yml",
+    /// Leaves a silence, and a log entry with one firing and one resolved alert.
+    private void runAlertmanager(String mockUrl) throws Exception {
+        Files.writeString(
+                work.resolve("upstream.yml"),
+                ALERTMANAGER
+                        .replace("MOCK", mockUrl)
+                        .replace("group_wait: 0s", "group_wait: 1s\n  group_interval: 1s"));
+        var alertmanager =
+                new FixtureProcess(
+                        work,
+                        "prometheus-alertmanager",
+                        "--config.file=upstream.yml",
                         "--storage.path=data",
-                        "--storage.samples.out-of-order-window=30m",
-                        "--web.listen-address=" + address,
-                        "--web.external-url=http://tocsin.example",
-                        "--web.enable-admin-api",
-                        "--cluster.listen-address=127.0.0.1:0",
-                        "--cluster.peer-name=fixture",
-                        "--log.level=warn");
-        builder.environment().put("TOCSIN_NO_BUILD", "1");
-        Process process = builder.directory(work.toFile()).inheritIO().start();
-        await(
-                "readiness",
+                        "--cluster.listen-address=");
+        alertmanager.start();
+        silence(alertmanager, "Old.*", "carol", "from Alertmanager");
+        alertmanager.post(
+                "/api/v2/alerts",
+                """
+                [{"labels": {"alertname": "Imported", "state": "firing"}},
+                 {"labels": {"alertname": "Imported", "state": "resolved"},
+                  "startsAt": "%s", "endsAt": "%s"}]
+                """
+                        .formatted(origin.minusSeconds(60), origin));
+        alertmanager.awaitText(
+                "/metrics", "alertmanager_notifications_total{integration=\"webhook\"} 1");
+        // The counter increases before the log entry is written.
+        Thread.sleep(Duration.ofSeconds(2));
+        alertmanager.stop();
+    }
+
+    /// One notification that only Tocsin would send, and one that only Alertmanager sent.
+    private void writeShadowNotifications() throws Exception {
+        alert(member, "Shadowed", origin.toString());
+        member.awaitText("/api/tocsin/v1/shadow", "Shadowed");
+        member.post(
+                "/api/tocsin/v1/shadow/webhook",
+                """
+                {"receiver": "pager", "groupKey": "{}:{alertname=\\"Copied\\"}", "truncatedAlerts": 3,
+                 "alerts": [{"status": "firing", "labels": {"alertname": "Copied", "n": "1"}},
+                            {"status": "firing", "labels": {"alertname": "Copied", "n": "2"}},
+                            {"status": "resolved", "labels": {"alertname": "Copied", "n": "3"}}]}
+                """);
+        member.awaitText("/api/tocsin/v1/shadow", "Copied");
+    }
+
+    private void writeRecurringSilences() throws Exception {
+        String definition =
+                """
+                {"name": "%s", "matchers": ["job=db", "env!~dev.*"], "timeIntervals": [%s],
+                 "createdBy": "dave", "comment": "backup"}
+                """;
+        String everyField =
+                """
+                {"times": [{"start_time": "22:00", "end_time": "24:00"}], "weekdays": ["monday:friday"],
+                 "days_of_month": ["-7:-1"], "months": ["march:may"], "years": ["2198:2199"],
+                 "location": "America/New_York"}
+                """;
+        String nightly =
+                """
+                {"times": [{"start_time": "03:00", "end_time": "05:00"}], "location": "Europe/Berlin"}
+                """;
+        member.post(RECURRING, definition.formatted("nightly", nightly + "," + everyField));
+        member.post(RECURRING, definition.formatted("deleted", nightly));
+        member.delete(RECURRING + "/deleted");
+    }
+
+    /// The members are not connected yet, so their saves of one notebook conflict.
+    private void writeNotebooks() throws Exception {
+        member.submit(
+                NOTEBOOK,
+                "title=Z%C3%BCrich&g0.range_input=2h&g0.end_input=2026-01-02T03:04:05Z"
+                        + "&storage=central&series=fixture_gauge&fired=2026-01-02T03:00:00Z"
+                        + "&kind=TEXT&content=*notes*&kind=GRAPH&content=up"
+                        + "&kind=THRESHOLD&content=up%3C1&kind=TABLE&content=sum(up)");
+        peer.submit(NOTEBOOK, "title=Concurrent&kind=TEXT&content=other");
+        member.submit(DELETED_NOTEBOOK, "title=Deleted&kind=TEXT&content=draft");
+        String version =
+                Pattern.compile("name=\"version\" value=\"([^\"]+)\"")
+                        .matcher(member.get(DELETED_NOTEBOOK))
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group(1);
+        member.submit(DELETED_NOTEBOOK + "/delete", "version=" + version);
+    }
+
+    /// Replica `a` is elected and falls silent. `b` takes over after the failover timeout.
+    private void failOverHaPair() throws Exception {
+        member.remoteWrite(fromReplica("a").message(2, sample(0, 1)));
+        FixtureProcess.await(
+                "the failover",
                 () -> {
-                    if (!process.isAlive()) {
-                        throw new IllegalStateException("the release exited during start-up");
-                    }
-                    return !send(request("/-/ready")).isEmpty();
+                    member.remoteWrite(fromReplica("b").message(2, sample(1, 2)));
+                    return member.get(
+                                    "/api/v1/query?query=fixture_ha&time=" + origin.plusSeconds(1))
+                            .contains("\"2\"");
                 });
-        return process;
+    }
+
+    private static ProtoOut fromReplica(String replica) {
+        return series("fixture_ha")
+                .message(1, label("cluster", "eu"))
+                .message(1, label("replica", replica));
+    }
+
+    private void writeOnPeer() throws Exception {
+        alert(
+                peer,
+                "FromPeer",
+                origin.atOffset(ZoneOffset.ofHours(2))
+                        .format(DateTimeFormatter.ISO_OFFSET_DATE_TIME));
+        awaitDelivery(peer, "FromPeer");
+        peer.remoteWrite(series("fixture_copied").message(2, sample(0, 3)));
+    }
+
+    /// The earlier sample arrives in a copy of the peer's head, and the later one in its stream.
+    private void replicateFromPeer() throws Exception {
+        awaitDelivery(member, "FromPeer");
+        member.awaitText(NOTEBOOK, "conflicting version");
+        member.awaitText("/api/v1/query?query=fixture_copied&time=" + origin, "\"3\"");
+        for (FixtureProcess each : List.of(member, peer)) {
+            each.awaitText("/metrics", "tocsin_sample_replication_complete 1");
+        }
+        peer.remoteWrite(series("fixture_streamed").message(2, sample(0, 4)));
+        member.awaitText("/api/v1/query?query=fixture_streamed&time=" + origin, "\"4\"");
     }
 
     /// Four hours of samples: the older ones go to blocks, the rest stay in the head.
@@ -168,13 +324,13 @@ final class DataFixtureGenerator {
                         .message(1, label("trace_id", "abc"))
                         .f64(2, 0.5)
                         .varint(3, millis(0)));
-        remoteWrite(
+        member.remoteWrite(
                 gauge,
                 deleted,
                 series("fixture_histogram")
                         .message(4, histogram(-14_400))
                         .message(4, histogram(0)));
-        await(
+        FixtureProcess.await(
                 "a WAL checkpoint",
                 () -> {
                     try (Stream<Path> files = Files.list(work.resolve("data/samples/wal"))) {
@@ -182,40 +338,49 @@ final class DataFixtureGenerator {
                                 file -> file.getFileName().toString().startsWith("checkpoint.0"));
                     }
                 });
-        post(
+        member.post(
                 "/api/v1/admin/tsdb/delete_series?match%5B%5D=fixture_deleted&end="
                         + origin.minusSeconds(1),
                 "");
     }
 
     private void writeAlerts() throws Exception {
-        Instant end = origin.plus(Duration.ofDays(1));
-        post(
-                "/api/v2/silences",
-                """
-                {"matchers": [{"name": "alertname", "value": "Mute.*", "isRegex": true}],
-                 "startsAt": "%s", "endsAt": "%s", "createdBy": "ann", "comment": "maintenance"}
-                """
-                        .formatted(origin, end));
+        silence(member, "Mute.*", "ann", "maintenance");
         for (String name : List.of("DiskFull", "Muted", "Throttled")) {
-            post(
-                    "/api/v2/alerts",
-                    """
-                    [{"labels": {"alertname": "%s", "site": "Zürich"},
-                      "annotations": {"summary": "posted"}, "startsAt": "%s", "endsAt": "%s"}]
-                    """
-                            .formatted(name, origin, end));
+            alert(member, name, origin.toString());
         }
-        await(
-                "the notification",
-                () ->
-                        send(request("/metrics"))
-                                .contains("tocsin_mesh_entries{map=\"incidents\"} 2"));
-        post(
+        awaitDelivery(member, "DiskFull");
+        awaitDelivery(member, "RuleFiring");
+        member.post(
                 "/api/tocsin/v1/acks",
                 """
                 {"matchers": ["alertname=DiskFull"], "createdBy": "bob", "comment": "on it"}
                 """);
+    }
+
+    private void silence(FixtureProcess server, String pattern, String author, String comment)
+            throws Exception {
+        server.post(
+                "/api/v2/silences",
+                """
+                {"matchers": [{"name": "alertname", "value": "%s", "isRegex": true}],
+                 "startsAt": "%s", "endsAt": "%s", "createdBy": "%s", "comment": "%s"}
+                """
+                        .formatted(pattern, origin, end, author, comment));
+    }
+
+    private void alert(FixtureProcess server, String name, String startsAt) throws Exception {
+        server.post(
+                "/api/v2/alerts",
+                """
+                [{"labels": {"alertname": "%s", "site": "Zürich"},
+                  "annotations": {"summary": "posted"}, "startsAt": "%s", "endsAt": "%s"}]
+                """
+                        .formatted(name, startsAt, end));
+    }
+
+    private static void awaitDelivery(FixtureProcess server, String name) throws Exception {
+        server.awaitText("/api/tocsin/v1/history?filter=alertname%3D" + name, "\"delivered\"");
     }
 
     private long millis(int second) {
@@ -244,57 +409,9 @@ final class DataFixtureGenerator {
                 .varint(15, millis(second));
     }
 
-    private void remoteWrite(ProtoOut... series) throws Exception {
-        var message = new ProtoOut(1024);
-        for (ProtoOut each : series) {
-            message.message(1, each);
-        }
-        send(
-                request("/api/v1/write")
-                        .header("Content-Type", "application/x-protobuf")
-                        .header("Content-Encoding", "snappy")
-                        .POST(
-                                HttpRequest.BodyPublishers.ofByteArray(
-                                        Transport.packed(message.toBytes()))));
-    }
-
-    private void post(String path, String json) throws Exception {
-        send(
-                request(path)
-                        .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofString(json)));
-    }
-
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create("http://" + address + path));
-    }
-
-    private String send(HttpRequest.Builder request) throws Exception {
-        var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        if (response.statusCode() / 100 != 2) {
-            throw new IOException(response + ": " + response.body());
-        }
-        return response.body();
-    }
-
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        IOException last = null;
-        for (int attempt = 0; attempt < 400; attempt++) {
-            try {
-                if (condition.call()) {
-                    return;
-                }
-            } catch (IOException e) {
-                last = e;
-            }
-            Thread.sleep(500);
-        }
-        throw new IllegalStateException("timed out waiting for " + what, last);
-    }
-
     /// An archive, because a head chunk file is 32 MiB of mostly zeros.
     private void archive() throws IOException {
-        try (var zip = new ZipOutputStream(Files.newOutputStream(work.resolve("fixture.zip")));
+        try (var zip = new ZipOutputStream(Files.newOutputStream(work.resolve("data.zip")));
                 Stream<Path> files = Files.walk(work.resolve("data"))) {
             zip.putNextEntry(new ZipEntry("fixture.properties"));
             zip.write(

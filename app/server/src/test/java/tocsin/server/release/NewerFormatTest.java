@@ -51,7 +51,7 @@ final class NewerFormatTest {
 
     @BeforeAll
     static void extract(@TempDir Path folder) throws IOException {
-        fixture = DataFixture.extract(1, folder);
+        fixture = DataFixture.extract(DataFixture.Source.DIRECTORY_0_1_0, folder);
         // The rest of the file is unused, and would be copied for each test.
         try (var chunks =
                 FileChannel.open(

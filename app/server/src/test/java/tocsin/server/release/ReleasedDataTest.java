@@ -10,11 +10,10 @@ import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertSchema;
@@ -45,6 +44,7 @@ import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupSchema;
 import tocsin.rules.RuleMaps;
 import tocsin.rules.RuleStateSchema;
+import tocsin.server.release.DataFixture.Source;
 import tocsin.server.wiring.DataFormat;
 import tocsin.silence.Silence;
 import tocsin.silence.SilenceSchema;
@@ -75,36 +75,31 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// Every released format opens with all that [DataFixtureGenerator] put into it. Components run on
-/// a clock set to the moment the release stopped, so nothing has expired.
-@ParameterizedClass
-@MethodSource("formats")
+/// The data directories and backups of every release open with all that [DataFixtureGenerator] put
+/// into them. Components run on a clock set to the moment the release stopped, so nothing has
+/// expired. [ReleasedAdditionsTest] covers the kinds of data that 0.1.0 did not have.
 final class ReleasedDataTest {
     private static final Duration RETENTION = Duration.ofDays(5);
     private static final Labels DISK_FULL = posted("DiskFull");
     private static final Labels THROTTLED = posted("Throttled");
+    private static final Labels SHADOWED = posted("Shadowed");
+    private static final Labels FROM_PEER = posted("FromPeer");
     private static final Labels RULE_FIRING = Labels.of("alertname", "RuleFiring");
 
-    private final int format;
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final DiskThread disk = new DiskThread("disk");
     private final Set<String> openedMaps = new HashSet<>();
+    @TempDir private Path folder;
+    private Source source;
     private Path data;
     private Instant origin;
     private SimLoop loop;
 
-    ReleasedDataTest(int format) {
-        this.format = format;
-    }
-
-    static IntStream formats() {
-        return IntStream.rangeClosed(1, DataFormat.VERSION);
-    }
-
-    @BeforeEach
-    void extract(@TempDir Path folder) throws IOException {
-        DataFixture fixture = DataFixture.extract(format, folder);
+    private void extract(Source from) throws IOException {
+        source = from;
+        DataFixture fixture = DataFixture.extract(from, folder);
         data = fixture.data();
         origin = fixture.origin();
         loop = new SimLoop(fixture.stopped());
@@ -115,13 +110,30 @@ final class ReleasedDataTest {
         disk.close();
     }
 
-    @Test
-    void everyReplicatedMapHasItsEntries() {
+    @ParameterizedTest
+    @EnumSource
+    void everyReplicatedMapHasItsEntries(Source from) throws Exception {
+        extract(from);
         assertAlertMaps();
         assertDeliveryMaps();
         assertRuleMaps();
         // A member creates a directory for each of its maps, even an empty one.
-        assertThat(openedMaps).containsExactlyInAnyOrder(data.resolve("state").toFile().list());
+        assertThat(data.resolve("state").toFile().list())
+                .containsExactlyInAnyOrderElementsOf(
+                        expected(List.copyOf(openedMaps), ReleasedAdditionsTest.MAPS));
+    }
+
+    @Test
+    void theCurrentFormatHasAFixture() throws IOException {
+        extract(List.of(Source.values()).getLast());
+        assertThat(data.resolve("format-version")).hasContent(String.valueOf(DataFormat.VERSION));
+    }
+
+    /// What every fixture has, and what those after 0.1.0 have as well.
+    private <T> List<T> expected(List<T> inAll, List<T> inLater) {
+        return source == Source.DIRECTORY_0_1_0
+                ? inAll
+                : Stream.concat(inAll.stream(), inLater.stream()).toList();
     }
 
     private void assertAlertMaps() {
@@ -129,17 +141,25 @@ final class ReleasedDataTest {
         var alerts = open(new AlertSchema(RETENTION)).values();
         assertThat(alerts)
                 .extracting(Alert::labels)
-                .containsExactlyInAnyOrder(DISK_FULL, THROTTLED, posted("Muted"), RULE_FIRING);
+                .containsExactlyInAnyOrderElementsOf(
+                        expected(
+                                List.of(DISK_FULL, THROTTLED, posted("Muted"), RULE_FIRING),
+                                List.of(SHADOWED, FROM_PEER)));
         assertThat(alerts)
                 .extracting(Alert::labels, Alert::annotations, Alert::startsAt, Alert::endsAt)
                 .contains(tuple(DISK_FULL, Labels.of("summary", "posted"), origin, end));
-        assertThat(open(new SilenceSchema(RETENTION)).values())
+        var silences = open(new SilenceSchema(RETENTION)).values();
+        assertThat(silences)
+                .extracting(Silence::createdBy)
+                .containsExactlyInAnyOrderElementsOf(
+                        expected(List.of("ann"), List.of("carol", "dave", "dave")));
+        assertThat(silences)
                 .extracting(
                         silence -> silence.matchers().toString(),
                         Silence::endsAt,
                         Silence::createdBy,
                         Silence::comment)
-                .containsExactly(tuple("[alertname=~\"Mute.*\"]", end, "ann", "maintenance"));
+                .contains(tuple("[alertname=~\"Mute.*\"]", end, "ann", "maintenance"));
         assertThat(open(new AckSchema(RETENTION)).get(DISK_FULL.fingerprint()))
                 .extracting(
                         Acknowledgement::episode,
@@ -149,12 +169,21 @@ final class ReleasedDataTest {
                 .containsExactly(origin, "bob", "on it", false);
         assertThat(open(new IncidentSchema(RETENTION)).values())
                 .flatExtracting(incident -> incident.since().keySet())
-                .containsExactlyInAnyOrder(DISK_FULL.fingerprint(), RULE_FIRING.fingerprint());
+                .containsExactlyInAnyOrderElementsOf(
+                        expected(
+                                List.of(DISK_FULL.fingerprint(), RULE_FIRING.fingerprint()),
+                                List.of(SHADOWED.fingerprint(), FROM_PEER.fingerprint())));
         var groups = open(new GroupSchema());
         assertThat(groups.keySet())
                 .extracting(key -> key.receiver() + " " + key.labels().get("alertname"))
-                .containsExactlyInAnyOrder(
-                        "pager DiskFull", "pager Muted", "pager RuleFiring", "chat Throttled");
+                .containsExactlyInAnyOrderElementsOf(
+                        expected(
+                                List.of(
+                                        "pager DiskFull",
+                                        "pager Muted",
+                                        "pager RuleFiring",
+                                        "chat Throttled"),
+                                List.of("pager Shadowed", "pager FromPeer")));
         assertThat(groups.values())
                 .allSatisfy(group ->
                         assertThat(group.nextFlush())
@@ -164,12 +193,24 @@ final class ReleasedDataTest {
     private void assertDeliveryMaps() {
         var delivered = new LogKey("{}:{alertname=\"DiskFull\"}", "pager", "webhook", 0);
         var notifications = open(new LogSchema());
-        assertThat(notifications).hasSize(2);
+        assertThat(notifications.values())
+                .flatExtracting(entry -> entry.latest().firing())
+                .containsExactlyInAnyOrderElementsOf(
+                        expected(List.of(DISK_FULL, RULE_FIRING), List.of(SHADOWED, FROM_PEER))
+                                .stream()
+                                .map(Labels::fingerprint)
+                                .toList())
+                .hasSameSizeAs(notifications.values());
         assertThat(notifications.get(delivered).latest().firing())
                 .containsExactly(DISK_FULL.fingerprint());
         var leases = open(new ClaimSchema());
-        assertThat(leases).hasSize(3).containsKey(delivered);
-        assertThat(leases.values()).extracting(Claim::holder).containsOnly("fixture");
+        assertThat(leases).containsKey(delivered);
+        assertThat(leases.values())
+                .extracting(Claim::holder)
+                .containsExactlyInAnyOrderElementsOf(
+                        expected(
+                                List.of("fixture", "fixture", "fixture"),
+                                List.of("fixture", "peer")));
         assertThat(open(new DutySchema()).get("fixture").since()).isBetween(origin, loop.now());
         assertThat(open(new OutboxSchema()).values())
                 .extracting(Letter::state, Letter::attempts, Letter::firing, Letter::cause)
@@ -214,8 +255,10 @@ final class ReleasedDataTest {
         assertThat(assignment).hasFieldOrPropertyWithValue("member", "fixture");
     }
 
-    @Test
-    void historyHasItsEvents() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void historyHasItsEvents(Source from) throws Exception {
+        extract(from);
         try (var history = new DiskHistory(data.resolve("history"), 1 << 20, registry)) {
             List<Event> events = history.find(_ -> true, 100);
             assertThat(kinds(events, DISK_FULL))
@@ -232,33 +275,45 @@ final class ReleasedDataTest {
         }
     }
 
-    @Test
-    void samplesAreReadFromBlocksSnapshotAndWal() throws Exception {
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "DIRECTORY.*")
+    void samplesAreReadFromBlocksSnapshotAndWal(Source from) throws Exception {
+        extract(from);
         // Without the checkpoint, a fallback to WAL replay cannot hide an unreadable snapshot.
         Files.delete(data.resolve("samples/wal/checkpoint.00000000/00000000"));
-        assertSamples();
+        assertSamples(true);
     }
 
-    @Test
-    void samplesAreReadFromBlocksCheckpointAndWal() throws Exception {
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "DIRECTORY.*")
+    void samplesAreReadFromBlocksCheckpointAndWal(Source from) throws Exception {
+        extract(from);
         Files.delete(data.resolve("samples/head_image"));
-        assertSamples();
+        assertSamples(true);
     }
 
-    private void assertSamples() throws Exception {
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "BACKUP.*")
+    void samplesAreRestored(Source from) throws Exception {
+        extract(from);
+        assertSamples(false);
+    }
+
+    private void assertSamples(boolean withExemplars) throws Exception {
         try (var store =
                 LocalStore.open(
                         StoreSettings.of(data.resolve("samples")), registry, new Random(1))) {
             assertThat(store.blocks()).isNotEmpty();
-            assertThat(samples(store, "fixture_gauge"))
+            assertThat(samples(store, "fixture_gauge", origin))
                     .isEqualTo(
                             IntStream.rangeClosed(-960, 0)
                                     .mapToObj(i -> 15 * i + "=" + 15.0 * i)
                                     .toList());
-            assertThat(samples(store, "fixture_deleted")).containsExactly("0=0.0");
-            assertThat(samples(store, "fixture_histogram"))
+            assertThat(samples(store, "fixture_deleted", origin)).containsExactly("0=0.0");
+            assertThat(samples(store, "fixture_histogram", origin))
                     .containsExactly("-14400=3.0/2.5", "0=3.0/2.5");
-            assertThat(samples(store, "fixture_wal_only")).containsExactly("-60=1.0", "0=2.0");
+            assertThat(samples(store, "fixture_wal_only", origin))
+                    .containsExactly("-60=1.0", "0=2.0");
             assertThat(
                             store.exemplars()
                                     .find(
@@ -266,14 +321,21 @@ final class ReleasedDataTest {
                                             0,
                                             Long.MAX_VALUE))
                     .flatExtracting(Exemplars.OfSeries::exemplars)
-                    .containsExactly(
-                            new Exemplars.Exemplar(
-                                    Labels.of("trace_id", "abc"), 0.5, origin.toEpochMilli()));
+                    .isEqualTo(
+                            withExemplars
+                                    ? List.of(
+                                            new Exemplars.Exemplar(
+                                                    Labels.of("trace_id", "abc"),
+                                                    0.5,
+                                                    origin.toEpochMilli()))
+                                    : List.of());
         }
     }
 
-    @Test
-    void remoteWriteQueueIsDelivered() throws Exception {
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "DIRECTORY.*")
+    void remoteWriteQueueIsDelivered(Source from) throws Exception {
+        extract(from);
         try (var target =
                 LocalStore.open(
                         StoreSettings.of(data.resolveSibling("target")), registry, new Random(1))) {
@@ -302,7 +364,7 @@ final class ReleasedDataTest {
                             new RemoteWriteMetrics(registry))) {
                 loop.settle();
             }
-            assertThat(samples(target, "fixture_exported"))
+            assertThat(samples(target, "fixture_exported", origin))
                     .hasSizeGreaterThan(3)
                     .hasSameSizeAs(records)
                     .allMatch(sample -> sample.endsWith("=42.0"));
@@ -310,8 +372,10 @@ final class ReleasedDataTest {
     }
 
     /// Runs on the system clock, so it asserts only what does not expire.
-    @Test
-    void aMemberStartsAndOpensEveryMap() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void aMemberStartsAndOpensEveryMap(Source from) throws Exception {
+        extract(from);
         try (var member = new InProcessMember()) {
             member.start(data);
             assertThat(
@@ -320,6 +384,10 @@ final class ReleasedDataTest {
                                             + origin))
                     .contains("\"961\"");
             assertThat(member.get("/metrics")).doesNotContain("reason=\"recovery\"");
+            if (from != Source.DIRECTORY_0_1_0) {
+                assertThat(member.get("/notebooks")).contains("Concurrent");
+                assertThat(member.get("/api/tocsin/v1/recurring-silences")).contains("nightly");
+            }
             JsonNode maps =
                     new ObjectMapper().readTree(member.get("/api/tocsin/v1/cluster")).path("maps");
             assertThat(maps.valueStream().map(map -> map.path("name").asText()))
@@ -337,7 +405,8 @@ final class ReleasedDataTest {
     }
 
     /// Each sample as `seconds from the origin=value`, or `=count/sum` for a histogram.
-    private List<String> samples(LocalStore store, String metric) throws SourceException {
+    static List<String> samples(LocalStore store, String metric, Instant origin)
+            throws SourceException {
         var buffer = new SampleBuffer();
         try (var selector = store.prepare(named(metric))) {
             for (var series : selector.select(0, Long.MAX_VALUE).series()) {
@@ -367,7 +436,7 @@ final class ReleasedDataTest {
         return List.of(Matcher.promql(MatchType.MATCHES, "__name__", metric));
     }
 
-    private static Labels posted(String name) {
+    static Labels posted(String name) {
         return Labels.of("alertname", name, "site", "Zürich");
     }
 }
