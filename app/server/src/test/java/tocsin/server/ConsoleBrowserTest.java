@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/// Runs `app/web-ui/src/test/browser/tests.js`, which starts one member from this class path and one
-/// Chromium.
+/// Runs `app/web-ui/src/test/browser/tests.js`, which starts one member from this class path and
+/// one Chromium.
 @Tag("browser")
 class ConsoleBrowserTest {
     @Test
