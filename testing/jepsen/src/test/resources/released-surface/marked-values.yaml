@@ -1,9 +1,9 @@
-# Every chart value, each with a marker that must appear in the rendered manifests.
+# Every chart value, by its path. A five-digit marker must appear in the rendered manifests.
+# A value that cannot hold one must change them. Each document is rendered separately.
 replicas: 77001
-image:
-  repository: m77002
-  tag: m77003
-  pullPolicy: m77004
+image.repository: m77002
+image.tag: m77003
+image.pullPolicy: m77004
 imagePullSecrets: [{name: m77005}]
 alertmanager: {route: {receiver: m77006}}
 tocsin: {external_labels: {site: m77007}}
@@ -13,11 +13,9 @@ routePrefix: /m77010
 extraVolumes: [{name: m77011}]
 extraVolumeMounts: [{name: m77012}]
 reloadInterval: 77013s
-cluster:
-  secretName: m77014
-storage:
-  size: 77015Mi
-  className: m77016
+cluster.secretName: m77014
+storage.size: 77015Mi
+storage.className: m77016
 preStopSeconds: 77017
 resources: {limits: {memory: 77018Mi}}
 extraArgs: [--alerts.limit=77019]
@@ -25,3 +23,38 @@ javaOptions: -Xmx77020m
 podAnnotations: {note: m77021}
 nodeSelector: {pool: m77022}
 tolerations: [{key: m77023}]
+webConfig: {basic_auth_users: {m77024: hash}}
+cluster.additionalSecretName: m77025
+extraEnv: [{name: m77026}]
+extraEnvFrom: [{secretRef: {name: m77027}}]
+extraContainers: [{name: m77028}]
+extraInitContainers: [{name: m77029}]
+prometheusRules.enabled: true
+prometheusRules.selector: team=m77030
+prometheusRules.namespaces: [m77031]
+prometheusRules.interval: 77032s
+prometheusRules.resources: {limits: {memory: 77033Mi}}
+ingress.enabled: true
+ingress.host: m77034.example.org
+ingress.className: m77035
+ingress.annotations: {note: m77036}
+ingress.tlsSecretName: m77037
+serviceMonitor.enabled: true
+serviceMonitor.labels: {team: m77038}
+serviceMonitor.endpoint: {interval: 77039s}
+networkPolicy.enabled: true
+networkPolicy.from: [{podSelector: {matchLabels: {app: m77040}}}]
+scheme: https
+otlp.enabled: false
+---
+existingSecrets.alertmanager.name: m77041
+existingSecrets.alertmanager.key: m77042
+existingSecrets.tocsin.name: m77043
+existingSecrets.tocsin.key: m77044
+existingSecrets.web.name: m77045
+existingSecrets.web.key: m77046
+prometheusRules.enabled: true
+prometheusRules.allNamespaces: true
+---
+# Alone, because the random secret makes every rendering differ.
+cluster.generateSecret: true

@@ -8,6 +8,7 @@ route:
     - {matchers: [alertname=Throttled], receiver: throttling}
     - {matchers: [alertname=OffHours], mute_time_intervals: [always]}
     - {matchers: [alertname=Flapping], group_interval: 2s}
+    - include: integrations.yml
 inhibit_rules:
   - {source_matchers: [alertname=Delivered], target_matchers: [alertname=Muted]}
 time_intervals:

@@ -11,3 +11,6 @@ storages:
     write: {url: "http://RECEIVER/write"}
   - name: read
     read: {urls: ["http://RECEIVER/read"]}
+silences:
+  policy: {max_duration: 1d, comment_pattern: ".+"}
+  notices: {expiring_within: 1m}

@@ -19,26 +19,32 @@ record Build(Path root, String classPath) {
                 Path.of(System.getProperty("tocsin.root")), System.getProperty("java.class.path"));
     }
 
-    /// A packaged checkout. Only the test classes come from the current build.
+    /// A packaged checkout, whose server module is at its top or under `app/`. Only the test
+    /// classes come from the current build.
     static Build packaged(Path root) throws IOException {
         var tests = Build.class.getProtectionDomain().getCodeSource().getLocation();
+        Path server =
+                root.resolve(
+                        Files.exists(root.resolve("app/server/pom.xml")) ? "app/server" : "server");
         return new Build(
                 root,
                 String.join(
                         File.pathSeparator,
-                        root.resolve("server/target/classes").toRealPath().toString(),
-                        root.resolve("server/target/lib") + "/*",
+                        server.resolve("target/classes").toRealPath().toString(),
+                        server.resolve("target/lib") + "/*",
                         Path.of(URI.create(tests.toString())).toString()));
     }
 
     /// Starts a JVM with [ProbeAgent]. It works in `directory`, which is also its home directory,
-    /// and writes its output to the file `log` there.
+    /// and writes its output to the file `log` there. It can resolve no host but `localhost`, and
+    /// has a fixed user name.
     Process start(Path directory, Class<?> main, List<String> arguments) throws IOException {
         var manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
         manifest.getMainAttributes().putValue("Premain-Class", ProbeAgent.class.getName());
         Path agent = directory.resolve("agent.jar");
         new JarOutputStream(Files.newOutputStream(agent), manifest).close();
+        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
         var command =
                 new ArrayList<>(
                         List.of(
@@ -49,6 +55,8 @@ record Build(Path root, String classPath) {
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:-BytecodeVerificationRemote",
                                 "-Dtocsin.home=" + root,
+                                "-Djdk.net.hosts.file=" + hosts,
+                                "-Duser.name=USER",
                                 "-javaagent:" + agent + "=" + main.getSimpleName(),
                                 "-cp",
                                 classPath,

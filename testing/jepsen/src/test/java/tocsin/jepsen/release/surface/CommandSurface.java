@@ -3,16 +3,23 @@ package tocsin.jepsen.release.surface;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
+import tocsin.duration.DurationText;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Subcommands, flags (hidden ones too) and the keys of the CLI's configuration files.
+/// Subcommands, flags (hidden ones too) with their defaults, and the keys of the CLI's
+/// configuration files.
 final class CommandSurface {
     private static final List<String> CONFIG_FILES =
             List.of(
@@ -57,6 +64,9 @@ final class CommandSurface {
         listing.add(name, "command");
         for (OptionSpec option : command.getCommandSpec().options()) {
             for (String flag : option.names()) {
+                if (flag.startsWith("--") && !option.usageHelp()) {
+                    listing.add(name, flag + " defaults to " + defaultOf(option));
+                }
                 if (option.arity().min() == 0) {
                     listing.add(name, flag);
                 }
@@ -81,6 +91,23 @@ final class CommandSurface {
             defaultSubcommand(name);
         }
         command.getSubcommands().forEach((word, child) -> describe(name + " " + word, child));
+    }
+
+    /// The declared default, which no configuration file of this machine can change.
+    private static String defaultOf(OptionSpec option) {
+        Object value =
+                option.defaultValue() != null ? option.defaultValue() : option.initialValue();
+        String text =
+                switch (value) {
+                    case null -> "";
+                    case Optional<?> optional -> optional.map(String::valueOf).orElse("");
+                    case Map<?, ?> map when map.isEmpty() -> "";
+                    case Duration duration -> DurationText.format(duration);
+                    case Collection<?> items ->
+                            items.stream().map(String::valueOf).collect(Collectors.joining(","));
+                    default -> value.toString();
+                };
+        return '"' + text + '"';
     }
 
     /// `tocsin alert` means `tocsin alert query`. The unknown flag keeps it from running.

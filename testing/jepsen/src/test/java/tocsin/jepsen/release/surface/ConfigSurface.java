@@ -33,10 +33,10 @@ final class ConfigSurface {
 
     private static final Set<String> LEAF_METHODS = Set.of("text", "parsed", "texts", "textMap");
     private static final Set<String> TEXT_OR_MAPPING = Set.of("summary", "description");
-    private static final String FILE = "probe.yml";
-    private static final List<Lookup> LOOKUPS = new ArrayList<>();
+    static final String FILE = "probe.yml";
+    static final List<Lookup> LOOKUPS = new ArrayList<>();
 
-    private record Lookup(String path, String method, String key) {}
+    record Lookup(String path, String method, String key) {}
 
     private final Listing listing;
     private final String format;
@@ -52,15 +52,11 @@ final class ConfigSurface {
         if (argument instanceof String key
                 && (!key.isEmpty() || method.equals("keys"))
                 && fields.node().file().endsWith(FILE)) {
-            LOOKUPS.add(
-                    new Lookup(
-                            fields.node().path().replace("[0]", "[]"),
-                            method,
-                            key.isEmpty() ? ANY_NAME : key));
+            LOOKUPS.add(new Lookup(fields.node().path(), method, key.isEmpty() ? ANY_NAME : key));
         }
     }
 
-    static Listing observe() {
+    static AlertmanagerFile alertmanagerFile() {
         var network =
                 Network.neverUsed(
                         new Network.Rules(
@@ -69,11 +65,14 @@ final class ConfigSurface {
                                 "probe",
                                 Map.of(),
                                 InstantSource.system()));
-        var alertmanager =
-                new AlertmanagerFile(
-                        new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),
-                        "http://localhost",
-                        network);
+        return new AlertmanagerFile(
+                new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),
+                "http://localhost",
+                network);
+    }
+
+    static Listing observe() {
+        var alertmanager = alertmanagerFile();
         Path file = Path.of(FILE);
         var readers = new LinkedHashMap<String, Consumer<String>>();
         readers.put("alertmanager.yml", text -> alertmanager.read(file, text, new Problems()));
@@ -125,7 +124,7 @@ final class ConfigSurface {
         reader.accept(document(path));
         var methodsByKey = new TreeMap<String, Set<String>>();
         for (Lookup lookup : LOOKUPS) {
-            if (lookup.path().equals(dotted)) {
+            if (lookup.path().replace("[0]", "[]").equals(dotted)) {
                 methodsByKey
                         .computeIfAbsent(lookup.key(), _ -> new HashSet<>())
                         .add(lookup.method());

@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
 
 /// Calls every route of a member, in a state that makes optional fields appear.
 final class HttpScenario {
@@ -29,9 +32,30 @@ final class HttpScenario {
         alerts();
         notifications();
         replay();
+        history();
+        recurringSilences();
+        notebooks();
         pages();
+        actions(
+                member.call("GET /api/v2/alerts?filter=alertname=Delivered")
+                        .at("/0/fingerprint")
+                        .asText());
         errors();
         removals();
+    }
+
+    /// The routes that need a peer, shadow mode or a login.
+    void runOnSecondMember() {
+        member.await(OWN + "/cluster", "inStep");
+        member.json(
+                "POST " + OWN + "/shadow/webhook",
+                """
+                {"receiver": "accepting", "groupKey": "{}:{}",
+                 "alerts": [{"status": "firing", "labels": {"alertname": "Copied"}}]}
+                """);
+        member.get(OWN + "/shadow");
+        member.get("/api/v2/status", "/shadow", "/-/login", "/-/login/callback");
+        member.call("POST /-/logout");
     }
 
     private void ingest() {
@@ -141,6 +165,7 @@ final class HttpScenario {
         member.await("/api/v1/rules", "keepFiringSince", "lastError");
         member.get("/api/v1/rules?group_limit=1");
         member.await(OWN + "/rules/ledger", "lastFired", "failedRules", "samplesIn");
+        member.await(OWN + "/rules/evaluations", "lastFired", "failedRules", "samplesIn");
         member.await(
                 OWN + "/rules/report",
                 "\"failing\":[{",
@@ -188,6 +213,55 @@ final class HttpScenario {
         member.get(OWN + "/replay", OWN + "/replay/{replay}/report.html");
     }
 
+    private void history() {
+        member.get(
+                OWN + "/explain?filter=alertname=Kept",
+                OWN + "/explain?filter=alertname=Kep",
+                OWN + "/history/events?limit=1",
+                OWN + "/history/export",
+                OWN + "/noise",
+                "/explain",
+                "/noise");
+        member.call("POST " + OWN + "/backup");
+    }
+
+    private void recurringSilences() {
+        member.json(
+                "POST " + OWN + "/recurring-silences",
+                """
+                {"name": "nightly", "matchers": ["job=backup"], "createdBy": "a", "comment": "b",
+                 "timeIntervals": [{"times": [{"start_time": "03:00", "end_time": "05:00"}],
+                   "weekdays": ["sunday:saturday"], "days_of_month": ["1:31"], "months": ["1:12"],
+                   "years": ["2026:2099"], "location": "UTC"}]}
+                """);
+        member.form(
+                "POST /recurring-silences",
+                "name=weekly&filter=job%3Dbatch&createdBy=a&comment=b&schedule="
+                        + encode("weekdays: [sunday]"));
+        member.get(
+                OWN + "/recurring-silences",
+                OWN + "/silence-policy",
+                "/recurring-silences",
+                "/recurring-silences/new",
+                "/recurring-silences/nightly/edit");
+        member.call("DELETE " + OWN + "/recurring-silences/nightly");
+        member.form("POST /recurring-silences/weekly/delete", "");
+    }
+
+    private void notebooks() {
+        member.set("notebook", UUID.randomUUID());
+        member.form("POST /notebooks/{notebook}", "title=Outage");
+        member.form("POST /notebooks/text", "content=Notes");
+        member.get("/notebooks", "/notebooks/new");
+        String page = member.read("/notebooks/{notebook}");
+        member.form(
+                "POST /notebooks/{notebook}/delete",
+                "version="
+                        + encode(
+                                page.replaceFirst(
+                                        "(?s).*name=\"version\" value=\"([^\"]*).*", "$1")));
+    }
+
     private void pages() {
         member.get(
                 "/",
@@ -211,6 +285,11 @@ final class HttpScenario {
                 "/receiver?name=accepting",
                 "/status",
                 "/graph",
+                "/query",
+                "/banner",
+                "/alerts/completions?label=alertname",
+                "/silences/selection?filter=alertname=Delivered",
+                "/api/docs",
                 "/assets/tocsin.css",
                 "/metrics",
                 "/-/healthy",
@@ -221,10 +300,31 @@ final class HttpScenario {
         member.form("POST /alerts/{fingerprint}/acknowledgement/end", "createdBy=a");
         String silence = "filter=alertname%3DMuted&duration=1h&createdBy=a&comment=b";
         member.form("POST /silences/new", silence);
+        member.form("POST /silences/preview", silence);
+        member.form("POST /silences/selection", "selectedAlert={fingerprint}");
+        member.form("POST /silences/{silence}/extend", "by=1h");
         member.form("POST /silences/{silence}/edit", silence);
         member.form("POST /silences/{silence}/expire", "");
         member.form("POST /receiver?name=accepting", "name=accepting&do=test");
+        member.form("POST /graph", "g0.expr=1");
+        member.form("POST /query", "g0.expr=1");
         member.form("POST /rules/replay", "last=1m&night=22:00-06:00&zone=UTC");
+    }
+
+    /// The links in mails and the buttons in Slack messages.
+    private void actions(String fingerprint) {
+        member.set(
+                "alerts",
+                Base64.getUrlEncoder()
+                                .withoutPadding()
+                                .encodeToString(HexFormat.of().parseHex(fingerprint))
+                        + ".1");
+        for (String action : List.of("acknowledge", "silence")) {
+            String path = "/actions/" + action + "?alerts={alerts}";
+            member.get(path);
+            member.form("POST " + path, "createdBy=a&comment=b&duration=1h");
+        }
+        member.form("POST " + OWN + "/slack/actions", "payload=unsigned");
     }
 
     private void errors() {

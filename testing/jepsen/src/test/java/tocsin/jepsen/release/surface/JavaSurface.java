@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The public types on the class path, whichever module holds them. Members are listed for every
-/// type that inherits them, so moving one to a supertype is no change.
+/// type that inherits them, so moving one to a supertype is no change. Packages with a segment
+/// `internal` are not API, nor is `tocsin.server` except for `Main`.
 final class JavaSurface {
     /// The entry of a type that other programs can extend or implement.
     static final String EXTENSIBLE = "extensible";
@@ -191,6 +192,7 @@ final class JavaSurface {
 
     private static boolean isVisible(Class<?> type) {
         return isVisible(type.getModifiers())
+                && !type.getName().contains(".internal.")
                 && (type.getEnclosingClass() == null || isVisible(type.getEnclosingClass()));
     }
 

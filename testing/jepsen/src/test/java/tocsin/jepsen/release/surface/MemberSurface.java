@@ -1,22 +1,16 @@
 package tocsin.jepsen.release.surface;
 
-import com.sun.net.httpserver.HttpServer;
-
 import tocsin.jepsen.process.Http;
 import tocsin.ports.FreePort;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/// What running members show: responses, webhook payloads and metrics.
-record MemberSurface(Listing responses, Listing webhook, Listing metrics) {
+/// What running members show: responses, their OpenAPI description, payloads and metrics.
+record MemberSurface(
+        Listing responses, Listing described, Listing webhook, Listing payloads, Listing metrics) {
     /// The released features that the first member does not enable. An unknown one stops a member.
     private static final List<String> FEATURES =
             List.of(
@@ -25,6 +19,7 @@ record MemberSurface(Listing responses, Listing webhook, Listing metrics) {
                     "auto-gomemlimit",
                     "auto-gomaxprocs",
                     "event-recorder",
+                    "group-key-in-metrics",
                     "classic-mode",
                     "created-timestamp-zero-ingestion",
                     "promql-experimental-functions",
@@ -35,29 +30,28 @@ record MemberSurface(Listing responses, Listing webhook, Listing metrics) {
 
     /// Runs the scenario on one member, which therefore owns all work. A second member then joins,
     /// for the fields and metrics about peers and those that need other flags.
-    static MemberSurface observe(Build build, Path fixtures, Path directory) throws IOException {
-        var surface = new MemberSurface(new Listing(), new Listing(), new Listing());
-        var payloads = new CopyOnWriteArrayList<String>();
-        HttpServer receiver = receiver(payloads);
-        try (Stream<Path> files = Files.list(fixtures)) {
+    static MemberSurface observe(Build build, Path fixtures, Path directory) throws Exception {
+        var surface =
+                new MemberSurface(
+                        new Listing(), new Listing(), new Listing(), new Listing(), new Listing());
+        try (var mocks = new MockServices(directory);
+                Stream<Path> files = Files.list(fixtures)) {
             for (Path file : files.toList()) {
                 Files.writeString(
                         directory.resolve(file.getFileName()),
-                        Files.readString(file)
-                                .replace(
-                                        "RECEIVER",
-                                        "127.0.0.1:" + receiver.getAddress().getPort()));
+                        mocks.withAddresses(Files.readString(file)));
             }
-            surface.runMembers(build, directory);
-        } finally {
-            receiver.stop(0);
+            surface.runMembers(build, directory, mocks);
+            mocks.requests.stream()
+                    .filter(request -> request.url().getPath().equals("/webhook"))
+                    .forEach(request ->
+                            ObservedMember.listFields(
+                                    surface.webhook, "webhook", "$", Http.parse(request.body())));
         }
-        payloads.forEach(payload ->
-                ObservedMember.listFields(surface.webhook, "webhook", "$", Http.parse(payload)));
         return surface;
     }
 
-    private void runMembers(Build build, Path directory) throws IOException {
+    private void runMembers(Build build, Path directory, MockServices mocks) throws Exception {
         String mesh = "127.0.0.1:" + FreePort.find();
         try (var first =
                 new ObservedMember(
@@ -66,12 +60,15 @@ record MemberSurface(Listing responses, Listing webhook, Listing metrics) {
                         responses,
                         "--tocsin.config=tocsin.yml",
                         "--cluster.listen-address=" + mesh,
+                        "--web.external-url=http://tocsin.example",
                         "--web.enable-admin-api",
                         "--web.enable-otlp-receiver",
                         "--enable-feature=utf8-strict-mode,promql-duration-expr,"
                                 + "promql-binop-fill-modifiers")) {
             first.awaitReady();
             new HttpScenario(first).run();
+            described.addAll(DescribedRoutes.of(Http.parse(first.read("/api/openapi.json"))));
+            payloads.addAll(PayloadSurface.observe(first, mocks));
             metrics.addAll(first.metrics());
             try (var second =
                     new ObservedMember(
@@ -83,36 +80,13 @@ record MemberSurface(Listing responses, Listing webhook, Listing metrics) {
                             "--cluster.listen-address=127.0.0.1:" + FreePort.find(),
                             "--cluster.peer=" + mesh,
                             "--enable-feature=" + String.join(",", FEATURES),
+                            "--shadow.alertmanager-url=http://" + first.address(),
+                            "--ha-tracker.replica-label=replica",
                             "--web.timeout=1m")) {
                 second.awaitReady();
-                second.await("/api/tocsin/v1/cluster", "inStep");
-                second.get("/api/v2/status");
+                new HttpScenario(second).runOnSecondMember();
                 metrics.addAll(second.metrics());
             }
         }
-    }
-
-    /// Responds to `/400` and `/429` with that status, and keeps what is posted to `/webhook`.
-    private static HttpServer receiver(List<String> payloads) throws IOException {
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext(
-                "/",
-                exchange -> {
-                    try (exchange) {
-                        String path = exchange.getRequestURI().getPath().substring(1);
-                        byte[] body = exchange.getRequestBody().readAllBytes();
-                        if (path.equals("webhook")) {
-                            payloads.add(new String(body, StandardCharsets.UTF_8));
-                        }
-                        if (path.equals("429")) {
-                            exchange.getResponseHeaders().add("Retry-After", "600");
-                        }
-                        exchange.sendResponseHeaders(
-                                path.matches("\\d+") ? Integer.parseInt(path) : 200, -1);
-                    }
-                });
-        server.start();
-        return server;
     }
 }

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// A member process, with a client that lists the status, media type and JSON fields of responses.
@@ -61,6 +62,10 @@ final class ObservedMember implements AutoCloseable {
         assertThat(process.isAlive()).as("%s", log()).isTrue();
     }
 
+    String address() {
+        return address;
+    }
+
     /// Gives `{name}` a value in later routes and bodies.
     void set(String name, Object value) {
         variables.put(name, value.toString());
@@ -74,13 +79,21 @@ final class ObservedMember implements AutoCloseable {
 
     /// Repeats a GET until its response contains all the texts.
     JsonNode await(String path, String... texts) {
+        return await(
+                path,
+                "GET " + path + " returns " + List.of(texts),
+                body -> assertThat(body).contains(texts));
+    }
+
+    /// Repeats a GET until its body passes the assertion.
+    JsonNode await(String path, String goal, Consumer<String> assertion) {
         var matched = new ArrayList<HttpResponse<String>>();
         Waiting.until(
-                "GET " + path + " returns " + List.of(texts),
+                goal,
                 DEADLINE,
                 () -> {
                     HttpResponse<String> response = send("GET " + path, "", new byte[0]);
-                    assertThat(response.body()).contains(texts);
+                    assertion.accept(response.body());
                     return matched.add(response);
                 });
         return list("GET " + path, matched.getFirst());
@@ -106,6 +119,13 @@ final class ObservedMember implements AutoCloseable {
         list(route, send(route, "application/x-protobuf", body, headers));
     }
 
+    /// Returns a body without listing its fields.
+    String read(String path) {
+        HttpResponse<String> response = send("GET " + path, "", new byte[0]);
+        listStatus("GET " + path, response);
+        return response.body();
+    }
+
     Listing metrics() throws IOException {
         return MetricSurface.of(send("GET /metrics", "", new byte[0]).body(), log());
     }
@@ -124,6 +144,7 @@ final class ObservedMember implements AutoCloseable {
                 HttpRequest.newBuilder(URI.create("http://" + address + parts[1]))
                         .timeout(DEADLINE)
                         .header("Sec-Fetch-Site", "same-origin")
+                        .header("Authorization", "Bearer token-of-web.yml")
                         .method(parts[0], HttpRequest.BodyPublishers.ofByteArray(body));
         if (!type.isEmpty()) {
             request.header("Content-Type", type);
@@ -135,6 +156,17 @@ final class ObservedMember implements AutoCloseable {
     }
 
     private JsonNode list(String route, HttpResponse<String> response) {
+        JsonNode json =
+                Http.parse(
+                        listStatus(route, response).equals("application/json")
+                                ? response.body()
+                                : "null");
+        listFields(responses, route, "$", json);
+        return json;
+    }
+
+    /// Lists the status and the media type, and returns the latter.
+    private String listStatus(String route, HttpResponse<String> response) {
         String type =
                 response.body().isEmpty()
                         ? ""
@@ -143,9 +175,7 @@ final class ObservedMember implements AutoCloseable {
                                 .orElse("")
                                 .replaceFirst(";.*", "");
         responses.add(route, "status " + response.statusCode() + " " + type);
-        JsonNode json = Http.parse(type.equals("application/json") ? response.body() : "null");
-        listFields(responses, route, "$", json);
-        return json;
+        return type;
     }
 
     static void listFields(Listing listing, String section, String path, JsonNode node) {

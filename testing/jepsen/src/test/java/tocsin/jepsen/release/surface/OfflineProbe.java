@@ -18,10 +18,18 @@ final class OfflineProbe {
 
     private OfflineProbe() {}
 
+    /// Takes the directory of the listings, and whether a release is being recorded.
     public static void main(String[] arguments) throws Exception {
         JavaSurface.write(Path.of("java-api.txt"), Path.of("java-abstract-methods.txt"));
         ConfigSurface.observe().write(Path.of("config-keys.txt"));
         CommandSurface.observe().write(Path.of("commands.txt"));
+        Path listings = Path.of(arguments[0]);
+        String defaults = "config-defaults.txt";
+        ConfigDefaults.observe(
+                        listings.resolve("minimal"),
+                        Listing.read(listings.resolve(defaults)),
+                        Boolean.parseBoolean(arguments[1]))
+                .write(Path.of(defaults));
         System.exit(0);
     }
 

@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Everything that a release offered still exists. Additions pass. The README beside the listings
-/// explains how to record another release.
+/// Everything that a release offered still exists, with the same defaults and payloads. Additions
+/// pass. The README beside the listings explains how to record another release.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReleasedSurfaceIT {
     private static final Path LISTINGS =
@@ -34,7 +34,11 @@ class ReleasedSurfaceIT {
     @BeforeAll
     static void startProbe() throws IOException {
         build = RELEASE.isEmpty() ? Build.current() : Build.packaged(Path.of(RELEASE));
-        probe = build.start(offline, OfflineProbe.class, List.of());
+        probe =
+                build.start(
+                        offline,
+                        OfflineProbe.class,
+                        List.of(LISTINGS.toString(), String.valueOf(!RELEASE.isEmpty())));
     }
 
     @AfterAll
@@ -45,19 +49,25 @@ class ReleasedSurfaceIT {
     /// Runs first, while the offline probe works in the background.
     @Test
     @Order(1)
-    void routesFieldsPayloadsAndMetricsRemain(@TempDir Path directory) throws IOException {
+    void routesFieldsPayloadsAndMetricsRemain(@TempDir Path directory) throws Exception {
         var surface = MemberSurface.observe(build, LISTINGS.resolve("member"), directory);
         assertAll(
                 () -> assertRemains("http.txt", surface.responses()),
+                () -> assertRemains("openapi.txt", surface.described()),
                 () -> assertRemains("webhook.txt", surface.webhook()),
+                () -> assertRemains("payloads.txt", surface.payloads()),
                 () -> assertRemains("metrics.txt", surface.metrics()));
         if (RELEASE.isEmpty()) {
             ReferencePages.assertListsMetrics(surface.metrics());
+        } else {
+            assertThat(DescribedRoutes.uncalled(surface.described(), surface.responses()))
+                    .as("routes to add to HttpScenario")
+                    .isEmpty();
         }
     }
 
     @Test
-    void commandsAndFlagsRemain() throws Exception {
+    void commandsFlagsAndTheirDefaultsRemain() throws Exception {
         assertRemains("commands.txt", probed("commands.txt"));
     }
 
@@ -70,10 +80,45 @@ class ReleasedSurfaceIT {
     }
 
     @Test
-    void chartValuesRemain() throws IOException {
-        assertRemains(
-                "chart-values.txt",
-                ChartSurface.observe(build, LISTINGS.resolve("marked-values.yaml")));
+    void configurationDefaultsRemain() throws Exception {
+        assertRemains("config-defaults.txt", probed("config-defaults.txt"));
+    }
+
+    @Test
+    void chartValuesAndTheirDefaultsRemain(@TempDir Path directory) throws IOException {
+        var chart =
+                new ChartSurface(
+                        build.root().resolve("deploy/helm/tocsin"),
+                        directory.resolve("values.json"));
+        Listing values = chart.observe(LISTINGS.resolve("marked-values.yaml"));
+        assertRemains("chart-values.txt", values);
+        if (!RELEASE.isEmpty()) {
+            assertThat(chart.unlisted(values)).as("values to add to marked-values.yaml").isEmpty();
+        }
+    }
+
+    /// Runs last, because it needs the recorded types.
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void artifactsStillProvideTheirPackages() throws Exception {
+        Path file = LISTINGS.resolve("java-artifacts.txt");
+        var artifacts =
+                new ArtifactSurface(
+                        build.root(), Listing.read(LISTINGS.resolve("java-api.txt")).sections());
+        Listing released = Listing.read(file);
+        if (RELEASE.isEmpty()) {
+            assertThat(released.missingFrom(artifacts.provided(released.sections())))
+                    .as(
+                            "packages that are neither in their released artifact nor in its"
+                                    + " compile dependencies")
+                    .isEmpty();
+        } else {
+            String version = System.getProperty("tocsin.surface.version");
+            assertThat(version).as("-Dtocsin.surface.version").isNotBlank();
+            released.addAll(artifacts.held(version));
+            released.write(file);
+        }
+        assertThat(file).isNotEmptyFile();
     }
 
     @Test
@@ -96,9 +141,12 @@ class ReleasedSurfaceIT {
     }
 
     private static Listing probed(String name) throws IOException, InterruptedException {
-        assertThat(probe.waitFor(3, TimeUnit.MINUTES)).as("the probe finished").isTrue();
+        assertThat(probe.waitFor(RELEASE.isEmpty() ? 3 : 15, TimeUnit.MINUTES))
+                .as("the probe finished")
+                .isTrue();
+        List<String> log = Files.readAllLines(offline.resolve("log"));
         assertThat(offline.resolve(name))
-                .as("%s", Files.readString(offline.resolve("log")))
+                .as("%s", String.join("\n", log.subList(Math.max(0, log.size() - 30), log.size())))
                 .exists();
         return Listing.read(offline.resolve(name));
     }
@@ -106,7 +154,7 @@ class ReleasedSurfaceIT {
     private static void assertRemains(String name, Listing observed) throws IOException {
         Path file = LISTINGS.resolve(name);
         assertThat(Listing.read(file).missingFrom(observed))
-                .as("released entries of %s that this build lacks", name)
+                .as("released entries of %s that this build lacks or has changed", name)
                 .isEmpty();
         if (!RELEASE.isEmpty()) {
             observed.write(file);

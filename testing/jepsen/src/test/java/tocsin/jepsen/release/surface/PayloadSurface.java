@@ -1,0 +1,157 @@
+package tocsin.jepsen.release.surface;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+
+import jakarta.mail.MessagingException;
+import jakarta.mail.Multipart;
+import jakarta.mail.Part;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeUtility;
+
+import tocsin.jepsen.process.Http;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// The requests and mails of all integrations, with their values, for an alert that fires and
+/// resolves. `member/integrations.yml` gives each integration a path or recipient of its own.
+final class PayloadSurface {
+    private static final Set<String> TRANSPORT_HEADERS =
+            Set.of("content-length", "connection", "accept-encoding", "content-transfer-encoding");
+
+    /// Only the presence of these is listed.
+    private static final Set<String> VARYING_HEADERS =
+            Set.of("date", "message-id", "idempotency-key", "x-amz-date", "x-amz-content-sha256");
+
+    /// A MIME boundary, the signature and date of AWS, a version, or the address of a mock.
+    private static final Pattern VARYING_PART =
+            Pattern.compile(
+                    "\\s*boundary=.*|(?<=Signature=).*|(?<=/)\\d{8}(?=/)|(?<=^Alertmanager/).*|^127[.:\\d]+");
+
+    private static final String ALERT =
+            """
+            [{"labels": {"alertname": "HighLoad", "instance": "a<&>", "job": "node", "severity": "critical"},
+              "annotations": {"summary": "it's \\"hot\\" & <b>é</b>"},
+              "generatorURL": "http://prometheus.example/graph?g0.expr=up&g0.tab=1",
+              "startsAt": "2026-01-01T00:00:00Z"%s}]
+            """;
+
+    private final Listing listing = new Listing();
+
+    private PayloadSurface() {}
+
+    static Listing observe(ObservedMember member, MockServices mocks)
+            throws IOException, MessagingException {
+        var surface = new PayloadSurface();
+        surface.send(member, mocks, "firing", "", 1);
+        surface.send(member, mocks, "resolved", ", \"endsAt\": \"2026-01-01T01:00:00Z\"", 2);
+        return surface.listing;
+    }
+
+    private void send(
+            ObservedMember member, MockServices mocks, String status, String end, int attempts)
+            throws IOException, MessagingException {
+        int earlierRequests = mocks.requests.size();
+        int earlierMails = mocks.mails.size();
+        member.json("POST /api/v2/alerts", ALERT.formatted(end));
+        member.await(
+                "/api/tocsin/v1/receivers",
+                "every integration has sent the " + status + " alert",
+                body ->
+                        assertThat(Http.parse(body))
+                                .filteredOn(each -> each.path("receiver").asText().equals("all"))
+                                .isNotEmpty()
+                                .allMatch(each ->
+                                        each.path("attempts").asInt() >= attempts
+                                                && each.has("lastSuccess")));
+        mocks.requests.stream()
+                .skip(earlierRequests)
+                // The scenario's receivers and storages have paths of one segment.
+                .filter(request -> request.url().getPath().matches("/(?!api/v2/alerts).+/.*"))
+                .forEach(request -> request(status, request));
+        for (var mail : mocks.mails.stream().skip(earlierMails).toList()) {
+            var message =
+                    new MimeMessage(null, new ByteArrayInputStream(mail.message().getBytes(UTF_8)));
+            String section = "mail to " + message.getAllRecipients()[0] + " " + status;
+            mail.commands().forEach(command -> listing.add(section, "command " + command));
+            part(section, "message", message);
+        }
+    }
+
+    private void request(String status, MockServices.Request request) {
+        String section = request.url().getRawPath() + " " + request.method() + " " + status;
+        request.headers()
+                .forEach((name, values) ->
+                        header(section, "header", name, String.join(", ", values)));
+        form(section, "parameter", Objects.toString(request.url().getRawQuery(), ""));
+        if (request.body().startsWith("{")) {
+            json(section, "$", Http.parse(request.body()));
+        } else {
+            form(section, "form", request.body());
+        }
+    }
+
+    private void part(String section, String path, Part part)
+            throws IOException, MessagingException {
+        for (var header : Collections.list(part.getAllHeaders())) {
+            header(
+                    section,
+                    path + " header",
+                    header.getName(),
+                    MimeUtility.decodeText(MimeUtility.unfold(header.getValue())));
+        }
+        if (part.getContent() instanceof Multipart parts) {
+            for (int i = 0; i < parts.getCount(); i++) {
+                part(section, path + "[" + i + "]", parts.getBodyPart(i));
+            }
+        } else {
+            text(section, path + " body", part.getContent().toString());
+        }
+    }
+
+    private void header(String section, String path, String name, String value) {
+        String key = name.toLowerCase(Locale.ROOT);
+        if (VARYING_HEADERS.contains(key)) {
+            listing.add(section, path + " " + key);
+        } else if (!TRANSPORT_HEADERS.contains(key)) {
+            text(section, path + " " + key, VARYING_PART.matcher(value).replaceAll("*"));
+        }
+    }
+
+    private void form(String section, String kind, String text) {
+        for (String pair : text.split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length == 2) {
+                text(section, kind + " " + parts[0], URLDecoder.decode(parts[1], UTF_8));
+            }
+        }
+    }
+
+    private void text(String section, String path, String value) {
+        json(section, path, new TextNode(value));
+    }
+
+    private void json(String section, String path, JsonNode node) {
+        if (node.isEmpty()) {
+            listing.add(section, path + " = " + node);
+        } else if (node.isArray()) {
+            for (int i = 0; i < node.size(); i++) {
+                json(section, path + "[" + i + "]", node.get(i));
+            }
+        } else {
+            node.properties()
+                    .forEach(field -> json(section, path + "." + field.getKey(), field.getValue()));
+        }
+    }
+}

@@ -1,0 +1,2 @@
+authorization: {credentials: a}
+tls_config: {}

@@ -1,0 +1,2 @@
+global: {}
+scrape_configs: [{job_name: a}]

@@ -1,0 +1,1 @@
+groups: [{name: a, rules: [{alert: A, expr: a}]}]
