@@ -19,9 +19,9 @@ receivers:
     opsgenie_configs: [{api_key: a}]
     pagerduty_configs: [{routing_key: a}]
     pushover_configs: [{user_key: a, token: a}]
-    rocketchat_configs: [{token: a, token_id: a}]
+    rocketchat_configs: [{token: a, token_id: a, fields: [{title: a, value: a}]}]
     slack_configs:
-      - {api_url: http://localhost}
+      - {api_url: http://localhost, fields: [{title: a, value: a}]}
       - {app_token: a, channel: a, buttons: {signing_secret: secret-0123456789}}
     sns_configs: [{phone_number: "1", sigv4: {region: a, access_key: a, secret_key: a}}]
     telegram_configs: [{bot_token: a, chat_id: 1}]

@@ -63,7 +63,7 @@ final class ConfigDefaults {
             String name = format.getKey();
             var defaults = new ConfigDefaults(fixtures.resolve(name), format.getValue());
             if (discover) {
-                defaults.discover(name, listing);
+                defaults.discover(name, released, listing);
             }
             for (String section : released.sections()) {
                 if (section.split(" ", 2)[0].equals(name)) {
@@ -149,11 +149,14 @@ final class ConfigDefaults {
                         .toList();
     }
 
-    private void discover(String format, Listing listing) {
+    private void discover(String format, Listing released, Listing listing) {
         var keys = new Listing();
         for (var lookup : ConfigSurface.LOOKUPS) {
             String pointer = lookup.path().replaceAll("^(?=.)|[.\\[]", "/").replace("]", "");
-            if (minimal.at(pointer).isObject()) {
+            boolean listed =
+                    released.entries((format + " " + pointer).strip()).stream()
+                            .anyMatch(entry -> entry.startsWith(lookup.key() + " = "));
+            if (!listed && minimal.at(pointer).isObject()) {
                 keys.add(pointer, lookup.key());
             }
         }

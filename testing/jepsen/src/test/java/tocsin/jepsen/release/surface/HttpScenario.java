@@ -46,7 +46,7 @@ final class HttpScenario {
 
     /// The routes that need a peer, shadow mode or a login.
     void runOnSecondMember() {
-        member.await(OWN + "/cluster", "inStep");
+        member.await(OWN + "/cluster", "inStep", "rulesHash");
         member.json(
                 "POST " + OWN + "/shadow/webhook",
                 """
@@ -214,12 +214,20 @@ final class HttpScenario {
     }
 
     private void history() {
+        for (String end : List.of("later", "now", "later", "now", "later")) {
+            member.json(
+                    "POST /api/v2/alerts",
+                    """
+                    [{"labels": {"alertname": "Toggled"}, "startsAt": "{earlier}", "endsAt": "{%s}"}]
+                    """
+                            .formatted(end));
+        }
+        member.await(OWN + "/noise", "flapping\":[{", "timeToResolve", "timeToAcknowledge");
+        member.await(OWN + "/explain?filter=alertname=Kept", "lastTold", "nextFlush", "\"detail\"");
         member.get(
-                OWN + "/explain?filter=alertname=Kept",
                 OWN + "/explain?filter=alertname=Kep",
-                OWN + "/history/events?limit=1",
+                OWN + "/history/events",
                 OWN + "/history/export",
-                OWN + "/noise",
                 "/explain",
                 "/noise");
         member.call("POST " + OWN + "/backup");
@@ -232,7 +240,7 @@ final class HttpScenario {
                 {"name": "nightly", "matchers": ["job=backup"], "createdBy": "a", "comment": "b",
                  "timeIntervals": [{"times": [{"start_time": "03:00", "end_time": "05:00"}],
                    "weekdays": ["sunday:saturday"], "days_of_month": ["1:31"], "months": ["1:12"],
-                   "years": ["2026:2099"], "location": "UTC"}]}
+                   "years": ["2020:2099"], "location": "UTC"}]}
                 """);
         member.form(
                 "POST /recurring-silences",

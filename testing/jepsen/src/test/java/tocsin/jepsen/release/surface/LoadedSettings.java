@@ -2,6 +2,7 @@ package tocsin.jepsen.release.surface;
 
 import tocsin.duration.DurationText;
 import tocsin.http.Network;
+import tocsin.integration.Defaults;
 import tocsin.integration.Wording;
 import tocsin.notify.Integration;
 import tocsin.yaml.Fields;
@@ -28,9 +29,9 @@ import java.util.regex.Pattern;
 /// Flattens what a configuration reader returned, so that two results of one build can be compared.
 /// The paths contain private names, and are therefore never listed.
 final class LoadedSettings {
-    /// Shared services, and the text that was read.
+    /// Shared services, and the text that was read. Global values count where they are inherited.
     private static final List<Class<?>> IGNORED =
-            List.of(Network.class, Wording.class, Fields.class, YamlNode.class);
+            List.of(Network.class, Defaults.class, Wording.class, Fields.class, YamlNode.class);
 
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final Set<Object> enclosing = Collections.newSetFromMap(new IdentityHashMap<>());

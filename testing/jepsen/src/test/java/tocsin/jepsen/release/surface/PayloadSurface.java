@@ -44,7 +44,7 @@ final class PayloadSurface {
             [{"labels": {"alertname": "HighLoad", "instance": "a<&>", "job": "node", "severity": "critical"},
               "annotations": {"summary": "it's \\"hot\\" & <b>é</b>"},
               "generatorURL": "http://prometheus.example/graph?g0.expr=up&g0.tab=1",
-              "startsAt": "2026-01-01T00:00:00Z"%s}]
+              "startsAt": "2020-01-01T00:00:00Z"%s}]
             """;
 
     private final Listing listing = new Listing();
@@ -55,7 +55,7 @@ final class PayloadSurface {
             throws IOException, MessagingException {
         var surface = new PayloadSurface();
         surface.send(member, mocks, "firing", "", 1);
-        surface.send(member, mocks, "resolved", ", \"endsAt\": \"2026-01-01T01:00:00Z\"", 2);
+        surface.send(member, mocks, "resolved", ", \"endsAt\": \"2020-01-01T01:00:00Z\"", 2);
         return surface.listing;
     }
 
