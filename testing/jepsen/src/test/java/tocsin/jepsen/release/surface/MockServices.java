@@ -140,6 +140,7 @@ final class MockServices implements AutoCloseable {
         in.lines().takeWhile(line -> !line.isEmpty()).forEach(_ -> {});
         try (var server = new Socket(LOOPBACK, https.getAddress().getPort())) {
             out.print("HTTP/1.1 200 OK\r\n\r\n");
+            // The task absorbs the exception that ends the copy when the tunnel closes.
             Thread.ofVirtual()
                     .start(new FutureTask<>(() -> server.getInputStream().transferTo(out)));
             client.getInputStream().transferTo(server.getOutputStream());
