@@ -2,9 +2,10 @@ package tocsin.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
+import static tocsin.testkit.Seeded.forAll;
+import static tocsin.testkit.Seeded.several;
+
+import org.junit.jupiter.api.Test;
 
 import tocsin.labels.Fingerprint;
 import tocsin.replica.Stamp;
@@ -33,29 +34,36 @@ final class AckSchemaTest {
         return new Versioned<>(value, Stamp.of(1000 + (choice >> 4 & 1), 0, "a" + (choice >> 5)));
     }
 
-    @Property(seed = "1")
-    void mergeOrderDoesNotMatter(
-            @ForAll @IntRange(max = 127) int a,
-            @ForAll @IntRange(max = 127) int b,
-            @ForAll @IntRange(max = 127) int c) {
-        var one = ack(a);
-        var two = ack(b);
-        var three = ack(c);
-        assertThat(schema.merge(one, one)).isEqualTo(one);
-        assertThat(schema.merge(one, two)).isEqualTo(schema.merge(two, one));
-        assertThat(schema.merge(schema.merge(one, two), three))
-                .isEqualTo(schema.merge(one, schema.merge(two, three)));
+    @Test
+    void mergeOrderDoesNotMatter() {
+        forAll(
+                1000,
+                several(3, draw -> ack(draw.intBetween(0, 127))),
+                acks -> {
+                    var one = acks.get(0);
+                    var two = acks.get(1);
+                    var three = acks.get(2);
+                    assertThat(schema.merge(one, one)).isEqualTo(one);
+                    assertThat(schema.merge(one, two)).isEqualTo(schema.merge(two, one));
+                    assertThat(schema.merge(schema.merge(one, two), three))
+                            .isEqualTo(schema.merge(one, schema.merge(two, three)));
+                });
     }
 
-    @Property(seed = "1")
-    void encodingRoundTrips(@ForAll @IntRange(max = 127) int choice) {
-        Acknowledgement value = ack(choice).value();
-        assertThat(schema.values().decode(schema.values().encode(value))).isEqualTo(value);
-        var alert = new Fingerprint(choice * 0x9e3779b97f4a7c15L);
-        assertThat(schema.keys().decode(schema.keys().encode(alert))).isEqualTo(alert);
-        var incidents = new IncidentSchema(Duration.ofDays(5));
-        var incident = new Incident(Map.of(alert, NOW, new Fingerprint(7), NOW.plusNanos(1)), NOW);
-        assertThat(incidents.values().decode(incidents.values().encode(incident)))
-                .isEqualTo(incident);
+    @Test
+    void encodingRoundTrips() {
+        for (int choice = 0; choice < 128; choice++) {
+            Acknowledgement value = ack(choice).value();
+            assertThat(schema.values().decode(schema.values().encode(value))).isEqualTo(value);
+            var alert = new Fingerprint(choice * 0x9e3779b97f4a7c15L);
+            assertThat(schema.keys().decode(schema.keys().encode(alert)))
+                    .as("choice %d", choice)
+                    .isEqualTo(alert);
+            var incidents = new IncidentSchema(Duration.ofDays(5));
+            var incident =
+                    new Incident(Map.of(alert, NOW, new Fingerprint(7), NOW.plusNanos(1)), NOW);
+            assertThat(incidents.values().decode(incidents.values().encode(incident)))
+                    .isEqualTo(incident);
+        }
     }
 }

@@ -2,22 +2,21 @@ package tocsin.email;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static tocsin.testkit.Seeded.forAll;
+
 import jakarta.mail.internet.MimeUtility;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 import java.io.UnsupportedEncodingException;
 
 final class HeaderTextTest {
-    @Property(tries = 500, seed = "1")
-    void encodingRoundTripsAndAddsNoHeader(@ForAll String text)
-            throws UnsupportedEncodingException {
-        String value =
-                new String(
-                        text.codePoints().filter(c -> c < 0xd800 || c > 0xdfff).toArray(),
-                        0,
-                        (int) text.codePoints().filter(c -> c < 0xd800 || c > 0xdfff).count());
+    @Test
+    void encodingRoundTripsAndAddsNoHeader() {
+        forAll(500, draw -> draw.text(255), HeaderTextTest::assertRoundTrips);
+    }
+
+    private static void assertRoundTrips(String value) throws UnsupportedEncodingException {
         String encoded = HeaderText.encode("Subject", value);
         assertThat(encoded).doesNotMatch("(?s).*\\r\\n[^ ].*").doesNotMatch("(?s).*[^\\r]\\n.*");
         if (encoded.startsWith("=?")) {

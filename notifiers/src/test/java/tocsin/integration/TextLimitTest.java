@@ -2,9 +2,7 @@ package tocsin.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
+import static tocsin.testkit.Seeded.forAll;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,12 +14,23 @@ import java.nio.charset.StandardCharsets;
 import javax.xml.parsers.DocumentBuilderFactory;
 
 final class TextLimitTest {
-    @Property(tries = 300, seed = "1")
-    void cutTextFitsWhenEncoded(@ForAll String text, @ForAll @IntRange(max = 200) int max) {
-        assertThat(new TextLimit(max, Unit.BYTES).cut("🔥" + text).getBytes(StandardCharsets.UTF_8))
-                .hasSizeLessThanOrEqualTo(max);
-        assertThat(Json.encode(new TextLimit(max, Unit.JSON_BYTES).cut("🔥<\n" + text)))
-                .hasSizeLessThanOrEqualTo(max + Json.encode("").length);
+    @Test
+    void cutTextFitsWhenEncoded() {
+        record Cut(String text, int max) {}
+        forAll(
+                300,
+                draw -> new Cut(draw.text(255), draw.intBetween(0, 200)),
+                cut -> {
+                    String text = cut.text();
+                    int max = cut.max();
+                    assertThat(
+                                    new TextLimit(max, Unit.BYTES)
+                                            .cut("🔥" + text)
+                                            .getBytes(StandardCharsets.UTF_8))
+                            .hasSizeLessThanOrEqualTo(max);
+                    assertThat(Json.encode(new TextLimit(max, Unit.JSON_BYTES).cut("🔥<\n" + text)))
+                            .hasSizeLessThanOrEqualTo(max + Json.encode("").length);
+                });
     }
 
     @Test

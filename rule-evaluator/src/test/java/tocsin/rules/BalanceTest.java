@@ -2,16 +2,13 @@ package tocsin.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import static tocsin.testkit.Seeded.forAll;
 
 import org.junit.jupiter.api.Test;
 
 import tocsin.rules.Balance.Move;
 import tocsin.rules.Balance.Placed;
+import tocsin.testkit.Draw;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,20 +69,13 @@ class BalanceTest {
         assertThat(Balance.moves(THREE, on("a", many), 7)).hasSize(7);
     }
 
-    @Provide
-    Arbitrary<List<Placed>> groups() {
-        return Arbitraries.doubles()
-                .between(0, 0.2)
-                .list()
-                .ofMaxSize(40)
-                .map(costs -> {
-                    var groups = new ArrayList<Placed>();
-                    for (int i = 0; i < costs.size(); i++) {
-                        String member = THREE.get((int) (costs.get(i) * 1e6) % 3);
-                        groups.add(new Placed("g" + i, member, costs.get(i), true));
-                    }
-                    return groups;
-                });
+    private static List<Placed> groups(Draw draw) {
+        var groups = new ArrayList<Placed>();
+        for (double cost : draw.list(0, 40, () -> draw.doubleBetween(0, 0.2))) {
+            groups.add(
+                    new Placed("g" + groups.size(), THREE.get((int) (cost * 1e6) % 3), cost, true));
+        }
+        return groups;
     }
 
     private static List<Placed> moved(List<Placed> groups, List<Move> moves) {
@@ -100,8 +90,12 @@ class BalanceTest {
     }
 
     /// Balancing terminates from any start, and then no move would help the busiest member.
-    @Property(tries = 300, seed = "1")
-    void itComesToAnEnd(@ForAll("groups") List<Placed> start) {
+    @Test
+    void itComesToAnEnd() {
+        forAll(300, BalanceTest::groups, BalanceTest::assertTerminates);
+    }
+
+    private static void assertTerminates(List<Placed> start) {
         List<Placed> groups = start;
         int rounds = 0;
         for (List<Move> moves = Balance.moves(THREE, groups, 4);

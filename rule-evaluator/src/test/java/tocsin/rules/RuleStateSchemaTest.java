@@ -3,12 +3,8 @@ package tocsin.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import static tocsin.testkit.Seeded.forAll;
+import static tocsin.testkit.Seeded.several;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,79 +12,97 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
+import tocsin.testkit.Draw;
 
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Optional;
+import java.util.List;
 
 class RuleStateSchemaTest {
     private final RuleStateSchema schema = new RuleStateSchema();
 
-    @Provide
-    Arbitrary<Versioned<RuleAlert>> entries() {
-        Arbitrary<Instant> instants = Arbitraries.longs().between(0, 5).map(Instant::ofEpochSecond);
-        Arbitrary<Optional<AlertState>> states =
-                Arbitraries.oneOf(
-                        Arbitraries.just(Optional.empty()),
-                        instants.map(at -> Optional.of(new AlertState.Pending(at))),
-                        Combinators.combine(instants, instants, instants.optional())
-                                .as((a, f, k) -> Optional.of(new AlertState.Firing(a, f, k))),
-                        Combinators.combine(instants, instants, instants)
-                                .as((a, f, r) -> Optional.of(new AlertState.Resolved(a, f, r))));
-        Arbitrary<RuleAlert> alerts =
-                Combinators.combine(
-                                states,
-                                instants.optional(),
-                                instants,
-                                Arbitraries.doubles().between(0, 2))
-                        .as((state, sent, evaluated, value) ->
-                                new RuleAlert(
-                                        Labels.of("alertname", "A"),
-                                        Labels.of("summary", "s"),
-                                        value,
-                                        state,
-                                        sent,
-                                        evaluated));
-        Arbitrary<Stamp> stamps =
-                Combinators.combine(Arbitraries.longs().between(1, 3), Arbitraries.of("a", "b"))
-                        .as(Stamp::new);
-        return Combinators.combine(alerts, stamps).as(Versioned::new);
+    private static Instant instant(Draw draw) {
+        return Instant.ofEpochSecond(draw.longBetween(0, 5));
     }
 
-    @Property(seed = "1")
-    void mergeIsCommutative(
-            @ForAll("entries") Versioned<RuleAlert> a, @ForAll("entries") Versioned<RuleAlert> b) {
-        assertThat(schema.merge(a, b)).isEqualTo(schema.merge(b, a));
+    private static AlertState state(Draw draw) {
+        return switch (draw.random().nextInt(3)) {
+            case 0 -> new AlertState.Pending(instant(draw));
+            case 1 ->
+                    new AlertState.Firing(
+                            instant(draw), instant(draw), draw.optional(() -> instant(draw)));
+            default -> new AlertState.Resolved(instant(draw), instant(draw), instant(draw));
+        };
     }
 
-    @Property(seed = "1")
-    void mergeIsAssociative(
-            @ForAll("entries") Versioned<RuleAlert> a,
-            @ForAll("entries") Versioned<RuleAlert> b,
-            @ForAll("entries") Versioned<RuleAlert> c) {
-        assertThat(schema.merge(schema.merge(a, b), c))
-                .isEqualTo(schema.merge(a, schema.merge(b, c)));
+    private static Versioned<RuleAlert> entry(Draw draw) {
+        var alert =
+                new RuleAlert(
+                        Labels.of("alertname", "A"),
+                        Labels.of("summary", "s"),
+                        draw.doubleBetween(0, 2),
+                        draw.optional(() -> state(draw)),
+                        draw.optional(() -> instant(draw)),
+                        instant(draw));
+        return new Versioned<>(
+                alert, new Stamp(draw.longBetween(1, 3), draw.oneOf(List.of("a", "b"))));
     }
 
-    @Property(seed = "1")
-    void mergeIsIdempotent(@ForAll("entries") Versioned<RuleAlert> a) {
-        assertThat(schema.merge(a, a)).isEqualTo(a);
+    @Test
+    void mergeIsCommutative() {
+        forAll(
+                1000,
+                several(2, RuleStateSchemaTest::entry),
+                entries -> {
+                    var a = entries.get(0);
+                    var b = entries.get(1);
+                    assertThat(schema.merge(a, b)).isEqualTo(schema.merge(b, a));
+                });
     }
 
-    @Property(seed = "1")
-    void aValueReadsBackFromItsBytes(@ForAll("entries") Versioned<RuleAlert> entry) {
-        byte[] bytes = schema.values().encode(entry.value());
-        assertThat(schema.values().decode(bytes)).isEqualTo(entry.value());
+    @Test
+    void mergeIsAssociative() {
+        forAll(
+                1000,
+                several(3, RuleStateSchemaTest::entry),
+                entries -> {
+                    var a = entries.get(0);
+                    var b = entries.get(1);
+                    var c = entries.get(2);
+                    assertThat(schema.merge(schema.merge(a, b), c))
+                            .isEqualTo(schema.merge(a, schema.merge(b, c)));
+                });
     }
 
-    @Property(seed = "1")
-    void truncatedValuesAreRejected(@ForAll("entries") Versioned<RuleAlert> entry) {
-        byte[] bytes = schema.values().encode(entry.value());
-        for (int length = 0; length < bytes.length; length++) {
-            byte[] cut = Arrays.copyOf(bytes, length);
-            assertThatThrownBy(() -> schema.values().decode(cut))
-                    .isInstanceOf(IllegalArgumentException.class);
-        }
+    @Test
+    void mergeIsIdempotent() {
+        forAll(1000, RuleStateSchemaTest::entry, a -> assertThat(schema.merge(a, a)).isEqualTo(a));
+    }
+
+    @Test
+    void aValueReadsBackFromItsBytes() {
+        forAll(
+                1000,
+                RuleStateSchemaTest::entry,
+                entry -> {
+                    byte[] bytes = schema.values().encode(entry.value());
+                    assertThat(schema.values().decode(bytes)).isEqualTo(entry.value());
+                });
+    }
+
+    @Test
+    void truncatedValuesAreRejected() {
+        forAll(
+                1000,
+                RuleStateSchemaTest::entry,
+                entry -> {
+                    byte[] bytes = schema.values().encode(entry.value());
+                    for (int length = 0; length < bytes.length; length++) {
+                        byte[] cut = Arrays.copyOf(bytes, length);
+                        assertThatThrownBy(() -> schema.values().decode(cut))
+                                .isInstanceOf(IllegalArgumentException.class);
+                    }
+                });
     }
 
     @Test

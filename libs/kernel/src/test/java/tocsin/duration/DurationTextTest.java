@@ -1,12 +1,9 @@
 package tocsin.duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
-
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.LongRange;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
+import java.util.SplittableRandom;
 
 class DurationTextTest {
     @ParameterizedTest
@@ -63,10 +61,25 @@ class DurationTextTest {
         assertThat(DurationText.format(duration)).isEqualTo(text);
     }
 
-    @Property(seed = "1")
-    void formattingAndParsingRoundTrip(
-            @ForAll @LongRange(min = 0, max = 9_000_000_000_000L) long millis) {
+    @Test
+    void formattingAndParsingRoundTrip() {
+        long max = 9_000_000_000_000L;
+        for (long millis : new long[] {0, 1, 2, max - 1, max}) {
+            assertRoundTrips("edge case", millis);
+        }
+        for (int seed = 0; seed < 1000; seed++) {
+            var random = new SplittableRandom(seed);
+            assertRoundTrips("seed " + seed, random.nextLong(max));
+            assertRoundTrips("seed " + seed, random.nextLong(max) >> random.nextInt(43));
+        }
+    }
+
+    private static void assertRoundTrips(String origin, long millis) {
         Duration duration = Duration.ofMillis(millis);
-        assertThat(DurationText.parse(DurationText.format(duration))).isEqualTo(duration);
+        assertThatCode(() ->
+                        assertThat(DurationText.parse(DurationText.format(duration)))
+                                .isEqualTo(duration))
+                .as("%s, input %d ms", origin, millis)
+                .doesNotThrowAnyException();
     }
 }

@@ -1,9 +1,7 @@
 package tocsin.labels;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 class LabelsTest {
     @Test
@@ -54,37 +55,89 @@ class LabelsTest {
         assertThat(Fingerprint.parse("cbf29ce484222325")).isEqualTo(Labels.EMPTY.fingerprint());
     }
 
-    @Property(seed = "1")
-    void stringsAreOrderedAsTheirBytes(@ForAll String a, @ForAll String b) {
-        byte[] bytesOfA = a.getBytes(StandardCharsets.UTF_8);
-        byte[] bytesOfB = b.getBytes(StandardCharsets.UTF_8);
-        if (LabelNames.isUtf8(a + "x") && LabelNames.isUtf8(b + "x")) {
-            int byBytes = Arrays.compareUnsigned(bytesOfA, bytesOfB);
-            assertThat(Integer.signum(Labels.BYTE_ORDER.compare(a, b)))
-                    .isEqualTo(Integer.signum(byBytes));
+    @Test
+    void stringsAreOrderedAsTheirBytes() {
+        forAll(input -> {
+            String a = input.name();
+            String b = input.value();
+            byte[] bytesOfA = a.getBytes(StandardCharsets.UTF_8);
+            byte[] bytesOfB = b.getBytes(StandardCharsets.UTF_8);
+            if (LabelNames.isUtf8(a + "x") && LabelNames.isUtf8(b + "x")) {
+                int byBytes = Arrays.compareUnsigned(bytesOfA, bytesOfB);
+                assertThat(Integer.signum(Labels.BYTE_ORDER.compare(a, b)))
+                        .isEqualTo(Integer.signum(byBytes));
+            }
+        });
+    }
+
+    @Test
+    void equalMapsGiveEqualLabels() {
+        forAll(input -> {
+            Map<String, String> values = input.values();
+            Labels labels = Labels.of(values);
+            assertThat(labels).isEqualTo(labels.toBuilder().build());
+            assertThat(labels.hashCode()).isEqualTo(Labels.of(values).hashCode());
+            assertThat(labels.toMap())
+                    .allSatisfy((name, value) -> assertThat(labels.get(name)).isEqualTo(value));
+        });
+    }
+
+    @Test
+    void changingOneLabelEqualsBuildingTheResult() {
+        forAll(input -> {
+            Labels labels = Labels.of(input.values());
+            String changed =
+                    input.present() && !labels.isEmpty()
+                            ? labels.name(labels.size() / 2)
+                            : input.name();
+            for (String to : new String[] {input.value(), ""}) {
+                Labels expected = labels.toBuilder().set(changed, to).build();
+                assertThat(labels.with(changed, to))
+                        .isEqualTo(expected)
+                        .hasSameHashCodeAs(expected);
+            }
+        });
+    }
+
+    private record Input(Map<String, String> values, String name, String value, boolean present) {}
+
+    /// The testkit depends on this module, so its generators are not available here.
+    private static void forAll(Consumer<Input> property) {
+        for (int seed = 0; seed < 1000; seed++) {
+            var random = new SplittableRandom(seed);
+            var values = new TreeMap<String, String>();
+            for (int left = size(random); left > 0; left--) {
+                values.put(text(random), text(random));
+            }
+            String prefix = random.nextBoolean() ? "" : text(random);
+            var input =
+                    new Input(
+                            values,
+                            prefix + text(random),
+                            prefix + text(random),
+                            random.nextBoolean());
+            assertThatCode(() -> property.accept(input))
+                    .as("seed %d, input %s", seed, input)
+                    .doesNotThrowAnyException();
         }
     }
 
-    @Property(seed = "1")
-    void equalMapsGiveEqualLabels(@ForAll Map<String, String> values) {
-        Labels labels = Labels.of(values);
-        assertThat(labels).isEqualTo(labels.toBuilder().build());
-        assertThat(labels.hashCode()).isEqualTo(Labels.of(values).hashCode());
-        assertThat(labels.toMap())
-                .allSatisfy((name, value) -> assertThat(labels.get(name)).isEqualTo(value));
+    /// Up to 255, and often 0 or 1.
+    private static int size(SplittableRandom random) {
+        return random.nextInt(256) >> random.nextInt(9);
     }
 
-    @Property(seed = "1")
-    void changingOneLabelEqualsBuildingTheResult(
-            @ForAll Map<String, String> values,
-            @ForAll String name,
-            @ForAll String value,
-            @ForAll boolean present) {
-        Labels labels = Labels.of(values);
-        String changed = present && !labels.isEmpty() ? labels.name(labels.size() / 2) : name;
-        for (String to : new String[] {value, ""}) {
-            Labels expected = labels.toBuilder().set(changed, to).build();
-            assertThat(labels.with(changed, to)).isEqualTo(expected).hasSameHashCodeAs(expected);
+    /// Half of the characters are at the boundaries of UTF-8 and UTF-16.
+    private static String text(SplittableRandom random) {
+        int[] edges = {0, ' ', 0x7f, 0x80, 0x7ff, 0x800, 0xd7ff, 0xe000, 0xffff, 0x10000, 0x10ffff};
+        int bound = random.nextBoolean() ? 0x10000 : 0x110000;
+        var text = new StringBuilder();
+        for (int left = size(random); left > 0; left--) {
+            text.appendCodePoint(
+                    random.nextBoolean()
+                            ? edges[random.nextInt(edges.length)]
+                            : random.nextInt(bound));
         }
+        return text.toString();
     }
 }

@@ -41,7 +41,7 @@ final class FuzzTest {
                  + " 1i <a href=\" <script> </script> <style> <!-- --> onclick=' > é \0 \n")
                     .split(" ");
 
-    private final Random random = new Random();
+    private final Random random = new Random(SEED);
     private final List<String> corpus = corpus();
     private final TemplateData data = Example.both();
     private final GoTemplates templates = load();

@@ -3,10 +3,7 @@ package tocsin.storage.chunk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.LongRange;
-import net.jqwik.api.constraints.Size;
+import static tocsin.testkit.Seeded.forAll;
 
 import org.junit.jupiter.api.Test;
 
@@ -41,11 +38,19 @@ class ChunkTest {
         chunk.append(at, Double.doubleToRawLongBits(value));
     }
 
-    @Property(tries = 300, seed = "1")
-    void floatsRoundTripExactly(
-            @ForAll @Size(min = 1, max = 240) List<@LongRange(min = 1, max = 1L << 40) Long> gaps,
-            @ForAll @Size(240) List<Long> bits)
-            throws IOException {
+    @Test
+    void floatsRoundTripExactly() {
+        record Samples(List<Long> gaps, List<Long> bits) {}
+        forAll(
+                300,
+                draw ->
+                        new Samples(
+                                draw.list(1, 240, () -> draw.longBetween(1, 1L << 40)),
+                                draw.list(240, 240, draw::anyLong)),
+                samples -> assertRoundTrips(samples.gaps(), samples.bits()));
+    }
+
+    private static void assertRoundTrips(List<Long> gaps, List<Long> bits) throws IOException {
         var chunk = new OpenXor();
         var times = new ArrayList<Long>();
         long at = -5_000_000;

@@ -2,10 +2,10 @@ package tocsin.storage.ha;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import static tocsin.testkit.Seeded.forAll;
+import static tocsin.testkit.Seeded.several;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.random.RandomGenerator;
 
 final class HaTrackerTest {
     private static final HaSettings SETTINGS =
@@ -132,21 +133,26 @@ final class HaTrackerTest {
         }
     }
 
-    @Property(seed = "1", tries = 300)
-    void mergeIsCommutativeAssociativeAndIdempotent(@ForAll long seed) {
-        var random = new Random(seed);
-        var schema = new ElectionSchema();
-        var x = election(random);
-        var y = election(random);
-        var z = election(random);
-        assertThat(schema.merge(x, y)).isEqualTo(schema.merge(y, x));
-        assertThat(schema.merge(schema.merge(x, y), z))
-                .isEqualTo(schema.merge(x, schema.merge(y, z)));
-        assertThat(schema.merge(x, x)).isEqualTo(x);
-        assertThat(schema.values().decode(schema.values().encode(x.value()))).isEqualTo(x.value());
+    @Test
+    void mergeIsCommutativeAssociativeAndIdempotent() {
+        forAll(
+                300,
+                several(3, draw -> election(draw.random())),
+                entries -> {
+                    var schema = new ElectionSchema();
+                    var x = entries.get(0);
+                    var y = entries.get(1);
+                    var z = entries.get(2);
+                    assertThat(schema.merge(x, y)).isEqualTo(schema.merge(y, x));
+                    assertThat(schema.merge(schema.merge(x, y), z))
+                            .isEqualTo(schema.merge(x, schema.merge(y, z)));
+                    assertThat(schema.merge(x, x)).isEqualTo(x);
+                    assertThat(schema.values().decode(schema.values().encode(x.value())))
+                            .isEqualTo(x.value());
+                });
     }
 
-    private static Versioned<Election> election(Random random) {
+    private static Versioned<Election> election(RandomGenerator random) {
         return new Versioned<>(
                 new Election(
                         random.nextInt(2),

@@ -33,7 +33,11 @@ class KillIT {
         /// Arguments: the folder, the first step.
         public static void main(String[] arguments) throws IOException {
             var settings = StoreSettings.of(Path.of(arguments[0]));
-            LocalStore store = LocalStore.open(settings, new PrometheusRegistry(), new Random());
+            LocalStore store =
+                    LocalStore.open(
+                            settings,
+                            new PrometheusRegistry(),
+                            new Random(Integer.parseInt(arguments[1])));
             for (int step = Integer.parseInt(arguments[1]); ; step++) {
                 var samples = new ArrayList<Sample>();
                 for (int s = 0; s < SERIES; s++) {

@@ -37,7 +37,7 @@ class RestartsTest {
     @TempDir Path root;
 
     private final Map<String, TreeMap<Long, Double>> acknowledged = new TreeMap<>();
-    private Random random = new Random();
+    private Random random = new Random(0);
     private int generation;
     private LocalStore store;
     private long now = START;

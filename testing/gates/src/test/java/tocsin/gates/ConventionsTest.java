@@ -3,10 +3,12 @@ package tocsin.gates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.doctree.DocCommentTree;
-import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.SynchronizedTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.DocTrees;
@@ -19,14 +21,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /// Conventions that no compiler checks: a doc comment on every top-level type, no monitors, and a
-/// fixed seed for every property test.
+/// seed for every random number generator in tests.
 class ConventionsTest {
+    private static final Pattern UNSEEDED =
+            Pattern.compile(
+                    "(new )?(java[a-z.]+)?(Random|SplittableRandom|Math\\.random"
+                            + "|ThreadLocalRandom\\.current|RandomGenerator\\.getDefault)");
+
     @Test
     void everySourceKeepsTheConventions() throws IOException {
         var violations = new ArrayList<String>();
@@ -86,13 +94,24 @@ class ConventionsTest {
         }
 
         @Override
-        public Void visitAnnotation(AnnotationTree annotation, Void none) {
-            if (annotation.getAnnotationType().toString().equals("Property")
-                    && annotation.getArguments().stream()
-                            .noneMatch(argument -> argument.toString().startsWith("seed ="))) {
-                violations.add(at(annotation) + "a property test without a seed");
+        public Void visitNewClass(NewClassTree creation, Void none) {
+            checkSeeded(creation, "new " + creation.getIdentifier(), creation.getArguments());
+            return super.visitNewClass(creation, null);
+        }
+
+        @Override
+        public Void visitMethodInvocation(MethodInvocationTree call, Void none) {
+            if (call.getMethodSelect() instanceof MemberSelectTree select
+                    && !(select.getExpression() instanceof MethodInvocationTree)) {
+                checkSeeded(call, select.toString(), call.getArguments());
             }
-            return super.visitAnnotation(annotation, null);
+            return super.visitMethodInvocation(call, null);
+        }
+
+        private void checkSeeded(Tree call, String callee, List<? extends Tree> arguments) {
+            if (test && arguments.isEmpty() && UNSEEDED.matcher(callee).matches()) {
+                violations.add(at(call) + callee + "() has no seed");
+            }
         }
 
         private String at(Tree tree) {

@@ -2,8 +2,8 @@ package tocsin.server.notebooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import static tocsin.testkit.Seeded.forAll;
+import static tocsin.testkit.Seeded.several;
 
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +19,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
 
 class NotebookStoreTest {
     private final SimLoop loop = new SimLoop();
@@ -111,21 +111,26 @@ class NotebookStoreTest {
         assertThat(await(a.write("extra", "", notebook("t"), ""))).isEqualTo(new Outcome.Written());
     }
 
-    @Property(seed = "29", tries = 300)
-    void mergeIsCommutativeAssociativeAndIdempotent(@ForAll long seed) {
-        var random = new Random(seed);
-        var schema = new NotebookSchema();
-        var x = schema.merge(entry(random), entry(random));
-        var y = entry(random);
-        var z = entry(random);
-        assertThat(schema.merge(x, y)).isEqualTo(schema.merge(y, x));
-        assertThat(schema.merge(schema.merge(x, y), z))
-                .isEqualTo(schema.merge(x, schema.merge(y, z)));
-        assertThat(schema.merge(x, x)).isEqualTo(x);
-        assertThat(schema.values().decode(schema.values().encode(x.value()))).isEqualTo(x.value());
+    @Test
+    void mergeIsCommutativeAssociativeAndIdempotent() {
+        forAll(
+                300,
+                several(4, draw -> entry(draw.random())),
+                entries -> {
+                    var schema = new NotebookSchema();
+                    var x = schema.merge(entries.get(0), entries.get(1));
+                    var y = entries.get(2);
+                    var z = entries.get(3);
+                    assertThat(schema.merge(x, y)).isEqualTo(schema.merge(y, x));
+                    assertThat(schema.merge(schema.merge(x, y), z))
+                            .isEqualTo(schema.merge(x, schema.merge(y, z)));
+                    assertThat(schema.merge(x, x)).isEqualTo(x);
+                    assertThat(schema.values().decode(schema.values().encode(x.value())))
+                            .isEqualTo(x.value());
+                });
     }
 
-    private static Versioned<List<Revision>> entry(Random random) {
+    private static Versioned<List<Revision>> entry(RandomGenerator random) {
         var revision =
                 new Revision(
                         Map.of(

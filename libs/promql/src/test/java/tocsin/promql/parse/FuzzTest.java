@@ -37,7 +37,7 @@ final class FuzzTest {
                          + " é \\ ; 089 info histogram_quantiles job _ -1 300 0.0001 9e9 1e-9")
                             .split(" ", -1));
 
-    private final Random random = new Random();
+    private final Random random = new Random(SEED);
 
     private String word() {
         return WORDS.get(random.nextInt(WORDS.size()));

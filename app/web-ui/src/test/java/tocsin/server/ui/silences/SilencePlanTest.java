@@ -2,8 +2,7 @@ package tocsin.server.ui.silences;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import static tocsin.testkit.Seeded.forAll;
 
 import org.junit.jupiter.api.Test;
 
@@ -14,17 +13,17 @@ import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.page.TypedMatchers;
 
 import java.util.List;
-import java.util.Random;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 class SilencePlanTest {
     private static final List<String> VALUES = List.of("", "a.b", "axb", "a|\"b\\", "{x, y}\nz");
 
-    @Property(seed = "29", tries = 100)
-    void matchesExactlyTheSelectionAfterPassingThroughTheForm(@ForAll long seed) {
-        var random = new Random(seed);
+    private record Selection(List<Labels> all, List<Labels> selected) {}
+
+    private static Selection selection(RandomGenerator random) {
         Supplier<String> value = () -> VALUES.get(random.nextInt(VALUES.size()));
         List<Labels> all =
                 Stream.generate(() ->
@@ -40,7 +39,18 @@ class SilencePlanTest {
                         .limit(30)
                         .distinct()
                         .toList();
-        List<Labels> selected = all.stream().filter(_ -> random.nextBoolean()).toList();
+        return new Selection(all, all.stream().filter(_ -> random.nextBoolean()).toList());
+    }
+
+    @Test
+    void matchesExactlyTheSelectionAfterPassingThroughTheForm() {
+        forAll(
+                100,
+                draw -> selection(draw.random()),
+                each -> assertCovers(each.selected(), each.all()));
+    }
+
+    private static void assertCovers(List<Labels> selected, List<Labels> all) {
         var parser =
                 new TypedMatchers(new MatcherParser(MatcherParser.Mode.FALLBACK, "test")::list);
         var silences =
