@@ -21,7 +21,6 @@
       <groupId>io.camunda</groupId><artifactId>zeebe-atomix-utils</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></dependency>
     <!-- Atomix's interfaces mention a meter registry. -->
     <dependency>
       <groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId>
