@@ -13,6 +13,7 @@
   <properties>
     <!-- These tests compute for long enough to gain from the optimizing compiler. -->
     <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+    <opentelemetry-proto.version>1.9.0-alpha</opentelemetry-proto.version>
   </properties>
 
   <dependencies>
@@ -27,6 +28,11 @@
     <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId>
+      <version>${opentelemetry-proto.version}</version><scope>test</scope>
+    </dependency>
+    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -13,6 +13,16 @@ import java.util.TreeMap;
 record OtlpAttribute(String name, String text) {
     private static final int MAX_DEPTH = 16;
 
+    /// An empty item takes two bytes in a request, and many times that when decoded.
+    private static final int MAX_ITEMS = 65_536;
+
+    /// Fails if a list of `size` items may not grow.
+    static void checkRoom(int size, String items, ProtoIn in) throws CorruptDataException {
+        if (size >= MAX_ITEMS) {
+            throw in.wrong("more than " + MAX_ITEMS + " " + items);
+        }
+    }
+
     /// Reads the nested message that `in` has entered.
     static OtlpAttribute read(ProtoIn in) throws CorruptDataException {
         String name = "";
@@ -29,6 +39,7 @@ record OtlpAttribute(String name, String text) {
 
     /// Enters the field, reads it as an attribute, and adds it to a list.
     static void readInto(List<OtlpAttribute> list, ProtoIn in) throws CorruptDataException {
+        checkRoom(list.size(), "attributes", in);
         int outer = in.enter();
         list.add(read(in));
         in.leave(outer);
@@ -66,6 +77,7 @@ record OtlpAttribute(String name, String text) {
         int outer = in.enter();
         while (in.next()) {
             if (in.field() == 1) {
+                checkRoom(items.size(), "values in an attribute", in);
                 items.add(nested(in, true, depth));
             } else {
                 in.skip();
@@ -83,6 +95,7 @@ record OtlpAttribute(String name, String text) {
                 in.skip();
                 continue;
             }
+            checkRoom(members.size(), "values in an attribute", in);
             String name = "";
             String text = "null";
             int inner = in.enter();

@@ -170,6 +170,7 @@ final class OtlpPointReader {
     }
 
     private void exemplar() throws CorruptDataException {
+        OtlpAttribute.checkRoom(exemplars.size(), "exemplars", in);
         var filtered = new ArrayList<OtlpAttribute>();
         var labels = new LabelsBuilder();
         int characters = 0;

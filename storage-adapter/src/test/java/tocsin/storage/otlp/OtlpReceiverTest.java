@@ -354,6 +354,30 @@ class OtlpReceiverTest {
     }
 
     @Test
+    void theListsOfAPointAreLimited() {
+        var attributes = number(NOW, 1);
+        var exemplars = number(NOW, 1);
+        var values = out();
+        var members = out();
+        for (int i = 0; i <= 65_536; i++) {
+            attributes.message(7, out());
+            exemplars.message(5, out());
+            values.message(1, out());
+            members.message(1, out().text(1, "k" + i));
+        }
+        var array = number(NOW, 1).message(7, out().message(2, out().message(5, values)));
+        var map = number(NOW, 1).message(7, out().message(2, out().message(6, members)));
+
+        assertThat(List.of(attributes, exemplars, array, map))
+                .map(point -> why(request(metric("m", "", 5, gauge(point)))).split(" at byte")[0])
+                .containsExactly(
+                        "unreadable: proto: more than 65536 attributes",
+                        "unreadable: proto: more than 65536 exemplars",
+                        "unreadable: proto: more than 65536 values in an attribute",
+                        "unreadable: proto: more than 65536 values in an attribute");
+    }
+
+    @Test
     void damagedRequestsAreAnsweredAndDoNoHarm() {
         byte[] whole =
                 request(
