@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.loop.EventLoop;
 import tocsin.loop.EventLoop.Timer;
+import tocsin.ratelimit.internal.TokenBucket;
 import tocsin.replica.Replication;
 
 import java.time.Duration;
@@ -39,7 +40,7 @@ public final class Desk<V extends Desk.Visitor> {
     private final WaitingList<V> queue = new WaitingList<>();
     private final Set<V> backingOff = new LinkedHashSet<>();
     private Terms terms;
-    private @Nullable RateLimiter limiter;
+    private @Nullable TokenBucket limiter;
     private Health health = Health.UNKNOWN;
     private Instant pausedUntil = Instant.EPOCH;
     private Instant manualRetryAt = Instant.MIN;
@@ -142,7 +143,7 @@ public final class Desk<V extends Desk.Visitor> {
     public void use(Terms newTerms) {
         boolean same = limiter != null && newTerms.rate().equals(terms.rate());
         if (!same) {
-            limiter = newTerms.rate().map(RateLimiter::new).orElse(null);
+            limiter = newTerms.rate().map(rate -> new TokenBucket(rate.burst())).orElse(null);
         }
         concurrency = failures < DOWN_AFTER_FAILURES ? newTerms.atOnce() : 1;
         terms = newTerms;
@@ -223,7 +224,7 @@ public final class Desk<V extends Desk.Visitor> {
                     break;
                 }
                 if (limiter != null) {
-                    limiter.take(now, context.members().getAsInt());
+                    limiter.take(now, tokenInterval());
                 }
                 inFlight++;
                 next(now);
@@ -275,7 +276,13 @@ public final class Desk<V extends Desk.Visitor> {
         if (pausedUntil.isAfter(now)) {
             return Duration.between(now, pausedUntil);
         }
-        return limiter == null ? Duration.ZERO : limiter.wait(now, context.members().getAsInt());
+        return limiter == null ? Duration.ZERO : limiter.delay(now, tokenInterval());
+    }
+
+    /// Each member gets an equal share of the cluster's rate, because groups are spread evenly.
+    private Duration tokenInterval() {
+        int members = Math.max(1, context.members().getAsInt());
+        return Duration.ofNanos((long) (1e9 / terms.rate().orElseThrow().perSecond() * members));
     }
 
     private void arm(Duration wait) {

@@ -1,8 +1,8 @@
 package tocsin.benchmarks.promql;
 
-import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
-
 import tocsin.storage.codec.ByteOut;
+import tocsin.storage.codec.ProtoOut;
+import tocsin.storage.codec.internal.SeriesProto;
 
 import java.io.IOException;
 import java.net.URI;
@@ -13,18 +13,15 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /// The address and process of a measured server.
 final class Server {
-    private static final int FLOAT = 1 << 3 | 1;
-    private static final int TEXT = 1 << 3 | 2;
-    private static final int SECOND_TEXT = 2 << 3 | 2;
+    /// The tag of `timeseries` in a write request.
+    private static final int SERIES = 1 << 3 | 2;
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private final SnappyJavaCompressor snappy = new SnappyJavaCompressor();
     private final String address;
     private final String pid;
 
@@ -37,42 +34,27 @@ final class Server {
 
     /// Encodes labels, which must be sorted by name, for remote write.
     static byte[] labels(String... pairs) {
-        var out = new ByteOut(256);
-        for (int i = 0; i < pairs.length; i += 2) {
-            byte[] pair =
-                    new ByteOut(64)
-                            .u8(TEXT)
-                            .text(pairs[i])
-                            .u8(SECOND_TEXT)
-                            .text(pairs[i + 1])
-                            .toBytes();
-            out.u8(TEXT).uvarint(pair.length).raw(pair);
-        }
-        return out.toBytes();
+        return SeriesProto.series(pairs).toBytes();
     }
 
     /// Adds a series with samples to a message.
     static void series(ByteOut message, byte[] labels, long[] times, double[] values) {
-        var samples = new ByteOut(32 * times.length);
+        var samples = new ProtoOut(32 * times.length);
         for (int i = 0; i < times.length; i++) {
-            var sample = new ByteOut(24).u8(FLOAT);
-            sample.u64(Long.reverseBytes(Double.doubleToRawLongBits(values[i])));
-            byte[] body = sample.u8(2 << 3).uvarint(times[i]).toBytes();
-            samples.u8(SECOND_TEXT).uvarint(body.length).raw(body);
+            SeriesProto.addSample(samples, times[i], values[i]);
         }
         byte[] body = samples.toBytes();
-        message.u8(TEXT).uvarint(labels.length + body.length).raw(labels).raw(body);
+        message.u8(SERIES).uvarint(labels.length + body.length).raw(labels).raw(body);
     }
 
     void write(ByteOut message) throws IOException, InterruptedException {
-        byte[] packed = new byte[snappy.maxCompressedLength(message.size())];
-        int length = snappy.compress(message.array(), 0, message.size(), packed, 0, packed.length);
+        byte[] packed = SeriesProto.compress(message.array(), message.size());
         var request =
                 HttpRequest.newBuilder(URI.create(address + "/api/v1/write"))
                         .header("Content-Encoding", "snappy")
                         .header("Content-Type", "application/x-protobuf")
                         .header("X-Prometheus-Remote-Write-Version", "0.1.0")
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(Arrays.copyOf(packed, length)))
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(packed))
                         .build();
         var response = client.send(request, BodyHandlers.ofString());
         if (response.statusCode() / 100 != 2) {

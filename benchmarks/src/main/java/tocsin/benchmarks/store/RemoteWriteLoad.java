@@ -1,8 +1,8 @@
 package tocsin.benchmarks.store;
 
-import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
-
 import tocsin.storage.codec.ByteOut;
+import tocsin.storage.codec.ProtoOut;
+import tocsin.storage.codec.internal.SeriesProto;
 
 import java.io.IOException;
 import java.net.URI;
@@ -12,7 +12,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +27,6 @@ public final class RemoteWriteLoad {
     private static final int STEP_MILLIS = 15_000;
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private final SnappyJavaCompressor snappy = new SnappyJavaCompressor();
     private final Random random = new Random(5);
     private final URI target;
     private final byte[][] labels;
@@ -83,18 +81,7 @@ public final class RemoteWriteLoad {
             "region", "eu-central-1",
             "status", String.valueOf(200 + series % 4 * 100)
         };
-        var out = new ByteOut(512);
-        for (int i = 0; i < pairs.length; i += 2) {
-            byte[] pair =
-                    new ByteOut(64)
-                            .u8(1 << 3 | 2)
-                            .text(pairs[i])
-                            .u8(2 << 3 | 2)
-                            .text(pairs[i + 1])
-                            .toBytes();
-            out.u8(1 << 3 | 2).uvarint(pair.length).raw(pair);
-        }
-        return out.toBytes();
+        return SeriesProto.series(pairs).toBytes();
     }
 
     private void step(long at) throws IOException, InterruptedException {
@@ -114,21 +101,17 @@ public final class RemoteWriteLoad {
     }
 
     static byte[] sample(long at, double value) {
-        var sample = new ByteOut(24).u8(1 << 3 | 1);
-        sample.u64(Long.reverseBytes(Double.doubleToRawLongBits(value)));
-        byte[] body = sample.u8(2 << 3).uvarint(at).toBytes();
-        return new ByteOut(32).u8(2 << 3 | 2).uvarint(body.length).raw(body).toBytes();
+        return SeriesProto.addSample(new ProtoOut(32), at, value).toBytes();
     }
 
     private void send(ByteOut message) throws IOException, InterruptedException {
-        byte[] packed = new byte[snappy.maxCompressedLength(message.size())];
-        int length = snappy.compress(message.array(), 0, message.size(), packed, 0, packed.length);
+        byte[] packed = SeriesProto.compress(message.array(), message.size());
         var request =
                 HttpRequest.newBuilder(target)
                         .header("Content-Encoding", "snappy")
                         .header("Content-Type", "application/x-protobuf")
                         .header("X-Prometheus-Remote-Write-Version", "0.1.0")
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(Arrays.copyOf(packed, length)))
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(packed))
                         .build();
         awaitAnswer();
         outstanding = Optional.of(client.sendAsync(request, BodyHandlers.ofString()));

@@ -1,7 +1,5 @@
 package tocsin.benchmarks.store;
 
-import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
-
 import tocsin.jepsen.process.Cleanup;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Host;
@@ -12,6 +10,7 @@ import tocsin.jepsen.process.Waiting;
 import tocsin.jepsen.process.WebhookSink;
 import tocsin.storage.block.BlockFolders;
 import tocsin.storage.codec.ByteOut;
+import tocsin.storage.codec.internal.SeriesProto;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +40,6 @@ public final class ReplicationBenchmark {
     private final boolean replicates;
     private final byte[][] labels;
     private final double[] values;
-    private final SnappyJavaCompressor snappy = new SnappyJavaCompressor();
     private final Random random = new Random(5);
     private long timestamp;
     private int requests;
@@ -154,12 +151,7 @@ public final class ReplicationBenchmark {
                 }
                 message.u8(1 << 3 | 2).uvarint(series.size()).raw(series.array(), 0, series.size());
             }
-            byte[] packed = new byte[snappy.maxCompressedLength(message.size())];
-            byte[] body =
-                    Arrays.copyOf(
-                            packed,
-                            snappy.compress(
-                                    message.array(), 0, message.size(), packed, 0, packed.length));
+            byte[] body = SeriesProto.compress(message.array(), message.size());
             for (Member member :
                     replicates ? List.of(cluster.member(requests++ % 3)) : cluster.members()) {
                 Http.postSamples(member.uri("/api/v1/write"), body).required();

@@ -19,10 +19,12 @@ public final class HistogramChunk {
     private HistogramChunk() {}
 
     /// A histogram with integer counts and its time.
-    public record IntSample(long timestamp, IntHistogram histogram) {}
+    public record IntSample(long timestamp, IntHistogram histogram)
+            implements HistogramEncoder.Sample<IntHistogram> {}
 
     /// A histogram with float counts and its time.
-    public record FloatSample(long timestamp, FloatHistogram histogram) {}
+    public record FloatSample(long timestamp, FloatHistogram histogram)
+            implements HistogramEncoder.Sample<FloatHistogram> {}
 
     static void read(Chunk chunk, long fromExclusive, long toInclusive, SampleBuffer into)
             throws CorruptDataException {

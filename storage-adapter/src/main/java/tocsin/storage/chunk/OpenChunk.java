@@ -6,7 +6,7 @@ import tocsin.storage.codec.CorruptDataException;
 
 /// The last chunk of a series, which is still appended to. It is guarded by the series' lock; the
 /// result of `view` may be read without it.
-public abstract sealed class OpenChunk permits OpenXor, OpenHistogram, OpenFloatHistogram {
+public abstract sealed class OpenChunk permits OpenXor, HistogramEncoder {
     /// The time of the first sample.
     protected long minTime;
 

@@ -1,24 +1,18 @@
 package tocsin.storage.chunk;
 
 import tocsin.promql.value.FloatHistogram;
-import tocsin.promql.value.FloatHistogram.CounterResetHint;
 import tocsin.promql.value.StaleMarker;
-import tocsin.storage.codec.BitOut;
 import tocsin.storage.codec.CorruptDataException;
 
 /// A chunk of float histograms being written: every field is a column of its own, XORed with the
 /// sample before.
-public final class OpenFloatHistogram extends OpenChunk {
-    private final BitOut out = new BitOut(160);
-    private final ResetHeader header;
-    private final Layout layout;
+public final class OpenFloatHistogram extends HistogramEncoder<FloatHistogram> {
     private final XorWindow total = new XorWindow();
     private final XorWindow zero = new XorWindow();
     private final XorWindow sum = new XorWindow();
     private final XorWindow[] positive;
     private final XorWindow[] negative;
     private FloatHistogram last;
-    private long distance;
 
     /// A chunk that begins with one histogram.
     public OpenFloatHistogram(ResetHeader header, long timestamp, FloatHistogram first) {
@@ -27,16 +21,11 @@ public final class OpenFloatHistogram extends OpenChunk {
 
     private OpenFloatHistogram(
             ResetHeader header, long timestamp, FloatHistogram narrow, Layout layout) {
+        super(160, header, layout, timestamp);
         FloatHistogram first = widened(narrow, layout);
-        this.header = header;
-        this.layout = layout;
         this.last = first;
         positive = windows(first.positiveBuckets().length);
         negative = windows(first.negativeBuckets().length);
-        out.write(0, 16);
-        out.write(header.flags(), 8);
-        layout.write(out);
-        Varbit.writeSigned(out, timestamp);
         total.writeFirst(out, first.count());
         zero.writeFirst(out, first.zeroCount());
         sum.writeFirst(out, first.sum());
@@ -46,9 +35,6 @@ public final class OpenFloatHistogram extends OpenChunk {
         for (int i = 0; i < negative.length; i++) {
             negative[i].writeFirst(out, first.negativeBuckets()[i]);
         }
-        minTime = timestamp;
-        maxTime = timestamp;
-        count = 1;
     }
 
     private static XorWindow[] windows(int count) {
@@ -88,27 +74,16 @@ public final class OpenFloatHistogram extends OpenChunk {
 
     /// Checks whether a histogram can be appended.
     public Fit fit(FloatHistogram next) {
-        boolean gauge = next.counterResetHint() == CounterResetHint.GAUGE;
-        if (StaleMarker.is(next.sum())) {
-            return Fit.FITS;
-        }
-        if (StaleMarker.is(last.sum()) || gauge != (header == ResetHeader.GAUGE)) {
-            return Fit.OTHER;
-        }
-        if (next.counterResetHint() == CounterResetHint.COUNTER_RESET) {
-            return Fit.RESET;
-        }
-        Layout nextLayout = layout(next);
-        if (!layout.sameBase(nextLayout)) {
-            return gauge ? Fit.OTHER : Fit.RESET;
-        }
-        if (!gauge && fell(last, next)) {
-            return Fit.RESET;
-        }
-        return layout.union(nextLayout).sameBuckets(layout) ? Fit.FITS : Fit.WIDENS;
+        return fit(next, next.counterResetHint(), layout(next));
     }
 
-    static boolean fell(FloatHistogram before, FloatHistogram now) {
+    @Override
+    boolean isStale(FloatHistogram histogram) {
+        return StaleMarker.is(histogram.sum());
+    }
+
+    @Override
+    boolean fell(FloatHistogram before, FloatHistogram now) {
         return now.count() < before.count()
                 || now.zeroCount() < before.zeroCount()
                 || Buckets.shrank(
@@ -126,36 +101,23 @@ public final class OpenFloatHistogram extends OpenChunk {
     /// Re-encodes the samples with a layout that also has the buckets of `next`.
     public OpenFloatHistogram widened(FloatHistogram next) throws CorruptDataException {
         Layout wide = layout.union(layout(next));
-        var held = HistogramChunk.floats(view());
-        var wider =
-                new OpenFloatHistogram(
-                        header, held.getFirst().timestamp(), held.getFirst().histogram(), wide);
-        for (var sample : held.subList(1, held.size())) {
-            wider.append(sample.timestamp(), sample.histogram());
-        }
-        return wider;
+        return encode(
+                HistogramChunk.floats(view()),
+                (at, first) -> new OpenFloatHistogram(header, at, first, wide));
     }
 
     /// Reopens a sealed chunk.
     static OpenFloatHistogram resume(Chunk held) throws CorruptDataException {
         var samples = HistogramChunk.floats(held);
-        if (samples.isEmpty()) {
-            throw new CorruptDataException("a chunk without samples");
-        }
-        var first = samples.getFirst();
         ResetHeader header = ResetHeader.of(held.data()[2]);
-        var chunk = new OpenFloatHistogram(header, first.timestamp(), first.histogram());
-        samples.subList(1, samples.size())
-                .forEach(next -> chunk.append(next.timestamp(), next.histogram()));
-        return chunk;
+        return encode(samples, (at, first) -> new OpenFloatHistogram(header, at, first));
     }
 
     /// Adds a histogram that fits.
+    @Override
     public void append(long timestamp, FloatHistogram narrow) {
         FloatHistogram next = widened(narrow, layout);
-        long nextDistance = timestamp - maxTime;
-        Varbit.writeSigned(out, nextDistance - distance);
-        distance = nextDistance;
+        appendTimestamp(timestamp);
         boolean stale = StaleMarker.is(next.sum());
         total.write(out, stale ? 0 : next.count());
         zero.write(out, stale ? 0 : next.zeroCount());
@@ -169,11 +131,10 @@ public final class OpenFloatHistogram extends OpenChunk {
             }
         }
         last = next;
-        maxTime = timestamp;
-        count++;
     }
 
     /// The last histogram.
+    @Override
     public FloatHistogram last() {
         return last;
     }
@@ -181,23 +142,5 @@ public final class OpenFloatHistogram extends OpenChunk {
     @Override
     public Encoding encoding() {
         return Encoding.FLOAT_HISTOGRAM;
-    }
-
-    @Override
-    public int bytes() {
-        return out.size();
-    }
-
-    @Override
-    public Chunk view() {
-        return new Chunk(Encoding.FLOAT_HISTOGRAM, minTime, maxTime, count, out.array());
-    }
-
-    @Override
-    public Chunk seal() {
-        byte[] data = out.toBytes();
-        data[0] = (byte) (count >>> 8);
-        data[1] = (byte) count;
-        return new Chunk(Encoding.FLOAT_HISTOGRAM, minTime, maxTime, count, data);
     }
 }

@@ -1,21 +1,15 @@
 package tocsin.storage.chunk;
 
-import tocsin.promql.value.FloatHistogram.CounterResetHint;
 import tocsin.promql.value.StaleMarker;
-import tocsin.storage.codec.BitOut;
 import tocsin.storage.codec.CorruptDataException;
 
 /// Encodes integer histograms as the delta of deltas of each count. All share one bucket layout, so
 /// a histogram with more buckets causes the chunk to be re-encoded.
-public final class OpenHistogram extends OpenChunk {
-    private final BitOut out = new BitOut(128);
-    private final ResetHeader header;
-    private final Layout layout;
+public final class OpenHistogram extends HistogramEncoder<IntHistogram> {
     private final XorWindow sum = new XorWindow();
     private IntHistogram last;
     private final long[] positiveChanges;
     private final long[] negativeChanges;
-    private long distance;
     private long countChange;
     private long zeroChange;
 
@@ -25,16 +19,11 @@ public final class OpenHistogram extends OpenChunk {
     }
 
     private OpenHistogram(ResetHeader header, long timestamp, IntHistogram narrow, Layout layout) {
+        super(128, header, layout, timestamp);
         IntHistogram first = widened(narrow, layout);
-        this.header = header;
-        this.layout = layout;
         this.last = first;
         positiveChanges = new long[first.positiveDeltas().length];
         negativeChanges = new long[first.negativeDeltas().length];
-        out.write(0, 16);
-        out.write(header.flags(), 8);
-        layout.write(out);
-        Varbit.writeSigned(out, timestamp);
         Varbit.writeUnsigned(out, first.count());
         Varbit.writeUnsigned(out, first.zeroCount());
         sum.writeFirst(out, first.sum());
@@ -44,9 +33,6 @@ public final class OpenHistogram extends OpenChunk {
         for (long delta : first.negativeDeltas()) {
             Varbit.writeSigned(out, delta);
         }
-        minTime = timestamp;
-        maxTime = timestamp;
-        count = 1;
     }
 
     private static Layout layout(IntHistogram of) {
@@ -78,29 +64,16 @@ public final class OpenHistogram extends OpenChunk {
 
     /// Checks whether a histogram can be appended.
     public Fit fit(IntHistogram next) {
-        boolean gauge = next.counterResetHint() == CounterResetHint.GAUGE;
-        if (next.isStale()) {
-            return Fit.FITS;
-        }
-        if (last.isStale() || gauge != (header == ResetHeader.GAUGE)) {
-            return Fit.OTHER;
-        }
-        if (next.counterResetHint() == CounterResetHint.COUNTER_RESET) {
-            return Fit.RESET;
-        }
-        Layout nextLayout = layout(next);
-        if (!layout.sameBase(nextLayout)) {
-            return gauge ? Fit.OTHER : Fit.RESET;
-        }
-        if (!gauge && fell(last, next)) {
-            return Fit.RESET;
-        }
-        boolean same = layout.union(nextLayout).sameBuckets(layout);
-        return same ? Fit.FITS : Fit.WIDENS;
+        return fit(next, next.counterResetHint(), layout(next));
     }
 
-    /// Whether there is a counter reset between two histograms of the same schema.
-    static boolean fell(IntHistogram before, IntHistogram now) {
+    @Override
+    boolean isStale(IntHistogram histogram) {
+        return histogram.isStale();
+    }
+
+    @Override
+    boolean fell(IntHistogram before, IntHistogram now) {
         return now.count() < before.count()
                 || now.zeroCount() < before.zeroCount()
                 || Buckets.shrank(
@@ -118,36 +91,23 @@ public final class OpenHistogram extends OpenChunk {
     /// Re-encodes the samples with a layout that also has the buckets of `next`.
     public OpenHistogram widened(IntHistogram next) throws CorruptDataException {
         Layout wide = layout.union(layout(next));
-        var held = HistogramChunk.integers(view());
-        var wider =
-                new OpenHistogram(
-                        header, held.getFirst().timestamp(), held.getFirst().histogram(), wide);
-        for (var sample : held.subList(1, held.size())) {
-            wider.append(sample.timestamp(), sample.histogram());
-        }
-        return wider;
+        return encode(
+                HistogramChunk.integers(view()),
+                (at, first) -> new OpenHistogram(header, at, first, wide));
     }
 
     /// Reopens a sealed chunk.
     static OpenHistogram resume(Chunk held) throws CorruptDataException {
         var samples = HistogramChunk.integers(held);
-        if (samples.isEmpty()) {
-            throw new CorruptDataException("a chunk without samples");
-        }
-        var first = samples.getFirst();
         ResetHeader header = ResetHeader.of(held.data()[2]);
-        var chunk = new OpenHistogram(header, first.timestamp(), first.histogram());
-        samples.subList(1, samples.size())
-                .forEach(next -> chunk.append(next.timestamp(), next.histogram()));
-        return chunk;
+        return encode(samples, (at, first) -> new OpenHistogram(header, at, first));
     }
 
     /// Adds a histogram that fits.
+    @Override
     public void append(long timestamp, IntHistogram narrow) {
         IntHistogram next = widened(narrow, layout);
-        long nextDistance = timestamp - maxTime;
-        Varbit.writeSigned(out, nextDistance - distance);
-        distance = nextDistance;
+        appendTimestamp(timestamp);
         if (next.isStale()) {
             Varbit.writeSigned(out, 0);
             Varbit.writeSigned(out, 0);
@@ -164,8 +124,6 @@ public final class OpenHistogram extends OpenChunk {
             buckets(next.negativeDeltas(), last.negativeDeltas(), negativeChanges);
         }
         last = next;
-        maxTime = timestamp;
-        count++;
     }
 
     private void buckets(long[] now, long[] before, long[] changes) {
@@ -177,6 +135,7 @@ public final class OpenHistogram extends OpenChunk {
     }
 
     /// The last histogram.
+    @Override
     public IntHistogram last() {
         return last;
     }
@@ -184,23 +143,5 @@ public final class OpenHistogram extends OpenChunk {
     @Override
     public Encoding encoding() {
         return Encoding.HISTOGRAM;
-    }
-
-    @Override
-    public int bytes() {
-        return out.size();
-    }
-
-    @Override
-    public Chunk view() {
-        return new Chunk(Encoding.HISTOGRAM, minTime, maxTime, count, out.array());
-    }
-
-    @Override
-    public Chunk seal() {
-        byte[] data = out.toBytes();
-        data[0] = (byte) (count >>> 8);
-        data[1] = (byte) count;
-        return new Chunk(Encoding.HISTOGRAM, minTime, maxTime, count, data);
     }
 }

@@ -2,6 +2,7 @@ package tocsin.storage.ingest;
 
 import tocsin.promql.value.StaleMarker;
 import tocsin.storage.chunk.IntHistogram;
+import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.head.Batch;
 import tocsin.storage.head.Exemplars;
@@ -51,12 +52,42 @@ final class RequestAppender {
         }
     }
 
-    void sample(RawLabels labels, long timestamp, double value) throws IOException {
-        sample(labels, 0, timestamp, value);
+    /// Reads the current field as a sample, and appends it.
+    ///
+    /// @param hasStart whether the protocol version has start timestamps
+    void readSample(ProtoIn in, RawLabels labels, boolean hasStart) throws IOException {
+        double value = 0;
+        long timestamp = 0;
+        long start = 0;
+        int outer = in.enter();
+        while (in.next()) {
+            if (in.field() == 1) {
+                in.expect(ProtoIn.FIXED64);
+                value = in.f64();
+            } else if (in.field() == 2) {
+                in.expect(ProtoIn.VARINT);
+                timestamp = in.varint();
+            } else if (in.field() == 3 && hasStart) {
+                start = in.varint();
+            } else {
+                in.skip();
+            }
+        }
+        in.leave(outer);
+        sample(labels, start, timestamp, value);
+    }
+
+    /// Reads the current field as a histogram, and appends it.
+    void readHistogram(ProtoIn in, RawLabels labels) throws IOException {
+        int outer = in.enter();
+        HistogramIn histogram = HistogramIn.read(in);
+        in.leave(outer);
+        histogram(labels, histogram);
     }
 
     /// Appends a sample; `start` is the counter's start timestamp, or 0.
-    void sample(RawLabels labels, long start, long timestamp, double value) throws IOException {
+    private void sample(RawLabels labels, long start, long timestamp, double value)
+            throws IOException {
         if (standby) {
             samples++;
             keepIfStale(labels, timestamp, value);
@@ -81,7 +112,7 @@ final class RequestAppender {
         }
     }
 
-    void histogram(RawLabels labels, HistogramIn histogram) throws IOException {
+    private void histogram(RawLabels labels, HistogramIn histogram) throws IOException {
         if (standby) {
             histograms++;
             keepIfStale(labels, histogram.timestamp(), histogram.sum());

@@ -3,6 +3,7 @@ package tocsin.storage.ingest;
 import tocsin.labels.LabelsBuilder;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
+import tocsin.storage.codec.internal.SeriesProto;
 import tocsin.storage.head.Exemplars.Exemplar;
 
 import java.io.IOException;
@@ -43,14 +44,9 @@ final class WriteRequestV1 {
         } else if (appender.on(labels)) {
             while (in.next()) {
                 switch (in.field()) {
-                    case 2 -> sample(appender);
+                    case 2 -> appender.readSample(in, labels, /* hasStart= */ false);
                     case 3 -> exemplar(appender);
-                    case 4 -> {
-                        int inner = in.enter();
-                        HistogramIn histogram = HistogramIn.read(in);
-                        in.leave(inner);
-                        appender.histogram(labels, histogram);
-                    }
+                    case 4 -> appender.readHistogram(in, labels);
                     default -> in.skip();
                 }
             }
@@ -96,27 +92,6 @@ final class WriteRequestV1 {
         labels.add(name, nameLength, value, valueLength);
     }
 
-    private void sample(RequestAppender appender) throws IOException {
-        double value = 0;
-        long timestamp = 0;
-        int outer = in.enter();
-        while (in.next()) {
-            switch (in.field()) {
-                case 1 -> {
-                    in.expect(ProtoIn.FIXED64);
-                    value = in.f64();
-                }
-                case 2 -> {
-                    in.expect(ProtoIn.VARINT);
-                    timestamp = in.varint();
-                }
-                default -> in.skip();
-            }
-        }
-        in.leave(outer);
-        appender.sample(labels, timestamp, value);
-    }
-
     /// In this version, an invalid exemplar does not fail the request.
     private void exemplar(RequestAppender appender) throws CorruptDataException {
         var own = new LabelsBuilder();
@@ -125,7 +100,7 @@ final class WriteRequestV1 {
         int outer = in.enter();
         while (in.next()) {
             switch (in.field()) {
-                case 1 -> exemplarLabel(own);
+                case 1 -> SeriesProto.readLabel(in, own);
                 case 2 -> value = in.f64();
                 case 3 -> timestamp = in.varint();
                 default -> in.skip();
@@ -133,21 +108,6 @@ final class WriteRequestV1 {
         }
         in.leave(outer);
         String _ = appender.exemplar(new Exemplar(own.build(), value, timestamp));
-    }
-
-    private void exemplarLabel(LabelsBuilder into) throws CorruptDataException {
-        String name = "";
-        String value = "";
-        int outer = in.enter();
-        while (in.next()) {
-            switch (in.field()) {
-                case 1 -> name = in.text();
-                case 2 -> value = in.text();
-                default -> in.skip();
-            }
-        }
-        in.leave(outer);
-        into.set(name, value);
     }
 
     private void metadata() throws CorruptDataException {

@@ -117,13 +117,8 @@ final class WriteRequestV2 {
         }
         while (in.next()) {
             switch (in.field()) {
-                case 2 -> sample(appender);
-                case 3 -> {
-                    int inner = in.enter();
-                    HistogramIn histogram = HistogramIn.read(in);
-                    in.leave(inner);
-                    appender.histogram(labels, histogram);
-                }
+                case 2 -> appender.readSample(in, labels, /* hasStart= */ true);
+                case 3 -> appender.readHistogram(in, labels);
                 case 4 -> exemplar(appender);
                 case 5 -> metadata(appender);
                 default -> in.skip();
@@ -168,29 +163,6 @@ final class WriteRequestV2 {
 
     private boolean isUnknown(int ref) {
         return ref < 0 || ref >= symbolCount;
-    }
-
-    private void sample(RequestAppender appender) throws IOException {
-        double value = 0;
-        long timestamp = 0;
-        long start = 0;
-        int outer = in.enter();
-        while (in.next()) {
-            switch (in.field()) {
-                case 1 -> {
-                    in.expect(ProtoIn.FIXED64);
-                    value = in.f64();
-                }
-                case 2 -> {
-                    in.expect(ProtoIn.VARINT);
-                    timestamp = in.varint();
-                }
-                case 3 -> start = in.varint();
-                default -> in.skip();
-            }
-        }
-        in.leave(outer);
-        appender.sample(labels, start, timestamp, value);
     }
 
     private void exemplar(RequestAppender appender) throws CorruptDataException {

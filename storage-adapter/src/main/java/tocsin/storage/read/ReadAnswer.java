@@ -15,6 +15,7 @@ import tocsin.storage.chunk.Merging;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
+import tocsin.storage.codec.internal.SeriesProto;
 import tocsin.storage.ingest.HistogramIn;
 
 import java.util.ArrayList;
@@ -109,7 +110,7 @@ final class ReadAnswer {
         int outer = in.enter();
         while (in.next()) {
             switch (in.field()) {
-                case 1 -> label(in, labels);
+                case 1 -> SeriesProto.readLabel(in, labels);
                 case 2 -> sample(in, all);
                 case 4 -> {
                     int inner = in.enter();
@@ -125,21 +126,6 @@ final class ReadAnswer {
         }
         in.leave(outer);
         add(labels.build(), all);
-    }
-
-    private static void label(ProtoIn in, LabelsBuilder into) throws CorruptDataException {
-        String name = "";
-        String value = "";
-        int outer = in.enter();
-        while (in.next()) {
-            switch (in.field()) {
-                case 1 -> name = in.text();
-                case 2 -> value = in.text();
-                default -> in.skip();
-            }
-        }
-        in.leave(outer);
-        into.set(name, value);
     }
 
     private static void sample(ProtoIn in, SampleBuffer into) throws CorruptDataException {
@@ -204,7 +190,7 @@ final class ReadAnswer {
         int outer = in.enter();
         while (in.next()) {
             switch (in.field()) {
-                case 1 -> label(in, labels);
+                case 1 -> SeriesProto.readLabel(in, labels);
                 case 2 -> all = with(all, chunk(in));
                 default -> in.skip();
             }

@@ -13,6 +13,7 @@ import tocsin.storage.chunk.ChunkedSeries;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoOut;
+import tocsin.storage.codec.internal.SeriesProto;
 import tocsin.storage.ingest.HistogramOut;
 import tocsin.storage.read.ReadRequest.Query;
 
@@ -173,10 +174,7 @@ public final class RemoteReadServer {
             labels.forEachLabel(builder::set);
             all = builder.build();
         }
-        var out = new ProtoOut(256);
-        all.forEachLabel(
-                (name, value) -> out.message(1, new ProtoOut(64).text(1, name).text(2, value)));
-        return out;
+        return SeriesProto.series(all);
     }
 
     private byte[] samples(ReadRequest request) throws SourceException, ReadRefusedException {
@@ -209,8 +207,7 @@ public final class RemoteReadServer {
         for (int i = 0; i < samples.size(); i++) {
             var histogram = samples.histogram(i);
             if (histogram == null) {
-                var one = new ProtoOut(32).f64(1, samples.value(i));
-                out.message(2, one.varint(2, samples.timestamp(i)));
+                SeriesProto.addSample(out, samples.timestamp(i), samples.value(i));
             } else {
                 out.message(4, HistogramOut.of(histogram, samples.timestamp(i)));
             }

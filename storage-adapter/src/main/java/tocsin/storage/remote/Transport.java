@@ -1,5 +1,6 @@
 package tocsin.storage.remote;
 
+import tocsin.storage.codec.internal.SeriesProto;
 import tocsin.url.WebUrl;
 
 import java.io.IOException;
@@ -19,7 +20,7 @@ public interface Transport {
 
     /// Compresses a message for remote write or remote read.
     static byte[] packed(byte[] message) {
-        return WriteMessage.packed(message);
+        return SeriesProto.compress(message);
     }
 
     /// A URL's host and port, for error messages. The other parts may be secret.

@@ -1,15 +1,14 @@
 package tocsin.storage.remote;
 
-import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
 import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 
 import tocsin.labels.Labels;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.codec.ProtoOut;
+import tocsin.storage.codec.internal.SeriesProto;
 import tocsin.storage.ingest.HistogramOut;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 
@@ -26,7 +25,7 @@ final class WriteMessage {
         for (Sample sample : samples) {
             message.message(1, series(sample, external));
         }
-        return packed(message.toBytes());
+        return SeriesProto.compress(message.toBytes());
     }
 
     /// Minimal metadata for the metrics that rules write.
@@ -37,7 +36,7 @@ final class WriteMessage {
             var one = new ProtoOut(64).varint(1, alerts ? GAUGE : UNKNOWN).text(2, metric);
             message.message(3, one.text(4, "Written by rules of Tocsin."));
         }
-        return packed(message.toBytes());
+        return SeriesProto.compress(message.toBytes());
     }
 
     /// Merges compressed messages. Concatenating protobuf messages appends their repeated fields.
@@ -55,28 +54,16 @@ final class WriteMessage {
         for (byte[] each : messages) {
             at += snappy.decompress(each, 0, each.length, all, at, length - at);
         }
-        return packed(all);
-    }
-
-    /// Compresses with Snappy's block format.
-    static byte[] packed(byte[] message) {
-        var snappy = new SnappyJavaCompressor();
-        byte[] packed = new byte[snappy.maxCompressedLength(message.length)];
-        int length = snappy.compress(message, 0, message.length, packed, 0, packed.length);
-        return Arrays.copyOf(packed, length);
+        return SeriesProto.compress(all);
     }
 
     private static ProtoOut series(Sample sample, Labels external) {
-        var series = new ProtoOut(256);
-        withExternal(sample.labels(), external)
-                .forEachLabel((name, value) ->
-                        series.message(1, new ProtoOut(64).text(1, name).text(2, value)));
+        ProtoOut series = SeriesProto.series(withExternal(sample.labels(), external));
         FloatHistogram histogram = sample.histogram();
         if (histogram != null) {
             return series.message(4, HistogramOut.of(histogram, sample.timestampMillis()));
         }
-        var value = new ProtoOut(32).f64(1, sample.value());
-        return series.message(2, value.varint(2, sample.timestampMillis()));
+        return SeriesProto.addSample(series, sample.timestampMillis(), sample.value());
     }
 
     /// A sample's own labels win.

@@ -16,6 +16,7 @@ import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 import tocsin.rules.SampleSink;
 import tocsin.storage.codec.ProtoOut;
+import tocsin.storage.codec.internal.SeriesProto;
 import tocsin.storage.head.RefusedSeriesException;
 import tocsin.storage.ingest.IngestMetrics;
 import tocsin.storage.ingest.Metadata;
@@ -117,11 +118,9 @@ final class HaTrackerTest {
                                     store, loop::now, new IngestMetrics(registry), new Metadata())
                             .withHaTracker(a);
             for (int replica = 0; replica < 2; replica++) {
-                var series = new ProtoOut(64);
-                Labels.of("__name__", "up", "replica", "r" + replica, "zone", "z")
-                        .forEachLabel((name, value) ->
-                                series.message(1, new ProtoOut(32).text(1, name).text(2, value)));
-                series.message(2, new ProtoOut(32).f64(1, 1).varint(2, 1000 + replica));
+                var series =
+                        SeriesProto.series("__name__", "up", "replica", "r" + replica, "zone", "z");
+                SeriesProto.addSample(series, 1000 + replica, 1);
                 assertThat(receiver.writeV1(new ProtoOut(128).message(1, series).toBytes()))
                         .isEqualTo(new WriteOutcome.Written(1, 0, 0));
             }

@@ -1,12 +1,12 @@
 package tocsin.gotemplate.value;
 
+import tocsin.quoting.internal.GoQuoter;
+
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 
 /// Go's quoted strings and characters: writing them, and reading those of templates.
 public final class Quotes {
-    private static final String NAMED = "abfnrtv";
-    private static final String NAMES_MEAN = "\u0007\b\f\n\r\t\u000b";
     private static final int MAX_RUNE = 0x10ffff;
 
     private Quotes() {}
@@ -18,24 +18,12 @@ public final class Quotes {
 
     /// A string between quotes, all of it ASCII if asked.
     static String quote(String text, char quote, boolean ascii) {
-        var quoted = new StringBuilder(text.length() + 2).append(quote);
-        for (int i = 0; i < text.length(); ) {
-            int c = text.codePointAt(i);
-            i += Character.charCount(c);
-            if (Bytes.isEscape(c)) {
-                quoted.append(String.format("\\x%02x", c & 0xff));
-            } else {
-                append(quoted, c, quote, ascii);
-            }
-        }
-        return quoted.append(quote).toString();
+        return GoQuoter.quote(text, quote, ascii, Bytes::isEscape);
     }
 
     /// A character between single quotes.
     static String quoteRune(int rune, boolean ascii) {
-        var quoted = new StringBuilder("'");
-        append(quoted, isRune(rune) ? rune : 0xfffd, '\'', ascii);
-        return quoted.append('\'').toString();
+        return quote(Character.toString(isRune(rune) ? rune : 0xfffd), '\'', ascii);
     }
 
     /// Whether a number is a character.
@@ -43,37 +31,9 @@ public final class Quotes {
         return rune >= 0 && rune <= MAX_RUNE && !(rune >= 0xd800 && rune < 0xe000);
     }
 
-    private static void append(StringBuilder to, int c, char quote, boolean ascii) {
-        int named = c < 0x80 ? NAMES_MEAN.indexOf(c) : -1;
-        if (c == quote || c == '\\') {
-            to.append('\\').append((char) c);
-        } else if (ascii ? c >= 0x20 && c < 0x7f : isPrint(c)) {
-            to.appendCodePoint(c);
-        } else if (named >= 0) {
-            to.append('\\').append(NAMED.charAt(named));
-        } else if (c < ' ' || c == 0x7f) {
-            to.append(String.format("\\x%02x", c));
-        } else if (c < 0x10000) {
-            to.append(String.format("\\u%04x", c));
-        } else {
-            to.append(String.format("\\U%08x", c));
-        }
-    }
-
     /// Whether Go would print a character as itself.
     public static boolean isPrint(int c) {
-        return switch (Character.getType(c)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.SURROGATE,
-                    Character.PRIVATE_USE,
-                    Character.UNASSIGNED,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR ->
-                    false;
-            case Character.SPACE_SEPARATOR -> c == ' ';
-            default -> true;
-        };
+        return GoQuoter.isPrint(c);
     }
 
     /// Whether the string can stand between backquotes.
@@ -137,9 +97,9 @@ public final class Quotes {
             return Optional.empty();
         }
         char kind = body.charAt(at + 1);
-        int named = NAMED.indexOf(kind);
+        int named = GoQuoter.ESCAPE_LETTERS.indexOf(kind);
         if (named >= 0) {
-            return Optional.of(new Escape(NAMES_MEAN.charAt(named), false, at + 2));
+            return Optional.of(new Escape(GoQuoter.ESCAPED_CONTROLS.charAt(named), false, at + 2));
         }
         return switch (kind) {
             case 'x' -> digits(body, at + 2, 2, 16);

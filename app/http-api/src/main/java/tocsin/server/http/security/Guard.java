@@ -23,7 +23,7 @@ final class Guard extends Handler.Wrapper {
     private final Supplier<WebConfig> config;
     private final Authenticator authenticator;
     private final WebConfigMetrics metrics;
-    private final AtomicReference<@Nullable TokenBucket> bucket = new AtomicReference<>();
+    private final AtomicReference<@Nullable RequestLimiter> limiter = new AtomicReference<>();
 
     Guard(
             Handler inner,
@@ -40,7 +40,7 @@ final class Guard extends Handler.Wrapper {
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
         WebConfig current = config.get();
         if (current.rateLimit().isPresent()
-                && !bucket(current.rateLimit().get()).take(System.nanoTime())) {
+                && !limiter(current.rateLimit().get()).take(System.nanoTime())) {
             metrics.rejected("rate_limit");
             Reply.status(HttpStatus.TOO_MANY_REQUESTS_429).send(response, callback);
             return true;
@@ -59,13 +59,13 @@ final class Guard extends Handler.Wrapper {
         return super.handle(request, wrapped, callback);
     }
 
-    private TokenBucket bucket(RateLimit limit) {
-        TokenBucket known = bucket.get();
+    private RequestLimiter limiter(RateLimit limit) {
+        RequestLimiter known = limiter.get();
         if (known != null && known.limit().equals(limit)) {
             return known;
         }
-        var fresh = new TokenBucket(limit, System.nanoTime());
-        bucket.set(fresh);
+        var fresh = new RequestLimiter(limit);
+        limiter.set(fresh);
         return fresh;
     }
 

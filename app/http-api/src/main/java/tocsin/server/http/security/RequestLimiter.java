@@ -1,20 +1,20 @@
 package tocsin.server.http.security;
 
 import tocsin.config.web.WebConfig.RateLimit;
+import tocsin.ratelimit.internal.TokenBucket;
 
+import java.time.Instant;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// A rate limiter that gains one token per interval, up to `burst`.
-final class TokenBucket {
+/// Applies the web configuration's rate limit to concurrent requests.
+final class RequestLimiter {
     private final RateLimit limit;
     private final ReentrantLock lock = new ReentrantLock();
-    private double tokens;
-    private long lastNanos;
+    private final TokenBucket bucket;
 
-    TokenBucket(RateLimit limit, long nowNanos) {
+    RequestLimiter(RateLimit limit) {
         this.limit = limit;
-        this.tokens = limit.burst();
-        this.lastNanos = nowNanos;
+        this.bucket = new TokenBucket(limit.burst());
     }
 
     RateLimit limit() {
@@ -23,15 +23,13 @@ final class TokenBucket {
 
     /// Takes a token if one is available.
     boolean take(long nowNanos) {
+        Instant now = Instant.EPOCH.plusNanos(nowNanos);
         lock.lock();
         try {
-            double earned = (double) (nowNanos - lastNanos) / limit.interval().toNanos();
-            tokens = Math.min(limit.burst(), tokens + earned);
-            lastNanos = nowNanos;
-            if (tokens < 1) {
+            if (bucket.delay(now, limit.interval()).isPositive()) {
                 return false;
             }
-            tokens--;
+            bucket.take(now, limit.interval());
             return true;
         } finally {
             lock.unlock();
