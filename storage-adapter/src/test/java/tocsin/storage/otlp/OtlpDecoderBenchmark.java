@@ -98,11 +98,14 @@ public final class OtlpDecoderBenchmark {
         byte[] request = OtlpReceiverTest.request(new ProtoOut(64).text(1, "m").message(5, gauge));
         long before = liveHeap();
         var tree = ExportMetricsServiceRequest.parseFrom(request);
-        System.out.printf(
-                "empty points: generated classes retain %.0f bytes for each byte%n",
-                (double) (liveHeap() - before) / request.length);
-        Reference.reachabilityFence(tree);
-        Reference.reachabilityFence(gauge);
+        try {
+            System.out.printf(
+                    "empty points: generated classes retain %.0f bytes for each byte%n",
+                    (double) (liveHeap() - before) / request.length);
+        } finally {
+            Reference.reachabilityFence(tree);
+            Reference.reachabilityFence(gauge);
+        }
     }
 
     private static long liveHeap() {
