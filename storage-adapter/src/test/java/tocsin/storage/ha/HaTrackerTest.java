@@ -2,10 +2,10 @@ package tocsin.storage.ha;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import static tocsin.testkit.Seeded.forAll;
+import static tocsin.testkit.Seeded.several;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +16,7 @@ import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 import tocsin.rules.SampleSink;
 import tocsin.storage.codec.ProtoOut;
+import tocsin.storage.codec.internal.SeriesProto;
 import tocsin.storage.head.RefusedSeriesException;
 import tocsin.storage.ingest.IngestMetrics;
 import tocsin.storage.ingest.Metadata;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.random.RandomGenerator;
 
 final class HaTrackerTest {
     private static final HaSettings SETTINGS =
@@ -116,11 +118,9 @@ final class HaTrackerTest {
                                     store, loop::now, new IngestMetrics(registry), new Metadata())
                             .withHaTracker(a);
             for (int replica = 0; replica < 2; replica++) {
-                var series = new ProtoOut(64);
-                Labels.of("__name__", "up", "replica", "r" + replica, "zone", "z")
-                        .forEachLabel((name, value) ->
-                                series.message(1, new ProtoOut(32).text(1, name).text(2, value)));
-                series.message(2, new ProtoOut(32).f64(1, 1).varint(2, 1000 + replica));
+                var series =
+                        SeriesProto.series("__name__", "up", "replica", "r" + replica, "zone", "z");
+                SeriesProto.addSample(series, 1000 + replica, 1);
                 assertThat(receiver.writeV1(new ProtoOut(128).message(1, series).toBytes()))
                         .isEqualTo(new WriteOutcome.Written(1, 0, 0));
             }
@@ -132,21 +132,26 @@ final class HaTrackerTest {
         }
     }
 
-    @Property(seed = "1", tries = 300)
-    void mergeIsCommutativeAssociativeAndIdempotent(@ForAll long seed) {
-        var random = new Random(seed);
-        var schema = new ElectionSchema();
-        var x = election(random);
-        var y = election(random);
-        var z = election(random);
-        assertThat(schema.merge(x, y)).isEqualTo(schema.merge(y, x));
-        assertThat(schema.merge(schema.merge(x, y), z))
-                .isEqualTo(schema.merge(x, schema.merge(y, z)));
-        assertThat(schema.merge(x, x)).isEqualTo(x);
-        assertThat(schema.values().decode(schema.values().encode(x.value()))).isEqualTo(x.value());
+    @Test
+    void mergeIsCommutativeAssociativeAndIdempotent() {
+        forAll(
+                300,
+                several(3, draw -> election(draw.random())),
+                entries -> {
+                    var schema = new ElectionSchema();
+                    var x = entries.get(0);
+                    var y = entries.get(1);
+                    var z = entries.get(2);
+                    assertThat(schema.merge(x, y)).isEqualTo(schema.merge(y, x));
+                    assertThat(schema.merge(schema.merge(x, y), z))
+                            .isEqualTo(schema.merge(x, schema.merge(y, z)));
+                    assertThat(schema.merge(x, x)).isEqualTo(x);
+                    assertThat(schema.values().decode(schema.values().encode(x.value())))
+                            .isEqualTo(x.value());
+                });
     }
 
-    private static Versioned<Election> election(Random random) {
+    private static Versioned<Election> election(RandomGenerator random) {
         return new Versioned<>(
                 new Election(
                         random.nextInt(2),
