@@ -51,8 +51,7 @@
     <jackson.version>2.22.4</jackson.version>
     <netty.version>4.2.20.Final</netty.version>
     <zeebe.atomix.version>8.8.9</zeebe.atomix.version>
-    <!-- Atomix's dependencies, at the versions that it was built with. -->
-    <kryo.version>5.6.2</kryo.version>
+    <!-- Atomix's dependency, at the version that it was built with. -->
     <micrometer.version>1.15.7</micrometer.version>
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <mustache.version>0.9.14</mustache.version>
@@ -78,7 +77,6 @@
     <slf4j.version>2.0.17</slf4j.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <jqwik.version>1.10.1</jqwik.version>
     <archunit.version>1.5.0</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <helm-java.version>0.0.17</helm-java.version>
@@ -96,7 +94,7 @@
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <coverage.agent/>
-    <surefire.jvm>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.jit} -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</surefire.jvm>
+    <surefire.jvm>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${test.jit} -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.jvm>
   </properties>
 
   <dependencyManagement>
@@ -146,7 +144,6 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId><version>${prometheus.metrics.version}</version></dependency>
       <dependency><groupId>io.camunda</groupId><artifactId>zeebe-atomix-cluster</artifactId><version>${zeebe.atomix.version}</version></dependency>
       <dependency><groupId>io.camunda</groupId><artifactId>zeebe-atomix-utils</artifactId><version>${zeebe.atomix.version}</version></dependency>
-      <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>${kryo.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>com.github.spullara.mustache.java</groupId><artifactId>compiler</artifactId><version>${mustache.version}</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
@@ -195,7 +192,6 @@
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
-      <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId><version>${testcontainers.version}</version></dependency>
       <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><version>${helm-java.version}</version></dependency>
@@ -210,7 +206,6 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -252,8 +247,6 @@
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <tocsin.root>${maven.multiModuleProjectDirectory}</tocsin.root>
-              <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
-              <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -265,8 +258,6 @@
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <tocsin.root>${maven.multiModuleProjectDirectory}</tocsin.root>
-              <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
-              <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
             </systemPropertyVariables>
           </configuration>
         </plugin>

@@ -1,10 +1,8 @@
 package tocsin.server;
 
-import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
-
 import tocsin.storage.codec.ProtoOut;
+import tocsin.storage.codec.internal.SeriesProto;
 
-import java.util.Arrays;
 import java.util.List;
 
 /// Typical samples and queries for the training run.
@@ -43,28 +41,18 @@ final class TrainingQueries {
             message.message(1, series("memory", "job", "node", i, end));
             message.message(1, series("latency_bucket", "le", bound, i, end));
         }
-        byte[] plain = message.toBytes();
-        var snappy = new SnappyJavaCompressor();
-        byte[] packed = new byte[snappy.maxCompressedLength(plain.length)];
-        int length = snappy.compress(plain, 0, plain.length, packed, 0, packed.length);
-        return Arrays.copyOf(packed, length);
+        return SeriesProto.compress(message.toBytes());
     }
 
     /// `name` must sort after `instance`.
     private static ProtoOut series(String metric, String name, String value, int number, long end) {
-        var series = new ProtoOut(SAMPLES * 20);
-        series.message(1, label("__name__", metric))
-                .message(1, label("instance", "host-" + number));
-        series.message(1, label(name, value));
+        ProtoOut series =
+                SeriesProto.series("__name__", metric, "instance", "host-" + number, name, value);
         for (int i = 0; i < SAMPLES; i++) {
             double sample = metric.equals("memory") ? i % 9 + number / 8.0 : 3.0 * i * (number + 1);
             long at = end - (SAMPLES - 1 - i) * INTERVAL;
-            series.message(2, new ProtoOut(32).f64(1, sample).varint(2, at));
+            SeriesProto.addSample(series, at, sample);
         }
         return series;
-    }
-
-    private static ProtoOut label(String name, String value) {
-        return new ProtoOut(64).text(1, name).text(2, value);
     }
 }

@@ -71,6 +71,7 @@ class DistributionTest {
                 "dropwizard-configuration",
                 "jcl-over-slf4j",
                 "jna-jpms",
+                "kryo",
                 "listenablefuture",
                 "metrics-jmx",
                 "micrometer-observation",

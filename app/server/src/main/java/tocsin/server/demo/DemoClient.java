@@ -3,7 +3,7 @@ package tocsin.server.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
-import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
+import tocsin.storage.codec.internal.SeriesProto;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -70,9 +70,6 @@ final class DemoClient implements AutoCloseable {
     }
 
     void remoteWrite(byte[] message) throws IOException, InterruptedException {
-        var snappy = new SnappyJavaCompressor();
-        byte[] packed = new byte[snappy.maxCompressedLength(message.length)];
-        int length = snappy.compress(message, 0, message.length, packed, 0, packed.length);
         send(
                 request("/api/v1/write")
                         .headers(
@@ -80,7 +77,7 @@ final class DemoClient implements AutoCloseable {
                                 "application/x-protobuf",
                                 "Content-Encoding",
                                 "snappy")
-                        .POST(BodyPublishers.ofByteArray(packed, 0, length)));
+                        .POST(BodyPublishers.ofByteArray(SeriesProto.compress(message))));
     }
 
     void print(String event) {

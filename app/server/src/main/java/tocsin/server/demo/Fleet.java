@@ -2,6 +2,7 @@ package tocsin.server.demo;
 
 import tocsin.labels.Labels;
 import tocsin.storage.codec.ProtoOut;
+import tocsin.storage.codec.internal.SeriesProto;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -64,20 +65,19 @@ final class Fleet {
     }
 
     private ProtoOut series(Metric metric, int instance, long[] times) {
-        var series = new ProtoOut(256);
-        Labels.of(
-                        Labels.METRIC_NAME,
-                        metric.name(),
-                        "job",
-                        metric.job(),
-                        "instance",
-                        metric.job() + "-" + (instance + 1),
-                        "region",
-                        REGIONS.get(instance % REGIONS.size()))
-                .forEachLabel((name, value) ->
-                        series.message(1, new ProtoOut(64).text(1, name).text(2, value)));
+        ProtoOut series =
+                SeriesProto.series(
+                        Labels.of(
+                                Labels.METRIC_NAME,
+                                metric.name(),
+                                "job",
+                                metric.job(),
+                                "instance",
+                                metric.job() + "-" + (instance + 1),
+                                "region",
+                                REGIONS.get(instance % REGIONS.size())));
         for (long at : times) {
-            series.message(2, new ProtoOut(32).f64(1, value(metric, instance, at)).varint(2, at));
+            SeriesProto.addSample(series, at, value(metric, instance, at));
         }
         return series;
     }

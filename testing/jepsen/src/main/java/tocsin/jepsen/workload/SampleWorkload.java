@@ -2,19 +2,16 @@ package tocsin.jepsen.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
-
 import tocsin.jepsen.history.Event.Outcome;
 import tocsin.jepsen.history.History;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Member;
 import tocsin.jepsen.process.Waiting;
-import tocsin.storage.codec.ProtoOut;
+import tocsin.jepsen.process.WriteRequest;
 
 import java.net.URI;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -48,18 +45,9 @@ public final class SampleWorkload implements Workload {
     }
 
     private static byte[] request(String member, double value, long at) {
-        var series = new ProtoOut(64).message(1, label("__name__", "jepsen_sample"));
-        series.message(1, label("member", member));
-        series.message(2, new ProtoOut(32).f64(1, value).varint(2, at));
-        byte[] plain = new ProtoOut(128).message(1, series).toBytes();
-        var snappy = new SnappyJavaCompressor();
-        byte[] packed = new byte[snappy.maxCompressedLength(plain.length)];
-        int length = snappy.compress(plain, 0, plain.length, packed, 0, packed.length);
-        return Arrays.copyOf(packed, length);
-    }
-
-    private static ProtoOut label(String name, String value) {
-        return new ProtoOut(32).text(1, name).text(2, value);
+        return new WriteRequest()
+                .add(at, value, "__name__", "jepsen_sample", "member", member)
+                .body();
     }
 
     @Override
