@@ -24,6 +24,7 @@ import tocsin.jepsen.process.WebhookSink;
 import tocsin.jepsen.report.Report;
 import tocsin.jepsen.workload.AlertWorkload;
 import tocsin.jepsen.workload.Convergence;
+import tocsin.jepsen.workload.Deliveries;
 import tocsin.jepsen.workload.PageWorkload;
 import tocsin.jepsen.workload.QuietWorkload;
 import tocsin.jepsen.workload.SampleWorkload;
@@ -87,23 +88,25 @@ final class Run {
         try (var sink = new WebhookSink(site.outside());
                 var storage = new RemoteStorage(site.outside());
                 var cluster = cluster(site, sink, storage);
-                var _ = new Cleanup(cluster::close)) {
+                var _ = new Cleanup(cluster::close);
+                var deliveries = new Deliveries(cluster, sink, history)) {
             if (settings.faults().contains(Fault.DISK_FULL)) {
                 cluster.members().forEach(Member::mount);
             }
-            cluster.start();
+            cluster.start(this::noteReady);
             List<Workload> workloads = workloads(cluster);
             var random = new Random(settings.seed() + 3);
             try (var clients = new Clients(workloads);
                     var faults = new Faults(cluster, new Faults.Sinks(sink, storage), random)) {
-                breakAndHeal(faults);
+                breakAndHeal(faults, deliveries);
+                faults.crashes().forEach(history::add);
                 cluster.awaitWhole();
                 clients.finish();
                 Waiting.pause(REST);
             }
             new Convergence(cluster, history).await();
             workloads.forEach(Workload::read);
-            noteTold(sink);
+            deliveries.read();
             noteStored(storage);
         }
         history.write(folder.resolve("history.jsonl"));
@@ -163,7 +166,7 @@ final class Run {
         return workloads;
     }
 
-    private void breakAndHeal(Faults faults) {
+    private void breakAndHeal(Faults faults, Deliveries deliveries) {
         var schedule =
                 Schedule.draw(
                         new Random(settings.seed()),
@@ -178,6 +181,7 @@ final class Run {
                     note(fault, Outcome.INVOKED, kind(fault));
                     done.put(fault, faults.begin(fault));
                 }
+                deliveries.readLogsOfSurvivors();
                 Waiting.pause(step.lasts());
                 faults.heal();
                 done.forEach((fault, what) ->
@@ -197,23 +201,8 @@ final class Run {
         history.add(new Event(Instant.now(), "faults", fault.word(), outcome, "", "", detail));
     }
 
-    private void noteTold(WebhookSink sink) {
-        for (WebhookSink.Page page : sink.pages()) {
-            Outcome outcome = page.answered() / 100 == 2 ? Outcome.OK : Outcome.FAILED;
-            for (WebhookSink.NotifiedAlert alert : page.alerts()) {
-                history.add(
-                        new Event(
-                                page.at(),
-                                alert.name().startsWith(QuietWorkload.NAME)
-                                        ? QuietWorkload.NAME
-                                        : PageWorkload.NAME,
-                                "notified-" + alert.status(),
-                                outcome,
-                                "",
-                                alert.name(),
-                                page.groupKey()));
-            }
-        }
+    private void noteReady() {
+        history.add(new Event(Instant.now(), "cluster", "ready", Outcome.OK, "", "", ""));
     }
 
     private void noteStored(RemoteStorage storage) {

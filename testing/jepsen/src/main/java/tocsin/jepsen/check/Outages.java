@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The partitions, crashes and total outages of a history.
+/// The partitions and total outages of a history.
 final class Outages {
     /// The seconds after a partition in which it still explains a duplicate.
     private static final long GRACE_SECONDS = 10;
@@ -25,12 +25,8 @@ final class Outages {
     private static final Set<String> DEADLY =
             Set.of("kill", "kill-some", "kill-all", "torn-tail", "corrupt-tail");
 
-    /// How long a sender may take to record a delivery, and the harness to kill it.
-    private static final Duration IN_FLIGHT = Duration.ofSeconds(1);
-
     private final List<Span> spans = new ArrayList<>();
     private final List<Span> outages = new ArrayList<>();
-    private final List<Instant> crashes = new ArrayList<>();
 
     private record Span(Instant from, Instant to) {
         /// The intersection, which ends before it starts if it is empty.
@@ -73,7 +69,6 @@ final class Outages {
                     spans.add(span);
                 }
                 if (DEADLY.contains(event.kind())) {
-                    crashes.add(span.from());
                     String victims = event.detail().split(" ", 2)[0];
                     absences.add(new Absence(span, Set.of(victims.split(","))));
                 }
@@ -116,17 +111,5 @@ final class Outages {
     /// The number of partitions in a time range.
     long during(Instant start, Instant end) {
         return spans.stream().filter(span -> span.overlaps(start, end)).count();
-    }
-
-    /// The number of crashes that may have hit a sender between one of these deliveries and its log
-    /// entry.
-    long crashesDuring(List<Instant> deliveries) {
-        return crashes.stream()
-                .filter(crash ->
-                        deliveries.stream()
-                                .anyMatch(sent ->
-                                        Duration.between(sent, crash).abs().compareTo(IN_FLIGHT)
-                                                < 0))
-                .count();
     }
 }

@@ -2,6 +2,7 @@ package tocsin.jepsen.check;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.jepsen.check.Crashes.Delivery;
 import tocsin.jepsen.history.Event;
 import tocsin.jepsen.history.Event.Outcome;
 import tocsin.jepsen.history.History;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /// Checks that each accepted alert is notified as firing and then as resolved. One duplicate is
-/// allowed for each partition, and for each crash during its delivery.
+/// allowed for each partition, and for each sender that died between a delivery and its log entry.
 ///
 /// Only requests that the receiver accepted count. Delays exclude the time in which no member ran.
 public final class PageChecker {
@@ -32,15 +33,17 @@ public final class PageChecker {
     private static final class Episode {
         private @Nullable Instant acknowledged;
         private @Nullable Instant resolved;
-        private final List<Instant> firingPages = new ArrayList<>();
+        private final List<Delivery> firingPages = new ArrayList<>();
+        private final List<Instant> logged = new ArrayList<>();
         private final List<Instant> resolvedPages = new ArrayList<>();
     }
 
     public static Verdict check(History history) {
         Map<String, Episode> episodes = episodes(history);
         var outageHistory = new Outages(history);
+        var crashes = new Crashes(history);
         var tally = new Tally();
-        episodes.forEach((name, episode) -> judge(name, episode, outageHistory, tally));
+        episodes.forEach((name, episode) -> judge(name, episode, outageHistory, crashes, tally));
         return Verdict.of("pages", tally.count("episodes"), ENOUGH, tally.findings, tally.measures);
     }
 
@@ -77,7 +80,8 @@ public final class PageChecker {
         }
     }
 
-    private static void judge(String name, Episode episode, Outages outageHistory, Tally tally) {
+    private static void judge(
+            String name, Episode episode, Outages outageHistory, Crashes crashes, Tally tally) {
         if (episode.acknowledged == null) {
             return;
         }
@@ -93,24 +97,30 @@ public final class PageChecker {
             tally.found("missed", name + " was acknowledged at " + fired + " and never notified");
             return;
         }
-        long delayMillis = outageHistory.livedMillis(fired, episode.firingPages.getFirst());
+        long delayMillis =
+                outageHistory.livedMillis(fired, episode.firingPages.getFirst().arrived());
         tally.measures.merge("worst delay ms", delayMillis, Math::max);
         if (delayMillis > BOUND.toMillis()) {
             tally.found(
                     "late",
                     name + " was notified " + delayMillis + " ms after its acknowledgement");
         }
-        Instant last = episode.firingPages.getLast();
+        Instant last = episode.firingPages.getLast().arrived();
         long allowed =
                 outageHistory.during(fired, last)
-                        + outageHistory.crashesDuring(
-                                episode.firingPages.subList(0, episode.firingPages.size() - 1));
+                        + crashes.explained(episode.firingPages, episode.logged);
         long extra = episode.firingPages.size() - 1L;
         tally.add("duplicates", extra);
         if (extra > allowed) {
             tally.found(
                     "duplicates not explained",
-                    name + " was notified " + (extra + 1) + " times, at " + episode.firingPages);
+                    name
+                            + " was notified "
+                            + (extra + 1)
+                            + " times: "
+                            + episode.firingPages.stream()
+                                    .map(page -> page.sender() + " at " + page.arrived())
+                                    .toList());
         }
         checkResolution(name, episode, resolved, tally);
     }
@@ -122,7 +132,10 @@ public final class PageChecker {
         }
         if (episode.resolvedPages.isEmpty()) {
             tally.found("resolves missed", name + " was notified as firing but never as resolved");
-        } else if (episode.firingPages.getLast().isAfter(episode.resolvedPages.getFirst())) {
+        } else if (episode.firingPages
+                .getLast()
+                .arrived()
+                .isAfter(episode.resolvedPages.getFirst())) {
             tally.found("flips", name + " was notified as firing after its resolution");
         }
     }
@@ -137,13 +150,21 @@ public final class PageChecker {
             switch (event.kind()) {
                 case "fire" -> episode.acknowledged = first(episode.acknowledged, event.at());
                 case "resolve" -> episode.resolved = first(episode.resolved, event.at());
-                case "notified-firing" -> episode.firingPages.add(event.at());
+                case "notified-firing" -> episode.firingPages.add(delivery(event));
+                case "logged" -> episode.logged.add(event.at());
                 case "notified-resolved" -> episode.resolvedPages.add(event.at());
                 default ->
                         throw new IllegalArgumentException("a page event of kind " + event.kind());
             }
         }
         return episodes;
+    }
+
+    /// The detail starts with the time that the receiver took, if that was recorded.
+    private static Delivery delivery(Event event) {
+        String first = event.detail().split(" ", 2)[0];
+        Duration took = first.startsWith("PT") ? Duration.parse(first) : Duration.ZERO;
+        return new Delivery(event.member(), event.at(), event.at().plus(took));
     }
 
     private static Instant first(@Nullable Instant known, Instant seen) {

@@ -5,17 +5,14 @@ import tocsin.jepsen.history.History;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// Checks from their recorded series that rule groups keep being evaluated, and that no `for` timer
-/// resets.
+/// changes once all members are ready.
 public final class RuleChecker {
     private static final long ENOUGH = 10;
     private static final long BOUND_MILLIS = 30_000;
@@ -29,19 +26,17 @@ public final class RuleChecker {
         List<Event> events = history.of("rules");
         Map<String, TreeSet<Long>> ticks = new LinkedHashMap<>();
         Map<String, TreeSet<Double>> since = new LinkedHashMap<>();
-        Instant firstFault =
-                history.of("faults").stream().map(Event::at).findFirst().orElse(Instant.MIN);
-        Map<String, Set<Double>> initial = new HashMap<>();
+        Instant ready =
+                history.of("cluster").stream()
+                        .filter(event -> event.kind().equals("ready"))
+                        .map(Event::at)
+                        .findFirst()
+                        .orElse(Instant.MIN);
         for (Event event : events) {
             if (event.kind().equals("tick")) {
                 ticks.computeIfAbsent(event.key(), _ -> new TreeSet<>())
                         .add(Long.parseLong(event.detail()));
-            } else if (event.kind().equals("active-since")) {
-                // New members that have not met yet may each start the timer.
-                if (event.at().isBefore(firstFault) || !initial.containsKey(event.key())) {
-                    initial.computeIfAbsent(event.key(), _ -> new HashSet<>())
-                            .add(Double.parseDouble(event.detail()));
-                }
+            } else if (event.kind().equals("active-since") && !event.at().isBefore(ready)) {
                 since.computeIfAbsent(event.key(), _ -> new TreeSet<>())
                         .add(Double.parseDouble(event.detail()));
             }
@@ -60,7 +55,7 @@ public final class RuleChecker {
         }
         long restarts = 0;
         for (Map.Entry<String, TreeSet<Double>> group : since.entrySet()) {
-            if (wasReset(group.getValue(), initial.getOrDefault(group.getKey(), Set.of()))) {
+            if (group.getValue().last() - group.getValue().first() > SAME) {
                 restarts++;
                 findings.add(
                         "the for timer of group "
@@ -75,12 +70,6 @@ public final class RuleChecker {
         measures.put("longest gap ms", worst);
         measures.put("for timers reset", restarts);
         return Verdict.of("rules", since.isEmpty() ? 0 : seen, ENOUGH, findings, measures);
-    }
-
-    private static boolean wasReset(Set<Double> starts, Set<Double> initial) {
-        return starts.stream()
-                .anyMatch(start ->
-                        initial.stream().allMatch(first -> Math.abs(start - first) > SAME));
     }
 
     private static long longestGap(SortedSet<Long> ticks, Outages outageHistory) {

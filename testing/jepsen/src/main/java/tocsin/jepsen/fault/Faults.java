@@ -1,5 +1,7 @@
 package tocsin.jepsen.fault;
 
+import tocsin.jepsen.history.Event;
+import tocsin.jepsen.history.Event.Outcome;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Member;
 import tocsin.jepsen.process.RemoteStorage;
@@ -12,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +32,7 @@ public final class Faults implements AutoCloseable {
     private final RandomGenerator random;
     private final NetworkFaults networkFaults;
     private final Clocks clocks;
+    private final List<Event> crashes = new ArrayList<>();
     private int interval = 5;
 
     /// The external services that can be made to fail.
@@ -90,12 +94,17 @@ public final class Faults implements AutoCloseable {
             member.daemon().resume();
             member.volume().empty();
             if (!member.daemon().isAlive()) {
-                member.start();
+                restart(member);
             }
         }
         for (Member member : cluster.members()) {
             awaitReady(member);
         }
+    }
+
+    /// For each killed member, an event just before the signal and one just before its restart.
+    public List<Event> crashes() {
+        return List.copyOf(crashes);
     }
 
     private static void awaitReady(Member member) {
@@ -152,20 +161,31 @@ public final class Faults implements AutoCloseable {
         String address = victim.place().host().address();
         String net = address.substring(0, address.lastIndexOf('.') + 1);
         cluster.name(List.of(net + "201", net + "202", net + "203"));
-        victim.daemon().killHard();
-        victim.start();
+        killed(victim);
+        restart(victim);
         return victim.name() + " was restarted with stale DNS records";
     }
 
-    private static String killed(Member victim) {
-        victim.daemon().killHard();
-        return victim.name();
+    private String killed(Member victim) {
+        return killed(List.of(victim));
     }
 
-    private static String killed(List<Member> victims) {
-        victims.forEach(member -> member.daemon().signal("KILL"));
-        victims.forEach(member -> member.daemon().killHard());
+    private String killed(List<Member> victims) {
+        for (Member victim : victims) {
+            recordCrash(victim, Outcome.INVOKED);
+            victim.daemon().signal("KILL");
+        }
+        victims.forEach(member -> member.daemon().awaitEnd());
         return names(victims);
+    }
+
+    private void restart(Member member) {
+        recordCrash(member, Outcome.OK);
+        member.start();
+    }
+
+    private void recordCrash(Member member, Outcome outcome) {
+        crashes.add(new Event(Instant.now(), "crashes", "down", outcome, member.name(), "", ""));
     }
 
     private static String names(List<Member> members) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -102,8 +103,13 @@ public final class Cluster implements AutoCloseable {
 
     /// Starts all and waits until each is ready and sees all others.
     public Cluster start() {
+        return start(() -> {});
+    }
+
+    /// Like [#start()], and calls `whenReady` as soon as each has reported that it is ready.
+    public Cluster start(Runnable whenReady) {
         members.forEach(Member::start);
-        awaitWhole();
+        awaitWhole(whenReady);
         return this;
     }
 
@@ -128,9 +134,14 @@ public final class Cluster implements AutoCloseable {
 
     /// Waits until each member is ready and sees all others.
     public void awaitWhole() {
+        awaitWhole(() -> {});
+    }
+
+    private void awaitWhole(Runnable whenReady) {
         List<Member> here = members;
         try {
             here.forEach(member -> member.awaitReady(TIMEOUT));
+            whenReady.run();
             for (Member member : here) {
                 Waiting.until(
                         member.name() + " sees " + here.size() + " members",
@@ -149,6 +160,14 @@ public final class Cluster implements AutoCloseable {
 
     public Member member(int index) {
         return members.get(index);
+    }
+
+    /// The name of the member or spare that serves HTTP on a port.
+    public Optional<String> nameAtWebPort(int port) {
+        return all.stream()
+                .filter(member -> member.place().webPort() == port)
+                .map(Member::name)
+                .findFirst();
     }
 
     /// Any member.

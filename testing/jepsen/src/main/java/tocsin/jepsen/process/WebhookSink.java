@@ -32,13 +32,16 @@ public final class WebhookSink implements AutoCloseable {
     /// A received notification.
     ///
     /// @param answered the response status; only 2xx counts as delivered
+    /// @param externalUrl the sender's
     public record Page(
             Instant at,
             String receiver,
             String groupKey,
             String status,
             List<NotifiedAlert> alerts,
-            int answered) {}
+            int answered,
+            Instant respondedAt,
+            String externalUrl) {}
 
     /// One alert of a page.
     public record NotifiedAlert(
@@ -92,7 +95,9 @@ public final class WebhookSink implements AutoCloseable {
                 json.path("groupKey").asText(),
                 json.path("status").asText(),
                 List.copyOf(alerts),
-                answered);
+                answered,
+                Instant.now(),
+                json.path("externalURL").asText());
     }
 
     /// Sets the response to later requests.

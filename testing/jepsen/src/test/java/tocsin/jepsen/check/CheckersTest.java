@@ -176,14 +176,26 @@ class CheckersTest {
 
     @Test
     void aCrashExplainsADuplicateOnlyIfItHitTheDelivery() {
-        page(25, "notified-firing", "e0");
-        page(25, "notified-firing", "e1");
-        add(12, "faults", "kill", Outcome.INVOKED, "", "a");
-        add(20, "faults", "kill", Outcome.OK, "", "a");
+        history.add(
+                new Event(START.plusSeconds(12), "crashes", "down", Outcome.INVOKED, "a", "", ""));
+        for (int second : new int[] {5, 12}) {
+            String name = "sent-at-" + second;
+            page(0, "fire", name);
+            history.add(
+                    new Event(
+                            START.plusSeconds(second),
+                            "pages",
+                            "notified-firing",
+                            Outcome.OK,
+                            "a",
+                            name,
+                            ""));
+            page(25, "notified-firing", name);
+        }
         assertThat(PageChecker.check(history).findings())
                 .singleElement()
                 .asString()
-                .startsWith("e0");
+                .startsWith("sent-at-5");
     }
 
     @Test

@@ -102,11 +102,20 @@ class PromisesTest {
     }
 
     @Test
-    void onlyTimersThatStartAfterTheFirstFaultAreResets() {
+    void aTimerThatChangesBeforeTheFirstFaultIsFound() {
+        ok(1, "cluster", "ready", "", "", "");
         ok(2, "rules", "active-since", "", "0", "1002.0");
         ok(5, "faults", "pause", "", "", "");
-        assertThat(RuleChecker.check(history).findings()).isEmpty();
-        ok(6, "rules", "active-since", "", "0", "1006.0");
+        assertThat(RuleChecker.check(history).findings()).hasSize(1);
+    }
+
+    @Test
+    void aTimerFromBeforeAllMembersWereReadyMustNotReturn() {
+        ok(2, "rules", "active-since", "", "0", "1002.0");
+        ok(3, "cluster", "ready", "", "", "");
+        ok(5, "faults", "pause", "", "", "");
+        assertThat(RuleChecker.check(history).result()).isEqualTo(Result.VALID);
+        ok(6, "rules", "active-since", "", "0", "1002.0");
         assertThat(RuleChecker.check(history).findings()).hasSize(1);
     }
 }
