@@ -56,7 +56,7 @@ public final class RuleManager {
         RuleContext context(RuleSettings settings, SampleCoverage coverage, RuleMemory memory) {
             var stateMap = replication.open(new RuleStateSchema(), loop);
             memory.track(stateMap);
-            var states = new RuleStates(stateMap, loop::now);
+            var states = new RuleStates(stateMap, loop);
             var progress =
                     new GroupProgress(
                             replication.open(new RuleGroupSchema(), loop),

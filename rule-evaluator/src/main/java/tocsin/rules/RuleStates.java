@@ -1,12 +1,12 @@
 package tocsin.rules;
 
 import tocsin.labels.Fingerprint;
+import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,15 +23,40 @@ final class RuleStates {
     private static final Duration REFRESH = Duration.ofHours(1);
 
     private final ReplicatedMap<RuleAlertKey, RuleAlert> map;
-    private final InstantSource clock;
+    private final EventLoop loop;
     private final Map<String, Map<Fingerprint, RuleAlert>> byRule = new HashMap<>();
     private final Map<String, Instant> lastWrites = new HashMap<>();
 
-    RuleStates(ReplicatedMap<RuleAlertKey, RuleAlert> map, InstantSource clock) {
+    RuleStates(ReplicatedMap<RuleAlertKey, RuleAlert> map, EventLoop loop) {
         this.map = map;
-        this.clock = clock;
+        this.loop = loop;
         map.forEach((key, alert) -> replicated(key, Optional.of(alert)));
-        map.watch((key, _, after) -> replicated(key, after));
+        map.watch((key, _, after) -> {
+            after.ifPresent(alert -> keepEarlierTimer(key, alert));
+            replicated(key, after);
+        });
+    }
+
+    /// A member that evaluates before it has met its peers starts timers of its own, which win the
+    /// merge because they are newer. If this member saw the condition hold from an earlier time
+    /// until after that start, it writes its own state back.
+    private void keepEarlierTimer(RuleAlertKey key, RuleAlert incoming) {
+        Instant start = incoming.evaluatedAt();
+        RuleAlert own = byRule.getOrDefault(key.rule(), Map.of()).get(key.alert());
+        if (own == null
+                || own.evaluatedAt().isBefore(start)
+                || !incoming.state().equals(Optional.of(new AlertState.Pending(start)))) {
+            return;
+        }
+        AlertState state = own.state().orElseThrow();
+        if (!(state instanceof AlertState.Resolved) && state.activeAt().isBefore(start)) {
+            // The map is still notifying its watchers, so the write follows in a task of its own.
+            loop.surely(() -> {
+                if (map.get(key).equals(Optional.of(incoming))) {
+                    put(key.rule(), own);
+                }
+            });
+        }
     }
 
     private void replicated(RuleAlertKey key, Optional<RuleAlert> alert) {
@@ -75,18 +100,18 @@ final class RuleStates {
     /// Whether an alert comes from an evaluation after `slot`. Future times are clock skew, and do
     /// not count.
     boolean isAhead(RuleAlert known, Instant slot) {
-        Instant latest = clock.instant().plus(Replication.CLOCKS_APART);
+        Instant latest = loop.now().plus(Replication.CLOCKS_APART);
         return known.evaluatedAt().isAfter(slot) && !known.evaluatedAt().isAfter(latest);
     }
 
     Instant now() {
-        return clock.instant();
+        return loop.now();
     }
 
     /// Moves a write past a stored entry with a future time, which would otherwise win every merge
     /// until then.
     private RuleAlert after(RuleAlert before, RuleAlert evaluated) {
-        return before.evaluatedAt().isAfter(clock.instant())
+        return before.evaluatedAt().isAfter(loop.now())
                 ? evaluated.evaluated(evaluated.state(), before.evaluatedAt().plusMillis(1))
                 : evaluated;
     }

@@ -211,6 +211,48 @@ class OwnershipTest {
         assertThat(b.alerts()).containsAllEntriesOf(lost);
     }
 
+    @ParameterizedTest
+    @CsvSource({"a, b", "b, a"})
+    void aMemberThatStartsBeforeItMeetsItsPeersResetsNoTimer(String first, String second) {
+        Map<String, Member> members = Map.of("a", a, "b", b);
+        cluster.network.cutOff(second, true);
+        cluster.scrape(Labels.of("__name__", "up"), _ -> 1, time -> time);
+        String rules = rules("g", ", {alert: Soon, expr: up, for: 90s}");
+        members.get(first).load(FILE, rules);
+        cluster.pass(120);
+        Map<Labels, AlertState> before = members.get(first).alerts();
+        before.keySet().removeIf(labels -> labels.get("alertname").equals("Now"));
+        members.get(second).load(FILE, rules);
+        cluster.pass(35);
+
+        cluster.network.cutOff(second, false);
+        cluster.pass(30);
+
+        assertThat(before).hasSize(2 * GROUPS);
+        assertThat(a.alerts()).containsAllEntriesOf(before);
+        assertThat(b.alerts()).containsAllEntriesOf(before);
+    }
+
+    @Test
+    void aTimerThatRestartedWhileItsOwnerWasDownStaysRestarted() {
+        cluster.scrape(
+                Labels.of("__name__", "up"),
+                second -> second >= 90 && second < 120 ? 0 : 1,
+                second -> second);
+        String rules = "groups: [{name: g, rules: [{alert: Up, expr: up > 0, for: 1h}]}]";
+        a.load(FILE, rules);
+        cluster.pass(60);
+        b.load(FILE, rules);
+        a.kill();
+        cluster.pass(90);
+        Map<Labels, AlertState> restarted = b.alerts();
+
+        Member back = cluster.start("a").load(FILE, rules);
+        cluster.pass(30);
+
+        assertThat(back.alerts()).hasSize(1).isEqualTo(restarted).isEqualTo(b.alerts());
+    }
+
     @Test
     void aMemberHandsItsGroupsOverWhenItStops() {
         run();
