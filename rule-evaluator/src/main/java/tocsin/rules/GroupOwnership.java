@@ -26,6 +26,11 @@ public interface GroupOwnership {
     /// groups evenly, and changes little when members join or leave.
     List<String> order(String groupKey);
 
+    /// Whether this member has received the replicated state of every live peer.
+    default boolean isInformed() {
+        return true;
+    }
+
     /// Adds a listener that is called, on any thread, when members join or leave.
     default void watch(Runnable listener) {
         // By default, membership is fixed.

@@ -19,6 +19,7 @@ import java.util.Optional;
 /// | Active | another member should own the group | Releasing |
 /// | Releasing | the running evaluation has finished | Standby |
 /// | CatchingUp, Active | another member has evaluated the group | Restoring |
+/// | CatchingUp, Active | no evaluation is known, and a peer's state is on its way | Restoring |
 /// | any | assigned elsewhere, or no longer a candidate | Standby |
 
 final class OwnershipStateMachine {
@@ -32,6 +33,10 @@ final class OwnershipStateMachine {
     /// time between claims. It exceeds the sync timeout so that members with conflicting views
     /// still complete evaluations.
     private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
+
+    /// How long peers that keep rejoining may delay a group's first evaluation. Lowering it lets
+    /// more members start `for` timers that a peer has already started.
+    private static final Duration FIRST_SYNC_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration RECHECK_INTERVAL = Duration.ofMillis(200);
 
@@ -68,6 +73,7 @@ final class OwnershipStateMachine {
     private final Schedule schedule;
     private final Deadline coverageWait;
     private final Deadline stateWait;
+    private final Deadline firstSyncWait;
     private final Deadline releaseWait;
     private final Deadline claimBackoff;
     private final Deadline stallPin;
@@ -87,6 +93,7 @@ final class OwnershipStateMachine {
         this.candidates = context.members().candidates(key);
         this.coverageWait = new Deadline(context.loop(), SYNC_TIMEOUT);
         this.stateWait = new Deadline(context.loop(), SYNC_TIMEOUT);
+        this.firstSyncWait = new Deadline(context.loop(), FIRST_SYNC_TIMEOUT);
         this.releaseWait = new Deadline(context.loop(), SETTLE_TIME);
         this.claimBackoff = new Deadline(context.loop(), SETTLE_TIME);
         this.stallPin = new Deadline(context.loop(), STALL_PIN);
@@ -183,7 +190,18 @@ final class OwnershipStateMachine {
         }
     }
 
+    /// Without a known evaluation there is no checkpoint to show that alert state is missing.
+    private boolean awaitsFirstSync() {
+        return !context.members().isInformed()
+                && recovery.lastEvaluation().equals(Instant.MIN)
+                && !hasWaited(firstSyncWait);
+    }
+
     private void advance() {
+        if (awaitsFirstSync()) {
+            interrupt(State.RESTORING);
+            return;
+        }
         if (state == State.STANDBY
                 || (isOwner() && recovery.lastEvaluation().isAfter(verifiedThrough))) {
             interrupt(State.RESTORING);

@@ -75,6 +75,10 @@ final class RuleMembers {
         return cluster.order(group);
     }
 
+    boolean isInformed() {
+        return cluster.isInformed();
+    }
+
     List<String> ready() {
         return live().stream()
                 .filter(member -> status(member).filter(MemberStatus::ready).isPresent())

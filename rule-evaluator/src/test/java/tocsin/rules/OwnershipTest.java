@@ -234,6 +234,38 @@ class OwnershipTest {
     }
 
     @Test
+    void theFirstEvaluationWaitsForTheStateOfPeersForALimitedTime() {
+        String rules =
+                "groups: [{name: g, interval: 1s, rules: [{alert: A, expr: vector(1), for: 1h}]}]";
+        a.load(FILE, rules);
+        a.informed = false;
+        cluster.pass(14);
+        assertThat(a.alerts()).isEmpty();
+        cluster.pass(4);
+        assertThat(a.alerts()).hasSize(1);
+    }
+
+    @Test
+    void onlyTheFirstEvaluationWaitsForTheStateOfPeers() {
+        a.informed = false;
+        a.load(
+                FILE,
+                "groups: [{name: g, interval: 1s, rules: [{record: r, expr: vector(1)}, {alert: A,"
+                        + " expr: vector(1)}]}]");
+        cluster.pass(3);
+        assertThat(a.alerts()).isEmpty();
+        a.informed = true;
+        cluster.pass(2);
+        assertThat(a.alerts()).hasSize(1);
+        a.informed = false;
+        a.written.clear();
+        cluster.pass(3);
+        assertThat(a.written)
+                .filteredOn(sample -> sample.labels().get("__name__").equals("ALERTS"))
+                .hasSize(3);
+    }
+
+    @Test
     void aTimerThatRestartedWhileItsOwnerWasDownStaysRestarted() {
         cluster.scrape(
                 Labels.of("__name__", "up"),

@@ -50,6 +50,7 @@ final class TestCluster {
         final List<Sample> written = new ArrayList<>();
         final RuleManager manager;
         long coverage = SampleCoverage.ALL;
+        boolean informed = true;
         private final String name;
         private final Skewed process = new Skewed(loop, Duration.ZERO);
 
@@ -100,6 +101,11 @@ final class TestCluster {
         @Override
         public List<String> order(String group) {
             return RendezvousHash.order(network.seenBy(name), name, group);
+        }
+
+        @Override
+        public boolean isInformed() {
+            return informed;
         }
 
         @Override

@@ -126,6 +126,11 @@ public final class RulesPart {
         }
 
         @Override
+        public boolean isInformed() {
+            return cluster.isInformed();
+        }
+
+        @Override
         public void watch(Runnable listener) {
             cluster.watch(listener);
         }
