@@ -15,6 +15,7 @@ import tocsin.jepsen.history.Event.Outcome;
 import tocsin.jepsen.history.History;
 import tocsin.jepsen.process.Cleanup;
 import tocsin.jepsen.process.Cluster;
+import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Member;
 import tocsin.jepsen.process.Product;
 import tocsin.jepsen.process.RemoteStorage;
@@ -45,7 +46,12 @@ import java.util.Random;
 /// The seed fixes the faults and the clients' operations, but not the timing of the processes.
 final class Run {
     private static final Duration TICK = Duration.ofMillis(250);
+    private static final Duration WARM_UP = Duration.ofSeconds(5);
+    private static final Duration TIMERS_TIMEOUT = Duration.ofMinutes(1);
+
+    /// Covers the resends of resolved alerts and one more flush, in which duplicates would show.
     private static final Duration REST = Duration.ofSeconds(25);
+
     private static final int SPARES = 2;
 
     private final Settings settings;
@@ -98,6 +104,7 @@ final class Run {
             var random = new Random(settings.seed() + 3);
             try (var clients = new Clients(workloads);
                     var faults = new Faults(cluster, new Faults.Sinks(sink, storage), random)) {
+                warmUp(cluster);
                 breakAndHeal(faults, deliveries);
                 faults.crashes().forEach(history::add);
                 cluster.awaitWhole();
@@ -166,6 +173,23 @@ final class Run {
         return workloads;
     }
 
+    /// The first fault hits a cluster that is paging and has running `for` timers. A member that is
+    /// cut off before it has a timer can only start its own.
+    private void warmUp(Cluster cluster) {
+        Waiting.pause(WARM_UP);
+        if (!settings.product().needsAlertsEverywhere()) {
+            Waiting.until(
+                    "all members have the pending alerts of all rule groups",
+                    TIMERS_TIMEOUT,
+                    () -> cluster.members().stream().allMatch(Run::hasAllTimers));
+        }
+    }
+
+    private static boolean hasAllTimers(Member member) {
+        return Http.get(member.uri("/api/v1/alerts")).required().json().at("/data/alerts").size()
+                == Setup.RULE_GROUPS;
+    }
+
     private void breakAndHeal(Faults faults, Deliveries deliveries) {
         var schedule =
                 Schedule.draw(
@@ -173,7 +197,6 @@ final class Run {
                         settings.faults(),
                         settings.length(),
                         settings.combined());
-        Waiting.pause(Duration.ofSeconds(5));
         try {
             for (Schedule.Step step : schedule.steps()) {
                 var done = new LinkedHashMap<Fault, String>();

@@ -15,6 +15,9 @@ final class Setup {
     /// The metric that each rule group records.
     static final String TICK = "jepsen_tick";
 
+    /// The number of rule groups. Each has one pending alert.
+    static final int RULE_GROUPS = 3;
+
     private static final String GROUP_WAIT = "1s";
     private static final String GROUP_INTERVAL = "5s";
     private static final String REPEAT_INTERVAL = "1h";
@@ -54,7 +57,7 @@ final class Setup {
     /// them.
     static List<String> rules(Path folder, RemoteStorage storage) {
         var rules = new StringBuilder("groups:\n");
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < RULE_GROUPS; i++) {
             rules.append(
                     """
                       - name: beat-%1$d

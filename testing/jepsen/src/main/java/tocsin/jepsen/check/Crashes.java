@@ -67,7 +67,7 @@ final class Crashes {
                     .findFirst()
                     .ifPresent(unused::remove);
         }
-        return crashes.size() - unused.size();
+        return (long) crashes.size() - unused.size();
     }
 
     private static boolean anyBetween(List<Instant> times, Instant from, Instant to) {
