@@ -13,7 +13,9 @@ public enum Admission {
     /// Tocsin's own alert about overload.
     OVERLOAD_REPORT(125, 64),
     /// From this member's disk.
-    STORED(140, 256);
+    STORED(140, 256),
+    /// Alerts of a rule that has many. They are shed with the rules' state, before posted alerts.
+    LARGE_RULE(90, 8);
 
     final int percentOfLimit;
 
@@ -32,6 +34,7 @@ public enum Admission {
         return switch (this) {
             case NEW -> use.shedAt;
             case REPLICATED -> use.shedAt + 3;
+            case LARGE_RULE -> MemoryUse.RULE_STATE.shedAt;
             case STORED -> 100;
             case ESSENTIAL -> 106;
             case OVERLOAD_REPORT -> 107;

@@ -59,6 +59,19 @@ final class MemoryBudgetTest {
     }
 
     @Test
+    void theAlertsOfLargeRulesLeaveRoomForPostedAlerts() {
+        flood(series, "flood");
+        for (int rule = 0; rule < 10; rule++) {
+            while (alerts.fits("rule" + rule, 100, Admission.LARGE_RULE)) {
+                alerts.add("rule" + rule, 100);
+            }
+        }
+
+        assertThat(alerts.used()).isGreaterThan(TOTAL / 5);
+        assertThat(alerts.fits("posted", TOTAL / 20, Admission.NEW)).isTrue();
+    }
+
+    @Test
     void queriesAndCachesDoNotCauseSeriesToBeRejected() {
         long before = series.available();
         budget.pool(MemoryUse.QUERIES).lease().grow(300_000);
