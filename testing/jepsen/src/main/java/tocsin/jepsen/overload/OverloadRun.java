@@ -38,7 +38,7 @@ record OverloadRun(
         Path folder, int members, int memory, int factor, int padding, Duration tolerance) {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Set<String> REQUIRED =
-            Set.of("series 204", "series 400", "alerts 503", "queries 422");
+            Set.of("series 204", "series 400", "alerts 200", "alerts 503", "queries 422");
 
     Verdict run() throws IOException {
         var findings = new ArrayList<String>();
@@ -57,14 +57,20 @@ record OverloadRun(
                 findings.add(e.toString());
             }
             measures.putAll(floods.responses());
-            REQUIRED.stream()
-                    .filter(each -> !measures.containsKey(each))
-                    .forEach(each -> findings.add("expected the response: " + each));
+            findings.addAll(missingResponses(floods.responses().keySet()));
             cluster.members().stream()
                     .filter(member -> !member.daemon().isAlive())
                     .forEach(member -> findings.add(member.name() + " has exited"));
             return Verdict.of("overload", canaries.count(), 1, findings, measures);
         }
+    }
+
+    /// The floods of series and alerts must each be accepted at first, and rejected later.
+    static List<String> missingResponses(Set<String> seen) {
+        return REQUIRED.stream()
+                .filter(each -> !seen.contains(each))
+                .map(each -> "expected the response: " + each)
+                .toList();
     }
 
     private static void flood(Cluster cluster, Floods floods, Canaries canaries) {
