@@ -15,6 +15,7 @@ import tocsin.jepsen.history.Event.Outcome;
 import tocsin.jepsen.history.History;
 import tocsin.jepsen.process.Cleanup;
 import tocsin.jepsen.process.Cluster;
+import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Member;
 import tocsin.jepsen.process.Product;
 import tocsin.jepsen.process.RemoteStorage;
@@ -24,6 +25,7 @@ import tocsin.jepsen.process.WebhookSink;
 import tocsin.jepsen.report.Report;
 import tocsin.jepsen.workload.AlertWorkload;
 import tocsin.jepsen.workload.Convergence;
+import tocsin.jepsen.workload.Deliveries;
 import tocsin.jepsen.workload.PageWorkload;
 import tocsin.jepsen.workload.QuietWorkload;
 import tocsin.jepsen.workload.SampleWorkload;
@@ -44,7 +46,12 @@ import java.util.Random;
 /// The seed fixes the faults and the clients' operations, but not the timing of the processes.
 final class Run {
     private static final Duration TICK = Duration.ofMillis(250);
+    private static final Duration WARM_UP = Duration.ofSeconds(5);
+    private static final Duration TIMERS_TIMEOUT = Duration.ofMinutes(1);
+
+    /// Covers the resends of resolved alerts and one more flush, in which duplicates would show.
     private static final Duration REST = Duration.ofSeconds(25);
+
     private static final int SPARES = 2;
 
     private final Settings settings;
@@ -87,23 +94,26 @@ final class Run {
         try (var sink = new WebhookSink(site.outside());
                 var storage = new RemoteStorage(site.outside());
                 var cluster = cluster(site, sink, storage);
-                var _ = new Cleanup(cluster::close)) {
+                var _ = new Cleanup(cluster::close);
+                var deliveries = new Deliveries(cluster, sink, history)) {
             if (settings.faults().contains(Fault.DISK_FULL)) {
                 cluster.members().forEach(Member::mount);
             }
-            cluster.start();
+            cluster.start(this::noteReady);
             List<Workload> workloads = workloads(cluster);
             var random = new Random(settings.seed() + 3);
             try (var clients = new Clients(workloads);
                     var faults = new Faults(cluster, new Faults.Sinks(sink, storage), random)) {
-                breakAndHeal(faults);
+                warmUp(cluster);
+                breakAndHeal(faults, deliveries);
+                faults.crashes().forEach(history::add);
                 cluster.awaitWhole();
                 clients.finish();
                 Waiting.pause(REST);
             }
             new Convergence(cluster, history).await();
             workloads.forEach(Workload::read);
-            noteTold(sink);
+            deliveries.read();
             noteStored(storage);
         }
         history.write(folder.resolve("history.jsonl"));
@@ -163,14 +173,30 @@ final class Run {
         return workloads;
     }
 
-    private void breakAndHeal(Faults faults) {
+    /// The first fault hits a cluster that is paging and has running `for` timers. A member that is
+    /// cut off before it has a timer can only start its own.
+    private void warmUp(Cluster cluster) {
+        Waiting.pause(WARM_UP);
+        if (!settings.product().needsAlertsEverywhere()) {
+            Waiting.until(
+                    "all members have the pending alerts of all rule groups",
+                    TIMERS_TIMEOUT,
+                    () -> cluster.members().stream().allMatch(Run::hasAllTimers));
+        }
+    }
+
+    private static boolean hasAllTimers(Member member) {
+        return Http.get(member.uri("/api/v1/alerts")).required().json().at("/data/alerts").size()
+                == Setup.RULE_GROUPS;
+    }
+
+    private void breakAndHeal(Faults faults, Deliveries deliveries) {
         var schedule =
                 Schedule.draw(
                         new Random(settings.seed()),
                         settings.faults(),
                         settings.length(),
                         settings.combined());
-        Waiting.pause(Duration.ofSeconds(5));
         try {
             for (Schedule.Step step : schedule.steps()) {
                 var done = new LinkedHashMap<Fault, String>();
@@ -178,6 +204,7 @@ final class Run {
                     note(fault, Outcome.INVOKED, kind(fault));
                     done.put(fault, faults.begin(fault));
                 }
+                deliveries.readLogsOfSurvivors();
                 Waiting.pause(step.lasts());
                 faults.heal();
                 done.forEach((fault, what) ->
@@ -197,23 +224,8 @@ final class Run {
         history.add(new Event(Instant.now(), "faults", fault.word(), outcome, "", "", detail));
     }
 
-    private void noteTold(WebhookSink sink) {
-        for (WebhookSink.Page page : sink.pages()) {
-            Outcome outcome = page.answered() / 100 == 2 ? Outcome.OK : Outcome.FAILED;
-            for (WebhookSink.NotifiedAlert alert : page.alerts()) {
-                history.add(
-                        new Event(
-                                page.at(),
-                                alert.name().startsWith(QuietWorkload.NAME)
-                                        ? QuietWorkload.NAME
-                                        : PageWorkload.NAME,
-                                "notified-" + alert.status(),
-                                outcome,
-                                "",
-                                alert.name(),
-                                page.groupKey()));
-            }
-        }
+    private void noteReady() {
+        history.add(new Event(Instant.now(), "cluster", "ready", Outcome.OK, "", "", ""));
     }
 
     private void noteStored(RemoteStorage storage) {
