@@ -41,6 +41,9 @@ public final class AlertLimits {
     /// A name with less than this fraction of the limit is not part of a flood.
     private static final int RARE_NAME_DIVISOR = 1_000;
 
+    /// A rule whose alerts hold more than this fraction of the limit is shed before posted alerts.
+    private static final int LARGE_RULE_DIVISOR = 100;
+
     private static final Logger LOG = LoggerFactory.getLogger(AlertLimits.class);
 
     /// The number of names with their own metric series. Further names share one.
@@ -111,8 +114,11 @@ public final class AlertLimits {
     }
 
     /// Whether a new alert is within all limits.
-    boolean admit(Alert alert, AlertStore store, Instant now) {
-        if (!fits(alert, size(alert), Admission.NEW)) {
+    boolean admit(Alert alert, boolean fromRule, AlertStore store, Instant now) {
+        MemoryPool pool = bounds.memory();
+        boolean largeRule =
+                fromRule && pool.usedBy(alert.name()) > pool.limit() / LARGE_RULE_DIVISOR;
+        if (!fits(alert, size(alert), largeRule ? Admission.LARGE_RULE : Admission.NEW)) {
             return false;
         }
         boolean tooMany = bounds.total() > 0 && isFull(store, now);

@@ -107,6 +107,15 @@ public final class AlertStore {
     ///
     /// @param posted with `updatedAt` set to now
     public CompletableFuture<Integer> put(List<Alert> posted) {
+        return put(posted, false);
+    }
+
+    /// Like [#put(List)], but the new alerts of large rules are rejected sooner.
+    public CompletableFuture<Integer> putFromRules(List<Alert> raised) {
+        return put(raised, true);
+    }
+
+    private CompletableFuture<Integer> put(List<Alert> posted, boolean fromRule) {
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
         var written = new ArrayList<Tracked>(0);
         List<CompletableFuture<Void>> awaited = new ArrayList<>(0);
@@ -116,7 +125,7 @@ public final class AlertStore {
             Tracked before = known.get(each.labels().fingerprintBits());
             Alert alert = before == null ? each : AlertMerge.after(before.alert(), each, now);
             if (before == null || !refreshed(before, alert)) {
-                rejected += write(before, alert, writes, written) ? 0 : 1;
+                rejected += write(before, alert, fromRule, writes, written) ? 0 : 1;
                 continue;
             }
             CompletableFuture<Void> earlier = before.pendingWrite();
@@ -136,10 +145,11 @@ public final class AlertStore {
     private boolean write(
             @Nullable Tracked before,
             Alert posted,
+            boolean fromRule,
             ReplicatedMap.Writes<AlertKey, Alert> writes,
             List<Tracked> written) {
         Instant now = loop.now();
-        if (before == null && !limits.admit(posted, this, now)) {
+        if (before == null && !limits.admit(posted, fromRule, this, now)) {
             pool.forget(posted.labels().fingerprintBits());
             return false;
         }

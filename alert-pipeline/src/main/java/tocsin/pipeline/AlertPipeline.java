@@ -336,7 +336,7 @@ public final class AlertPipeline {
     /// Like [#put], for alerts that Tocsin raised. Replays evaluate their rules instead of
     /// repeating them.
     public CompletableFuture<Integer> putFromRules(List<Alert> raised) {
-        return input.fromRules(() -> put(raised));
+        return input.fromRules(() -> alerts.putFromRules(raised));
     }
 
     /// Copies the silences to the history. Repeat it so that long silences outlast the history's
