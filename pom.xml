@@ -233,6 +233,7 @@
             <compilerArgs>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xms384m</arg>
               <arg>-J-XX:+UseCompactObjectHeaders</arg>
               <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
               <arg>-J-XX:+UseTransparentHugePages</arg>

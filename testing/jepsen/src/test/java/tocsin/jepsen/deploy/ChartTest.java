@@ -26,8 +26,10 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 import tocsin.config.TocsinFile;
+import tocsin.jepsen.process.Commands;
 import tocsin.server.flags.CommandLineReader;
 import tocsin.server.flags.CommandLineReader.Request;
+import tocsin.version.Version;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
@@ -237,7 +239,19 @@ class ChartTest {
     @Test
     void theChartUsesTheDefaultImageName() throws IOException {
         String tool = Files.readString(DEPLOY.resolveSibling("tools").resolve("image"));
-        assertThat(tool).contains("tag=${1:-" + member(objects(rendered())).getImage() + "}\n");
+        assertThat(tool).contains("tag=${1:-tocsin:$(\"$root/tools/version\")}\n");
+        assertThat(member(objects(rendered())).getImage()).isEqualTo("tocsin:" + Version.TOCSIN);
+    }
+
+    @Test
+    void theChartAndTheToolsStateTheVersionOfTheBuild() {
+        String tool = DEPLOY.resolveSibling("tools").resolve("version").toString();
+        assertThat(Commands.run(List.of(tool)).required()).isEqualTo(Version.TOCSIN);
+        assertThat(DEPLOY.resolve("helm/tocsin/Chart.yaml"))
+                .content()
+                .contains(
+                        "\nversion: " + Version.TOCSIN + "\n",
+                        "\nappVersion: " + Version.TOCSIN + "\n");
     }
 
     @Test
