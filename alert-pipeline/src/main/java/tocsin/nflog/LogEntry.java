@@ -62,6 +62,7 @@ public record LogEntry(
 
     /// @deprecated use [#notified]
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public Set<Fingerprint> standing() {
         return notified();
     }
