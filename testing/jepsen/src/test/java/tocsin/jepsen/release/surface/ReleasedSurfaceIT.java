@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /// Everything that a release offered still exists, with the same defaults and payloads. Additions
@@ -26,6 +28,10 @@ class ReleasedSurfaceIT {
                     System.getProperty("tocsin.root"),
                     "testing/jepsen/src/test/resources/released-surface");
     private static final String RELEASE = System.getProperty("tocsin.surface.record", "");
+
+    /// The public types that the next release will add to the API, each with its reason. Empty this
+    /// when that release is recorded.
+    private static final Map<String, String> NEW_TYPES = Map.of();
 
     @TempDir static Path offline;
     private static Build build;
@@ -124,6 +130,17 @@ class ReleasedSurfaceIT {
     @Test
     void javaSignaturesRemain() throws Exception {
         assertRemains("java-api.txt", probed("java-api.txt"));
+    }
+
+    @Test
+    void everyNewPublicTypeHasAReason() throws Exception {
+        var added = new TreeSet<>(probed("java-api.txt").sections());
+        added.removeAll(Listing.read(LISTINGS.resolve("java-api.txt")).sections());
+        if (RELEASE.isEmpty()) {
+            assertThat(added)
+                    .as("public types to move to an internal package, or to add to NEW_TYPES")
+                    .containsExactlyInAnyOrderElementsOf(NEW_TYPES.keySet());
+        }
     }
 
     @Test
