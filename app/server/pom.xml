@@ -44,6 +44,11 @@
 
   <build>
     <plugins>
+      <!-- These tests mostly wait for members, and no other module can be built meanwhile. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><forkCount>2</forkCount></configuration>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
