@@ -148,8 +148,7 @@ public final class ShadowMode implements AutoCloseable {
                 notification.receiverData(), "shadow mode: recorded, not sent");
     }
 
-    /// Records a copy of one of Alertmanager's notifications. Records a copy of what Alertmanager
-    /// sent. Blocks until it is durable.
+    /// Records a copy of one of Alertmanager's notifications. Blocks until it is durable.
     public void receive(GroupNotification copy) {
         loop.ask(() -> receiveOnLoop(copy)).thenCompose(written -> written).join();
     }
