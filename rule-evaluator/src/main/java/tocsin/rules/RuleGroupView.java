@@ -1,5 +1,7 @@
 package tocsin.rules;
 
+import tocsin.labels.Labels;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,7 +56,8 @@ public record RuleGroupView(
     /// @param health `ok`, `err` or `unknown`
     /// @param lastError empty if the last evaluation succeeded
     /// @param alerts the pending and firing alerts
-    /// @param lateData present if input was late in the owner's last evaluation
+    /// @param lateData present if overdue input held an alert in the owner's last evaluation
+    /// @param lateAlerts the alerts that are held, or that a recent backlog started or ended
     public record RuleView(
             RuleSpec spec,
             String query,
@@ -65,7 +68,34 @@ public record RuleGroupView(
             Duration lastDuration,
             List<RuleAlert> alerts,
             History history,
-            Optional<LateData> lateData) {
+            Optional<LateData> lateData,
+            List<LateAlert> lateAlerts) {
+        /// A rule whose alerts were not affected by late samples.
+        public RuleView(
+                RuleSpec spec,
+                String query,
+                String state,
+                String health,
+                String lastError,
+                Optional<Instant> lastEvaluation,
+                Duration lastDuration,
+                List<RuleAlert> alerts,
+                History history,
+                Optional<LateData> lateData) {
+            this(
+                    spec,
+                    query,
+                    state,
+                    health,
+                    lastError,
+                    lastEvaluation,
+                    lastDuration,
+                    alerts,
+                    history,
+                    lateData,
+                    List.of());
+        }
+
         /// A rule whose input is on time.
         public RuleView(
                 RuleSpec spec,
@@ -90,9 +120,25 @@ public record RuleGroupView(
                     Optional.empty());
         }
 
-        /// Copies the list.
+        /// Copies the lists.
         public RuleView {
             alerts = List.copyOf(alerts);
+            lateAlerts = List.copyOf(lateAlerts);
+        }
+    }
+
+    /// What late samples did to an alert, which may have ended since.
+    ///
+    /// @param since when the alert left the rule's result, or when the backlog was evaluated
+    public record LateAlert(Labels labels, Effect effect, Instant since) {
+        /// The possible effects.
+        public enum Effect {
+            /// It is not in the result, and keeps its state because samples are overdue.
+            HELD,
+            /// Its last incident was found in a backlog, and was sent late with its original times.
+            FROM_BACKLOG,
+            /// It fired while samples were missing, and was resolved when they arrived.
+            WITHDRAWN
         }
     }
 

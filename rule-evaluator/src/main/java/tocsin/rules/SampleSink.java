@@ -15,6 +15,15 @@ public interface SampleSink {
     /// @return the samples that were refused, each with its reason; the rest is stored
     List<Refused> append(List<Sample> samples);
 
+    /// Corrects the results of a past evaluation. Each sample is stored at its timestamp, in place
+    /// of any that is there; a stale marker withdraws a result. Blocks like [#append]. A sink that
+    /// cannot overwrite samples appends them.
+    ///
+    /// @return the samples that were refused, each with its reason; the rest is stored
+    default List<Refused> replace(List<Sample> samples) {
+        return append(samples);
+    }
+
     /// Whether all members read these samples, so that only a group's owner needs to evaluate it.
     default boolean isShared() {
         return false;

@@ -31,6 +31,10 @@ public interface SeriesSource {
         return Optional.empty();
     }
 
+    /// Sets the one listener for pushed samples. A source that cannot see them arrive, such as a
+    /// remote storage, never calls it.
+    default void watch(ArrivalListener listener) {}
+
     /// A reusable selector.
     interface Selector extends AutoCloseable {
         /// Returns the distinct matching series that may have samples in `(fromExclusive,
