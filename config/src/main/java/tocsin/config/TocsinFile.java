@@ -208,7 +208,8 @@ public final class TocsinFile {
                                 .orElse(defaults.restoration().outageTolerance()),
                         fields.duration("for_grace_period")
                                 .orElse(defaults.restoration().gracePeriod())),
-                fields.duration("late_data_tolerance"));
+                fields.duration("late_data_tolerance"),
+                fields.duration("max_settle").orElse(defaults.maxSettle()));
     }
 
     private static int catchUpIterations(Fields fields) {

@@ -29,21 +29,20 @@ public interface Expression {
         return new Answer(evaluate(atMillis), OptionalLong.empty());
     }
 
-    /// Evaluates with each overdue series shifted forward, as if its newest sample were on time.
-    /// Blocks.
+    /// Like [#answer(long)].
     ///
-    /// @param overdue as in [LateInputs]
     /// @throws EvaluationException if the query fails
+    /// @deprecated overdue series are no longer shifted, and the rule engine does not call this
+    @Deprecated
     default Answer answer(long atMillis, Map<Labels, Long> overdue) throws EvaluationException {
         return answer(atMillis);
     }
 
-    /// Finds the input series that lack recent samples. Blocks.
+    /// Returns [LateInputs#NONE].
     ///
-    /// @param grace how long a sample may be overdue before it is awaited
-    /// @param resuming whether to assume that the existing series are streaming, as seen before a
-    ///   takeover or reload
     /// @throws EvaluationException if the storage fails
+    /// @deprecated evaluations are no longer postponed, and the rule engine does not call this
+    @Deprecated
     default LateInputs lateInputs(long atMillis, Duration grace, boolean resuming)
             throws EvaluationException {
         return LateInputs.NONE;

@@ -1,6 +1,7 @@
 package tocsin.rules;
 
 import tocsin.labels.Matcher;
+import tocsin.promql.source.ArrivalListener;
 
 import java.util.List;
 import java.util.Set;
@@ -40,6 +41,9 @@ public interface Expressions {
     default Expressions together(Together group) {
         return this;
     }
+
+    /// Reports the arrival of pushed samples to the rule engine, if the storage can see it.
+    default void watch(ArrivalListener listener) {}
 
     /// The compiler for a group's storage.
     default Expressions expressionsOf(RuleGroupSpec group) {

@@ -31,6 +31,11 @@ public interface GroupOwnership {
         return true;
     }
 
+    /// Whether more than half of the expected members are live, counting this one.
+    default boolean isInMajority() {
+        return true;
+    }
+
     /// Adds a listener that is called, on any thread, when members join or leave.
     default void watch(Runnable listener) {
         // By default, membership is fixed.

@@ -2,10 +2,9 @@ package tocsin.rules;
 
 import java.time.Duration;
 
-/// Reports that some of a rule's input series are late.
+/// Reports that overdue input series hold some of a rule's alerts.
 ///
-/// @param series how many
-/// @param lag the largest age of the newest sample of any of them
-/// @param deferred whether results that depend only on late series wait for their samples
-
+/// @param series how many are overdue
+/// @param lag the longest time for which any of them lacks samples
+/// @param deferred whether the end of an alert waits for their samples
 public record LateData(int series, Duration lag, boolean deferred) {}

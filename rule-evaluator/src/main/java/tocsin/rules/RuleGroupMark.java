@@ -2,7 +2,6 @@ package tocsin.rules;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,9 +12,6 @@ import java.util.Optional;
 /// @param took its duration
 /// @param ticks recent evaluations on any member, newest first
 public record RuleGroupMark(Instant slot, Duration took, List<RuleMark> rules, List<Tick> ticks) {
-    /// The length of the evaluation history.
-    static final int MAX_HISTORY = 32;
-
     /// Copies the lists.
     public RuleGroupMark {
         rules = List.copyOf(rules);
@@ -57,12 +53,5 @@ public record RuleGroupMark(Instant slot, Duration took, List<RuleMark> rules, L
         TOO_SLOW,
         /// It was missed, and skipped under the downtime policy or the catch-up limit.
         LET_GO
-    }
-
-    /// Prepends `more`, which is oldest first, to the history.
-    static List<Tick> joined(List<Tick> before, List<Tick> more) {
-        var ticks = new ArrayList<Tick>(more.reversed());
-        ticks.addAll(before);
-        return ticks.subList(0, Math.min(MAX_HISTORY, ticks.size()));
     }
 }

@@ -1,5 +1,7 @@
 package tocsin.rules;
 
+import tocsin.rules.internal.time.Slots;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,15 +36,5 @@ public record RuleGroupSpec(
     public Instant slotAtOrAfter(Instant from, Duration every) {
         Instant slot = Slots.of(file, name, every).atOrBefore(from);
         return slot.isBefore(from) ? slot.plus(every) : slot;
-    }
-
-    /// Whether the groups are equal, ignoring line numbers.
-    boolean isSame(RuleGroupSpec other) {
-        return withoutLines().equals(other.withoutLines());
-    }
-
-    private RuleGroupSpec withoutLines() {
-        List<RuleSpec> bare = rules.stream().map(rule -> rule.atLine(0)).toList();
-        return new RuleGroupSpec(file, name, interval, queryOffset, limit, bare);
     }
 }

@@ -10,12 +10,6 @@ public final class RuleMaps {
 
     /// Their schemas, for reading stored entries without starting a [RuleManager].
     public static List<MapSchema<?, ?>> schemas() {
-        return List.of(
-                new RuleStateSchema(),
-                new RuleGroupSchema(),
-                new GroupPlaceSchema(),
-                new MemberStatusSchema(),
-                new GroupAssignmentSchema(),
-                new GroupCheckpointSchema());
+        return Engines.ENGINE.schemas();
     }
 }

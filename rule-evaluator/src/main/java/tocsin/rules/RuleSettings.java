@@ -31,14 +31,6 @@ public record RuleSettings(
                 Operation.DEFAULT);
     }
 
-    Duration intervalOf(RuleGroupSpec group) {
-        return group.interval().orElse(interval);
-    }
-
-    Duration queryOffsetOf(RuleGroupSpec group) {
-        return group.queryOffset().orElse(queryOffset);
-    }
-
     /// Returns a copy with other restoration settings.
     public RuleSettings with(Restoration restoration) {
         return new RuleSettings(
@@ -53,19 +45,40 @@ public record RuleSettings(
     /// Scheduling settings.
     ///
     /// @param downtime how missed evaluations are treated
-    /// @param mostCaughtUp how many missed evaluations of a group are run; older ones are skipped
+    /// @param mostCaughtUp how many evaluations of a group are caught up or rewound; older ones are
+    ///   skipped
     /// @param concurrency how many rules may run in addition to one for each group
     /// @param inputWait how long a group waits for the groups that record its input
     /// @param restoration applies to `for` timers without replicated state
-    /// @param lateDataTolerance how long rules wait for a lagging sender; empty for the query
-    ///   lookback
+    /// @param lateDataTolerance how long an alert keeps its state while its series are overdue;
+    ///   empty for the query lookback
+    /// @param maxSettle the longest that an evaluation waits after its time for whole scrapes
     public record Operation(
             Downtime downtime,
             int mostCaughtUp,
             int concurrency,
             Duration inputWait,
             Restoration restoration,
-            Optional<Duration> lateDataTolerance) {
+            Optional<Duration> lateDataTolerance,
+            Duration maxSettle) {
+        /// Settings with the default cap on the settle time.
+        public Operation(
+                Downtime downtime,
+                int mostCaughtUp,
+                int concurrency,
+                Duration inputWait,
+                Restoration restoration,
+                Optional<Duration> lateDataTolerance) {
+            this(
+                    downtime,
+                    mostCaughtUp,
+                    concurrency,
+                    inputWait,
+                    restoration,
+                    lateDataTolerance,
+                    Duration.ofSeconds(15));
+        }
+
         /// Settings with the default tolerance for late data.
         public Operation(
                 Downtime downtime,
@@ -84,14 +97,20 @@ public record RuleSettings(
         /// Returns a copy with other restoration settings.
         public Operation with(Restoration other) {
             return new Operation(
-                    downtime, mostCaughtUp, concurrency, inputWait, other, lateDataTolerance);
+                    downtime,
+                    mostCaughtUp,
+                    concurrency,
+                    inputWait,
+                    other,
+                    lateDataTolerance,
+                    maxSettle);
         }
     }
 
     /// How a period without evaluations affects `for` timers.
     public enum Downtime {
-        /// Missed evaluations run with their original timestamps. Periods without samples do not
-        /// count.
+        /// Missed evaluations run with their original timestamps. With a remote storage, periods
+        /// without samples do not count.
         RECHECK,
         /// The time counts, as if the condition had held.
         COUNT,

@@ -21,10 +21,10 @@ import java.util.Optional;
 
 /// The replicated map `rule-state`, from which a new owner continues `for` timers. The later
 /// evaluation wins, then the later write. Keeping the earlier start of two partitioned members
-/// instead would not be associative, so [RuleStates] restores it with a new write.
+/// instead would not be associative, so the engine restores it with a new write.
 public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert> {
     private static final Duration RETENTION = Duration.ofDays(5);
-    static final Duration TOMBSTONE_RETENTION = Duration.ofHours(6);
+    private static final Duration TOMBSTONE_RETENTION = Duration.ofHours(6);
     private static final int VERSION = 1;
     private static final int MAX_LABELS = 1_000;
 

@@ -1,4 +1,4 @@
-/// Rule groups, their schedule, and the state machine of alerting rules.
+/// The API of the rule engine: rule files, settings, views, sinks and the manager that runs groups.
 @NullMarked
 package tocsin.rules;
 

@@ -7,6 +7,8 @@ import org.junit.jupiter.api.Test;
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.schedule.DependencyBarrier;
+import tocsin.rules.internal.time.Slots;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,211 +4,337 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
-import tocsin.memory.MemoryBudget;
-import tocsin.memory.MemoryPool;
-import tocsin.memory.MemoryUse;
+import tocsin.rules.Pager.Page;
+import tocsin.rules.RuleGroupView.LateAlert;
+import tocsin.rules.SampleSink.Sample;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.LongToDoubleFunction;
 import java.util.function.LongUnaryOperator;
 
-/// Compares rules over a lagging sender with the same rules over punctual samples.
+/// Settling, holding and rewinding, case by case. [InvariantsTest] combines them at random.
 class LateDataTest {
-    private static final long CACHE_BYTES = 100_000;
-    private static final String RULES =
-            """
-            groups:
-            - name: records
-              rules:
-              - {record: 'sender:rate', expr: 'sum by (sender) (rate(requests[1m]))'}
-              - {record: 'sender:load', expr: load}
-            - name: alerts
-              rules:
-              - {alert: Rate, expr: 'rate(requests[1m]) > 0.9', for: 5m}
-              - {alert: Recorded, expr: 'sender:rate > 0.9'}
-              - {alert: Total, expr: 'sum(rate(requests[1m])) > 1.9'}
-              - {alert: Subquery, expr: 'min_over_time(rate(requests[1m])[1m:15s]) > 0.9'}
-              - {alert: Absent, expr: 'absent_over_time(requests{sender="late"}[1m])'}
-              - {alert: Gone, expr: 'absent(requests{sender="late"})'}
-              - {alert: Old, expr: 'time() - timestamp(requests) > 60', for: 1m}
-              - {alert: TooShort, expr: load == 1, for: 2m}
-              - {alert: Spike, expr: load == 2, for: 15s}
-              - {alert: RecordedSpike, expr: 'sender:load == 2'}
-            """;
+    private static final Labels LOAD = Labels.of("__name__", "load", "host", "a");
+    private static final Labels REQUESTS = Labels.of("__name__", "requests", "host", "a");
+    private static final LongUnaryOperator PUNCTUAL = second -> second;
+    private static final int NEVER = 10_000;
 
-    private static TestCluster.Member start(TestCluster cluster, LongUnaryOperator arrival) {
-        TestCluster.Member member = cluster.start("a");
-        scrape(cluster, "late", arrival);
-        scrape(cluster, "healthy", second -> second);
-        cluster.pass(70);
-        return member.load("rules.yml", RULES);
+    private final TestCluster cluster = new TestCluster();
+    private final Instant start = cluster.loop.now();
+    private TestCluster.Member member = cluster.start("a");
+    private String file = "";
+
+    private void load(String rules) {
+        file = "groups: [{name: g, rules: [" + rules + "]}]";
+        member.load("rules.yml", file);
     }
 
-    private static void scrape(TestCluster cluster, String sender, LongUnaryOperator arrival) {
-        cluster.scrape(
-                Labels.of("__name__", "requests", "sender", sender), second -> second, arrival);
-        cluster.scrape(
-                Labels.of("__name__", "load", "sender", sender), LateDataTest::load, arrival);
+    private static LongUnaryOperator stall(long from, long until) {
+        return second -> second < from ? second : Math.max(second, until);
     }
 
-    private static double load(long second) {
-        if (second >= 270 && second < 360) {
-            return 1;
-        }
-        return second >= 390 && second < 450 ? 2 : 0;
+    private static LongUnaryOperator outage(long from, long until) {
+        return second -> second >= from && second < until ? NEVER : second;
     }
 
-    private static Set<String> punctualEvents(int seconds) {
-        var cluster = new TestCluster();
-        cluster.tolerance = Duration.ZERO;
-        start(cluster, second -> second);
-        cluster.pass(seconds);
-        return cluster.events();
+    private static LongToDoubleFunction high(long from, long until) {
+        return second -> second >= from && second < until ? 1 : 0;
     }
 
-    private static LongUnaryOperator stallUntil(long end) {
-        return second -> second < 300 ? second : Math.max(second, end);
+    private void passUntil(long second) {
+        cluster.loop.advance(Duration.between(cluster.loop.now(), start.plusSeconds(second)));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {330, 390, 420, 540})
-    void aStallChangesNoAlert(int end) {
-        var cluster = new TestCluster();
-        start(cluster, stallUntil(end));
-        cluster.pass(800);
-        assertThat(cluster.events()).isNotEmpty().isEqualTo(punctualEvents(800));
+    /// Each page's start and end, in seconds rounded down to the interval.
+    private List<String> pages() {
+        return cluster.pager.pages().stream()
+                .map(page -> time(page.start) + "-" + time(page.end))
+                .toList();
+    }
+
+    private String time(Instant at) {
+        return at.equals(Instant.MAX)
+                ? ""
+                : String.valueOf(Duration.between(start, at).toSeconds() / 15 * 15);
+    }
+
+    private RuleGroupView.RuleView rule() {
+        return member.groups().getFirst().rules().getLast();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {30, 90, 240})
-    void aConstantLagChangesNoAlert(int lag) {
-        var cluster = new TestCluster();
-        start(cluster, second -> second < 200 ? second : second + lag);
-        cluster.pass(800);
-        assertThat(cluster.events()).isEqualTo(punctualEvents(800));
+    void aConstantLagResolvesNothing(int lag) {
+        cluster.scrape(REQUESTS, second -> second, second -> second < 200 ? second : second + lag);
+        load(
+                "{record: 'host:rate', expr: 'rate(requests[1m])'}, {alert: Busy, expr:"
+                        + " 'sum(host:rate) > 0.9'}");
+        passUntil(1100);
+        assertThat(pages()).containsExactly("60-");
+    }
+
+    @Test
+    void aSenderThatAlwaysLagsStillPagesAndResolves() {
+        cluster.scrape(LOAD, high(300, 600), second -> second + 90);
+        load("{alert: High, expr: 'max_over_time(load[30s]) == 1', for: 1m}");
+        passUntil(900);
+        assertThat(pages()).containsExactly("360-615");
+    }
+
+    @Test
+    void aLagResetsNoTimerAndIsShown() {
+        cluster.scrape(REQUESTS, second -> second, stall(120, 330));
+        load("{alert: Busy, expr: 'rate(requests[1m]) > 0.9', for: 4m}");
+        passUntil(100);
+        Map<Labels, AlertState> pending = member.alerts();
+        passUntil(329);
+        assertThat(member.alerts()).isNotEmpty().isEqualTo(pending);
+        assertThat(pages()).as("a held alert does not fire").isEmpty();
+        assertThat(rule().lateAlerts())
+                .extracting(LateAlert::effect)
+                .containsExactly(LateAlert.Effect.HELD);
+        assertThat(rule().lateData().orElseThrow().lag().toSeconds()).isBetween(210L, 225L);
+        assertThat(member.metric("tocsin_rule_group_late_series")).isOne();
+        passUntil(335);
+        assertThat(pages()).containsExactly("300-");
+        assertThat(rule().lateAlerts())
+                .extracting(LateAlert::effect)
+                .containsExactly(LateAlert.Effect.FROM_BACKLOG);
+        assertThat(member.metric("tocsin_rule_group_late_series")).isZero();
+    }
+
+    @Test
+    void aPendingAlertStartsAgainAfterAGapThatIsNeverFilled() {
+        cluster.scrape(LOAD, _ -> 1, outage(120, 240));
+        load("{alert: High, expr: 'max_over_time(load[30s]) == 1', for: 4m}");
+        passUntil(600);
+        assertThat(pages()).containsExactly("480-");
+    }
+
+    @Test
+    void aFiringAlertThatReturnsAfterAGapStaysOneIncident() {
+        cluster.scrape(LOAD, _ -> 1, outage(120, 240));
+        load("{alert: High, expr: 'max_over_time(load[30s]) == 1', for: 1m}");
+        passUntil(600);
+        assertThat(pages()).containsExactly("60-");
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {230, 290, 400})
-    void aNewOwnerContinuesToWait(int restartAfter) {
-        var cluster = new TestCluster();
-        TestCluster.Member first = start(cluster, stallUntil(540));
-        cluster.pass(restartAfter);
-        first.kill();
-        cluster.start("a").load("rules.yml", RULES);
-        cluster.pass(800 - restartAfter);
-        assertThat(cluster.events()).isEqualTo(punctualEvents(800));
+    @ValueSource(ints = {0, 60, 300})
+    void theAlertOfADeadSenderResolvesAfterTheToleranceWithItsOriginalEnd(int tolerance) {
+        cluster.tolerance = Duration.ofSeconds(tolerance);
+        cluster.scrape(LOAD, _ -> 1, stall(120, NEVER));
+        load("{alert: High, expr: 'max_over_time(load[30s]) == 1'}");
+        passUntil(600);
+        assertThat(pages()).containsExactly("0-135");
+        assertThat(time(cluster.pager.pages().getFirst().resolved))
+                .isEqualTo(String.valueOf(135 + tolerance));
     }
 
     @Test
-    void aHealthySenderIsNotDelayedAndTheLagIsReported() {
-        var cluster = new TestCluster();
-        TestCluster.Member member = start(cluster, stallUntil(540));
-        cluster.pass(410);
-        assertThat(cluster.events())
-                .containsAll(
-                        punctualEvents(410).stream()
-                                .filter(event -> event.contains("healthy"))
-                                .toList());
-        LateData late = member.groups().getFirst().rules().getFirst().lateData().orElseThrow();
-        assertThat(late.series()).isOne();
-        assertThat(late.lag().toSeconds()).isBetween(180L, 195L);
-        assertThat(member.gaugeSum("tocsin_rule_group_late_series")).isPositive();
-        cluster.pass(120);
-        assertThat(member.gaugeSum("tocsin_rule_group_late_series")).isZero();
+    void anotherHostsLagDelaysNoResolution() {
+        cluster.scrape(LOAD, high(0, 300), PUNCTUAL);
+        cluster.scrape(Labels.of("__name__", "load", "host", "b"), _ -> 0, stall(200, NEVER));
+        load("{alert: High, expr: load == 1}");
+        passUntil(316);
+        assertThat(pages()).containsExactly("0-300");
     }
 
     @Test
-    void aSenderIsGoneAfterTheTolerance() {
-        var cluster = new TestCluster();
-        TestCluster.Member member = start(cluster, stallUntil(10_000));
-        cluster.pass(510);
-        assertThat(cluster.events()).noneMatch(event -> event.matches(".*(Absent|Gone|Old).*"));
-        cluster.pass(20);
-        assertThat(cluster.sent)
-                .extracting(alert -> alert.labels().get("alertname"))
-                .contains("Absent", "Gone", "Old");
-        cluster.pass(30);
-        assertThat(member.alerts().keySet())
-                .filteredOn(labels -> !labels.get("sender").equals("healthy"))
-                .extracting(labels -> labels.get("alertname"))
-                .containsOnly("Absent", "Gone");
+    void anAlertWhoseLabelsMatchNoInputIsHeldByAnyOverdueOne() {
+        cluster.scrape(LOAD, _ -> 1, stall(120, 300));
+        load(
+                "{alert: High, expr: 'label_replace(max_over_time(load[30s]), \"host\", \"x\","
+                        + " \"\", \"\")'}");
+        passUntil(400);
+        assertThat(pages()).containsExactly("0-");
     }
 
     @Test
-    void aToleranceOfZeroEvaluatesOnlyWhatHasArrived() {
-        var cluster = new TestCluster();
-        cluster.tolerance = Duration.ZERO;
-        start(cluster, stallUntil(540));
-        cluster.pass(320);
-        assertThat(cluster.events()).anyMatch(event -> event.matches(".*Total.*resolved.*"));
+    void anAlertOnAbsenceFiresOnTimeAndIsWithdrawnByTheBacklog() {
+        cluster.scrape(LOAD, _ -> 1, stall(120, 300));
+        passUntil(15);
+        load("{alert: Silent, expr: 'absent_over_time(load[1m])'}");
+        passUntil(299);
+        assertThat(pages()).containsExactly("165-");
+        passUntil(302);
+        assertThat(cluster.pager.pages())
+                .extracting(page -> time(page.resolved))
+                .containsExactly("300");
+        assertThat(rule().lateAlerts())
+                .extracting(LateAlert::effect)
+                .containsExactly(LateAlert.Effect.WITHDRAWN);
     }
 
     @Test
-    void nothingWaitsForSamplesThatWereImportedOnce() {
-        var cluster = new TestCluster();
-        TestCluster.Member member = cluster.start("a");
+    void theIncidentsOfABacklogAreSentInOrderWithTheirTimes() {
         cluster.scrape(
-                Labels.of("__name__", "load"), _ -> 1, second -> second <= 300 ? 300 : 10_000);
-        member.load(
-                "rules.yml", "groups: [{name: g, rules: [{alert: High, expr: load, for: 1m}]}]");
-        cluster.pass(380);
-        assertThat(cluster.events()).hasSize(1);
+                LOAD,
+                second -> second < 150 || (second >= 210 && second < 270) || second >= 330 ? 1 : 0,
+                stall(120, 390));
+        load("{alert: High, expr: load == 1, for: 15s}");
+        passUntil(500);
+        assertThat(pages()).containsExactly("15-150", "225-270", "345-");
+        assertThat(member.metric("tocsin_rule_missed_incidents")).isOne();
+    }
+
+    @Test
+    void aBacklogBeyondTheToleranceIsStillEvaluated() {
+        cluster.scrape(LOAD, high(300, 360), stall(120, 1000));
+        load("{alert: High, expr: load == 1}");
+        passUntil(1010);
+        assertThat(pages()).containsExactly("300-360");
+    }
+
+    @Test
+    void aSecondBacklogForTheSameTimeSendsNothingTwice() {
+        cluster.scrape(LOAD, high(150, 210), stall(120, 300));
+        cluster.scrape(Labels.of("__name__", "load", "host", "b"), _ -> 0, stall(60, 500));
+        load("{alert: High, expr: max(load) == 1}");
+        passUntil(600);
+        assertThat(pages()).containsExactly("150-210");
+        assertThat(member.metric("tocsin_rule_rewinds")).isEqualTo(2);
+    }
+
+    @Test
+    void aBacklogInManyRequestsCausesOneRewind() {
+        load("{alert: High, expr: load == 1}");
+        passUntil(600);
+        for (int second = 0; second < 600; second += 3) {
+            cluster.push(
+                    List.of(
+                            new Sample(
+                                    LOAD,
+                                    start.plusSeconds(second).toEpochMilli(),
+                                    high(90, 150).applyAsDouble(second))));
+            cluster.loop.advance(Duration.ofMillis(200));
+        }
+        cluster.pass(5);
+        assertThat(pages()).containsExactly("90-150");
+        assertThat(member.metric("tocsin_rule_rewinds")).isOne();
+    }
+
+    @Test
+    void punctualSamplesCauseNoRewind() {
+        cluster.scrape(LOAD, high(150, 210), second -> second + 5);
+        member.load("rules.yml", "groups: []");
+        passUntil(10);
+        load("{record: 'host:load', expr: load}, {alert: High, expr: 'host:load == 1'}");
+        passUntil(600);
+        assertThat(member.metric("tocsin_rule_rewinds")).isZero();
+    }
+
+    @Test
+    void aSlowRewindDelaysNoCurrentEvaluation() {
+        cluster.scrape(LOAD, high(150, 210), stall(120, 400));
+        load("{alert: High, expr: load == 1}");
+        cluster.pace = () -> Duration.ofSeconds(3);
+        passUntil(440);
+        assertThat(member.metric("tocsin_rule_rewind_lag_seconds")).isGreaterThan(300);
+        passUntil(520);
+        assertThat(pages()).containsExactly("150-210");
+        assertThat(member.groups().getFirst().ticks())
+                .allMatch(tick -> tick.lateness().toMillis() < 500);
+    }
+
+    @Test
+    void aCrashBeforeTheRewindLosesNoIncident() {
+        cluster.scrape(LOAD, high(150, 210), stall(120, 400));
+        load("{alert: High, expr: load == 1}");
+        passUntil(400);
+        cluster.loop.advance(Duration.ofMillis(500));
+        member.kill();
+        member = cluster.start("a").load("rules.yml", file);
+        cluster.pass(20);
+        assertThat(pages()).containsExactly("150-210");
+    }
+
+    @Test
+    void anIncidentDuringDowntimeIsSent() {
+        cluster.scrape(LOAD, high(150, 210), PUNCTUAL);
+        load("{alert: High, expr: load == 1}");
+        passUntil(100);
+        member.kill();
+        passUntil(300);
+        member = cluster.start("a").load("rules.yml", file);
+        cluster.pass(20);
+        assertThat(pages()).containsExactly("150-210");
+    }
+
+    @Test
+    void aRewindDoesNotGoBackBeforeTheRuleWasLoaded() {
+        cluster.scrape(LOAD, high(150, 210), stall(120, 400));
+        passUntil(250);
+        load("{alert: High, expr: load == 1}");
+        passUntil(500);
+        assertThat(pages()).isEmpty();
+    }
+
+    @Test
+    void aRewindReachesBackAsFarAsCatchingUpAndCountsTheRest() {
+        var limited = new TestCluster();
+        limited.operation =
+                new RuleSettings.Operation(
+                        RuleSettings.Downtime.RECHECK,
+                        10,
+                        4,
+                        Duration.ofSeconds(5),
+                        Restoration.DEFAULT);
+        TestCluster.Member alone = limited.start("a");
+        limited.scrape(LOAD, second -> second == 150 || second == 450 ? 1 : 0, stall(120, 500));
+        alone.load("rules.yml", "groups: [{name: g, rules: [{alert: High, expr: load == 1}]}]");
+        limited.pass(510);
+        assertThat(limited.pager.pages())
+                .extracting(page -> time(page.start))
+                .containsExactly("450");
+        assertThat(alone.metric("tocsin_rule_rewinds_truncated")).isOne();
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {330, 390, 420, 540})
-    void aStallChangesNoAlertWithoutMemoryForCaches(int end) {
-        var cluster = new TestCluster();
-        cluster.caches = fullCaches(CACHE_BYTES);
-        start(cluster, stallUntil(end));
-        cluster.pass(800);
-
-        assertThat(cluster.events()).isEqualTo(punctualEvents(800));
-        assertThat(cluster.caches.used()).isEqualTo(CACHE_BYTES);
+    @CsvSource({"0, 0.251", "5, 5.25", "10, 10.25", "15, 15", "16, 0"})
+    void theSettleTimeFollowsTheAgeOfSamplesUpToItsCap(int age, double settle) {
+        cluster.scrape(LOAD, _ -> 1, second -> second + age);
+        load("{alert: High, expr: load == 1}");
+        passUntil(120);
+        assertThat(member.metric("tocsin_rule_settle_seconds")).isEqualTo(settle);
+        assertThat(member.groups().getFirst().ticks().getFirst().lateness().toMillis())
+                .isEqualTo(Math.round(settle * 1000));
     }
 
     @Test
-    void lateSeriesAreChargedToTheBudgetUntilTheirRulesAreRemoved() {
-        var cluster = new TestCluster();
-        cluster.caches = fullCaches(CACHE_BYTES);
-        TestCluster.Member member = start(cluster, stallUntil(10_000));
-        cluster.pass(300);
-        assertThat(cluster.caches.used()).isGreaterThan(CACHE_BYTES);
-
-        member.load("rules.yml", "groups: []");
-        cluster.pass(60);
-        assertThat(cluster.caches.used()).isEqualTo(CACHE_BYTES);
+    void oneBacklogDelaysNoLaterEvaluation() {
+        cluster.scrape(LOAD, _ -> 1, stall(60, 72));
+        load("{alert: High, expr: load == 1}");
+        passUntil(100);
+        assertThat(member.metric("tocsin_rule_settle_seconds")).isLessThan(1);
     }
 
     @Test
-    void aRuleWithoutMemoryForItsLateSeriesFailsAndKeepsItsAlerts() {
-        var cluster = new TestCluster();
-        cluster.caches = fullCaches(1);
-        TestCluster.Member member = cluster.start("a");
-        scrape(cluster, "late", stallUntil(540));
-        cluster.pass(70);
-        member.load(
-                "rules.yml",
-                "groups: [{name: g, rules: [{alert: Rate, expr: 'rate(requests[1m]) > 0'}]}]");
-        cluster.pass(400);
-        assertThat(member.groups().getFirst().rules().getFirst().lastError())
-                .contains("cannot wait for late samples");
-        assertThat(cluster.caches.used()).isOne();
-
-        cluster.pass(200);
-        assertThat(member.groups().getFirst().rules().getFirst().lastError()).isEmpty();
-        assertThat(cluster.events()).hasSize(1).noneMatch(event -> event.contains("resolved"));
+    void aMemberWithoutPeersAndSendersHoldsItsAlertsForAnHour() {
+        cluster.scrape(LOAD, _ -> 1, stall(120, NEVER));
+        List.of("b", "c").forEach(name -> cluster.start(name).kill());
+        load("{alert: High, expr: 'max_over_time(load[30s]) == 1'}");
+        passUntil(3700);
+        assertThat(pages()).containsExactly("0-");
+        passUntil(3800);
+        assertThat(pages()).containsExactly("0-135");
     }
 
-    private static MemoryPool fullCaches(long limit) {
-        MemoryPool pool =
-                new MemoryBudget(1 << 20, Map.of(MemoryUse.CACHES, limit)).pool(MemoryUse.CACHES);
-        pool.lease().add(limit);
-        return pool;
+    @Test
+    void aMemberWithoutPeersResolvesAsUsualWhileSendersReachIt() {
+        cluster.scrape(LOAD, high(0, 120), PUNCTUAL);
+        List.of("b", "c").forEach(name -> cluster.start(name).kill());
+        load("{alert: High, expr: load == 1}");
+        passUntil(136);
+        assertThat(cluster.pager.pages())
+                .extracting((Page page) -> time(page.resolved))
+                .containsExactly("120");
     }
 }

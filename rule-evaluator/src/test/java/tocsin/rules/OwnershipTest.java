@@ -11,6 +11,8 @@ import tocsin.promql.value.StaleMarker;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 import tocsin.rules.TestCluster.Member;
+import tocsin.rules.internal.replicated.GroupAssignment;
+import tocsin.rules.internal.replicated.GroupAssignmentSchema;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -57,14 +59,14 @@ class OwnershipTest {
         cluster.pass(16);
         assertThat(a.alerts()).hasSize(3 * GROUPS);
         assertThat(b.owners()).containsOnly("a", "c");
-        assertThat(b.gaugeSum("tocsin_cluster_config_mismatch_peers")).isEqualTo(2);
+        assertThat(b.metric("tocsin_cluster_config_mismatch_peers")).isEqualTo(2);
         assertThat(cluster.await(a.manager.members()))
                 .extracting(member -> member.outdatedGroups().size())
                 .containsExactly(0, GROUPS, 0);
         b.load(FILE, rules("g", NEW_RULE));
         cluster.pass(16);
         assertThat(b.owners()).contains("b");
-        assertThat(b.gaugeSum("tocsin_cluster_config_mismatch_peers")).isZero();
+        assertThat(b.metric("tocsin_cluster_config_mismatch_peers")).isZero();
     }
 
     @Test
@@ -110,7 +112,7 @@ class OwnershipTest {
         run();
         b.manager.routingLoaded(7);
         cluster.pass(2);
-        assertThat(a.gaugeSum("tocsin_cluster_config_mismatch_peers")).isOne();
+        assertThat(a.metric("tocsin_cluster_config_mismatch_peers")).isOne();
     }
 
     @Test
@@ -139,7 +141,7 @@ class OwnershipTest {
         b.coverage = cluster.loop.now().toEpochMilli();
         c.coverage = b.coverage - 1;
         cluster.pass(60);
-        assertThat(c.gaugeSum("tocsin_rule_group_degraded")).isEqualTo(GROUPS);
+        assertThat(c.metric("tocsin_rule_group_degraded")).isEqualTo(GROUPS);
         assertThat(a.groups())
                 .allSatisfy(group -> assertThat(group.ticks().getFirst().member()).isEqualTo("c"));
     }
@@ -189,7 +191,7 @@ class OwnershipTest {
         cluster.pass(60);
         Map<Labels, AlertState> before = a.alerts();
         assertThat(a.owners()).contains("a", "b", "c").isEqualTo(b.owners());
-        assertThat(a.gaugeSum("tocsin_cluster_config_mismatch_peers")).isZero();
+        assertThat(a.metric("tocsin_cluster_config_mismatch_peers")).isZero();
         a.kill();
         cluster.pass(60);
         assertThat(b.alerts()).hasSize(2 * GROUPS).isEqualTo(before);

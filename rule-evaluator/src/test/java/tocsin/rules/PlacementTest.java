@@ -10,6 +10,8 @@ import tocsin.labels.Labels;
 import tocsin.replica.Replication;
 import tocsin.rules.RuleGroupMark.Kind;
 import tocsin.rules.RuleGroupMark.Tick;
+import tocsin.rules.SampleSink.Refused;
+import tocsin.rules.SampleSink.Sample;
 import tocsin.testkit.PeerNetwork;
 import tocsin.testkit.SimLoop;
 import tocsin.yaml.Problems;

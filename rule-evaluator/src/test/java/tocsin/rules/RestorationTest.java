@@ -10,6 +10,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.replica.ReplicatedMap;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.state.TimerRestoration;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,7 @@ import java.util.Optional;
 class RestorationTest {
     private static final Labels NODE = Labels.of("__name__", "up", "instance", "n1");
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
-    private static final Restoration UPSTREAM = Restoration.DEFAULT;
+    private static final TimerRestoration UPSTREAM = new TimerRestoration(Restoration.DEFAULT);
 
     private final World world = new World();
 
@@ -213,8 +214,8 @@ class RestorationTest {
                         Optional.empty(),
                         NOW);
         Map<Labels, Instant> since = Map.of(alert.labels(), NOW.minusSeconds(600));
-        assertThat(Restoration.restored(alert, since, NOW)).isEmpty();
-        assertThat(Restoration.restored(alert, since, NOW.minusSeconds(60)))
+        assertThat(TimerRestoration.restored(alert, since, NOW)).isEmpty();
+        assertThat(TimerRestoration.restored(alert, since, NOW.minusSeconds(60)))
                 .contains(new AlertState.Pending(NOW.minusSeconds(600)));
     }
 

@@ -9,10 +9,12 @@ import static tocsin.testkit.Seeded.several;
 import org.junit.jupiter.api.Test;
 
 import tocsin.replica.MapSchema;
+import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 import tocsin.testkit.Draw;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Function;
 
 /// The properties of every replicated map's merge and encoding.
@@ -23,6 +25,10 @@ abstract class SchemaProperties<K, V> {
     SchemaProperties(MapSchema<K, V> schema, Function<Draw, Versioned<V>> generator) {
         this.schema = schema;
         this.generator = generator;
+    }
+
+    static Stamp stamp(Draw draw) {
+        return new Stamp(draw.longBetween(0, 3), draw.oneOf(List.of("a", "b")));
     }
 
     @Test

@@ -3,6 +3,7 @@ package tocsin.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 
 import tocsin.alert.Alert;
@@ -14,8 +15,8 @@ import tocsin.memory.MemoryUse;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
+import tocsin.rules.SampleSink.Refused;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
 import tocsin.testkit.PeerNetwork;
 import tocsin.testkit.SimLoop;
@@ -25,14 +26,15 @@ import tocsin.yaml.Problems;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Members with the real query engine and a store each, in virtual time. Groups run every 15 s.
@@ -40,12 +42,19 @@ final class TestCluster {
     final SimLoop loop = new SimLoop();
     final PeerNetwork network = new PeerNetwork(loop, Duration.ofMillis(5));
     final List<Alert> sent = new ArrayList<>();
+    final Pager pager = new Pager(loop);
+    RuleSettings.Operation operation = RuleSettings.Operation.DEFAULT;
+
+    /// How long each query or write takes.
+    Supplier<Duration> pace = () -> Duration.ZERO;
+
     Duration tolerance = Duration.ofMinutes(5);
     MemoryPool caches = MemoryBudget.unlimited().pool(MemoryUse.CACHES);
     private final Instant start = loop.now();
-    private final Map<String, MemorySeries> stores = new HashMap<>();
+    private final Map<String, PushedStore> stores = new TreeMap<>();
+    private final Map<String, List<Runnable>> undelivered = new TreeMap<>();
 
-    final class Member implements GroupOwnership {
+    final class Member implements GroupOwnership, SampleSink {
         final PrometheusRegistry registry = new PrometheusRegistry();
         final List<Sample> written = new ArrayList<>();
         final RuleManager manager;
@@ -56,7 +65,7 @@ final class TestCluster {
 
         private Member(String name) {
             this.name = name;
-            MemorySeries store = stores.computeIfAbsent(name, _ -> new MemorySeries());
+            PushedStore store = store(name);
             var engine =
                     new Engine(
                             store,
@@ -64,21 +73,19 @@ final class TestCluster {
                             Engine.Limits.SERVER.withMemory(
                                     Engine.Limits.SERVER.evaluations(), caches),
                             new EngineMetrics(registry));
-            SampleSink sink =
-                    samples -> {
-                        written.addAll(samples);
-                        return store.append(samples);
-                    };
             manager =
                     await(
                             RuleManager.open(
                                     new RuleManager.Surroundings(
                                             process,
-                                            process,
+                                            task -> process.after(pace.get(), task),
                                             network.start(name),
                                             new EmbeddedStoreExpressions(engine, () -> tolerance),
-                                            sink,
-                                            sent::addAll,
+                                            this,
+                                            alerts -> {
+                                                sent.addAll(alerts);
+                                                pager.accept(alerts);
+                                            },
                                             (text, _) -> text,
                                             this,
                                             new RuleMetrics(registry)),
@@ -88,9 +95,44 @@ final class TestCluster {
                                             Duration.ofMinutes(1),
                                             "http://tocsin",
                                             Labels.EMPTY,
-                                            RuleSettings.Operation.DEFAULT),
+                                            operation),
                                     () -> coverage));
             loop.advance(Duration.ofMillis(20));
+        }
+
+        @Override
+        public List<Refused> append(List<Sample> samples) {
+            written.addAll(samples);
+            samples.forEach(store(name)::append);
+            replicate(samples, false);
+            return List.of();
+        }
+
+        @Override
+        public List<Refused> replace(List<Sample> samples) {
+            samples.forEach(store(name)::replace);
+            replicate(samples, true);
+            return List.of();
+        }
+
+        /// Every member records for itself, but only the owner writes the series of alerts.
+        private void replicate(List<Sample> samples, boolean correction) {
+            for (Sample sample : samples) {
+                if (sample.labels().get(Labels.METRIC_NAME).startsWith("ALERTS")) {
+                    stores.forEach((peer, store) -> {
+                        if (!peer.equals(name)) {
+                            deliver(
+                                    undelivered.containsKey(name) ? name : peer,
+                                    () -> store.fromPeer(sample, correction));
+                        }
+                    });
+                }
+            }
+        }
+
+        @Override
+        public boolean isInMajority() {
+            return 2 * network.seenBy(name).size() > network.size();
         }
 
         @Override
@@ -124,6 +166,7 @@ final class TestCluster {
         void kill() {
             process.die();
             network.crash(name);
+            store(name).reopen();
         }
 
         List<RuleGroupView> groups() {
@@ -143,14 +186,48 @@ final class TestCluster {
                                     RuleAlert::labels, alert -> alert.state().orElseThrow()));
         }
 
-        double gaugeSum(String metric) {
-            return ((GaugeSnapshot) registry.scrape(metric::equals).get(0))
-                    .getDataPoints().stream().mapToDouble(point -> point.getValue()).sum();
+        /// The sum of a gauge or counter over all its labels.
+        double metric(String metric) {
+            return registry.scrape(metric::equals).get(0).getDataPoints().stream()
+                    .mapToDouble(point ->
+                            point instanceof CounterSnapshot.CounterDataPointSnapshot counter
+                                    ? counter.getValue()
+                                    : ((GaugeSnapshot.GaugeDataPointSnapshot) point).getValue())
+                    .sum();
         }
     }
 
     Member start(String name) {
         return new Member(name);
+    }
+
+    PushedStore store(String name) {
+        return stores.computeIfAbsent(name, _ -> new PushedStore());
+    }
+
+    /// Delivers one request of a sender to every member.
+    void push(List<Sample> samples) {
+        stores.forEach((name, store) -> deliver(name, () -> store.push(samples)));
+    }
+
+    private void deliver(String name, Runnable delivery) {
+        if (undelivered.containsKey(name)) {
+            undelivered.get(name).add(delivery);
+        } else {
+            delivery.run();
+        }
+    }
+
+    /// Separates a member from its peers and from all senders.
+    void cutOff(String name) {
+        network.cutOff(name, true);
+        undelivered.putIfAbsent(name, new ArrayList<>());
+    }
+
+    /// Reconnects a member. The samples that it missed follow a second later.
+    void heal(String name) {
+        network.cutOff(name, false);
+        loop.after(Duration.ofSeconds(1), () -> undelivered.remove(name).forEach(Runnable::run));
     }
 
     <T> T await(CompletableFuture<T> future) {
@@ -174,7 +251,7 @@ final class TestCluster {
                             value.applyAsDouble(second));
             loop.after(
                     Duration.between(loop.now(), start.plusSeconds(arrival.applyAsLong(second))),
-                    () -> stores.values().forEach(store -> store.append(List.of(sample))));
+                    () -> push(List.of(sample)));
         }
     }
 

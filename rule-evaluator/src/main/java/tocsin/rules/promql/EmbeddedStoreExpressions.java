@@ -2,120 +2,120 @@ package tocsin.rules.promql;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.memory.MemoryLimitException;
 import tocsin.promql.eval.Engine;
+import tocsin.promql.source.ArrivalListener;
+import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
+import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
-import tocsin.rules.LateInputs;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.PushedExpression;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
-/// Expressions over the embedded store, whose samples are pushed by senders that may lag.
+/// Expressions over the embedded store, whose samples are pushed by senders that may lag. Results
+/// are plain PromQL. In addition, rules can find overdue series and evaluate past times again.
 public final class EmbeddedStoreExpressions implements Expressions {
     private final Engine engine;
-    private final PromqlExpressions exact;
+    private final PromqlExpressions plain;
     private final Supplier<Duration> tolerance;
-    private final Map<Input, SelectorMonitor> monitors = new ConcurrentHashMap<>();
 
-    private record Input(List<Matcher> matchers, long offset) {}
-
-    /// Creates expressions that an engine evaluates. Its series must implement `mayHold`.
+    /// Creates expressions that an engine evaluates.
     ///
-    /// @param tolerance how long after its newest sample a series may count as late instead of gone
+    /// @param tolerance how long an alert keeps its state while its series are overdue
     public EmbeddedStoreExpressions(Engine engine, Supplier<Duration> tolerance) {
         this(engine, new PromqlExpressions(engine), tolerance);
     }
 
     private EmbeddedStoreExpressions(
-            Engine engine, PromqlExpressions exact, Supplier<Duration> tolerance) {
+            Engine engine, PromqlExpressions plain, Supplier<Duration> tolerance) {
         this.engine = engine;
-        this.exact = exact;
+        this.plain = plain;
         this.tolerance = tolerance;
     }
 
     @Override
     public Expressions together(Together group) {
-        return new EmbeddedStoreExpressions(engine, exact.sharedBy(group), tolerance);
+        return new EmbeddedStoreExpressions(engine, plain.sharedBy(group), tolerance);
     }
 
     @Override
     public Expression compile(String text) {
-        return new Monitored(exact.prepare(text));
+        return new Pushed(plain.prepare(text));
     }
 
     @Override
     public List<Sample> lastOf(List<Matcher> matchers, long fromExclusive, long toInclusive)
             throws EvaluationException {
-        return exact.lastOf(matchers, fromExclusive, toInclusive);
+        return plain.lastOf(matchers, fromExclusive, toInclusive);
     }
 
-    private SelectorMonitor monitor(Input input) {
-        return monitors.computeIfAbsent(
-                input,
-                _ ->
-                        new SelectorMonitor(
-                                engine.source().prepare(input.matchers()),
-                                input.offset(),
-                                engine.planMemory()));
+    @Override
+    public void watch(ArrivalListener listener) {
+        engine.source().watch(listener);
     }
 
-    private final class Monitored implements Expression {
+    /// A series without its samples from `end` on.
+    private record Before(Series series, long end) implements Series {
+        @Override
+        public Labels labels() {
+            return series.labels();
+        }
+
+        @Override
+        public void read(long fromExclusive, long toInclusive, SampleBuffer into)
+                throws SourceException {
+            series.read(fromExclusive, Math.min(toInclusive, end - 1), into);
+        }
+    }
+
+    private final class Pushed implements PushedExpression {
         private final PromqlExpressions.Compiled query;
-        private final List<Selectors.Read> reads;
-        private final List<Input> inputs;
-        private final List<SelectorMonitor> inputMonitors;
-        private volatile long checkedAt = Long.MIN_VALUE;
+        private final List<Read> reads;
 
-        Monitored(PromqlExpressions.Compiled query) {
+        Pushed(PromqlExpressions.Compiled query) {
             this.query = query;
-            this.reads = Selectors.reads(query.prepared().expr());
-            this.inputs =
-                    reads.stream()
-                            .filter(read -> !read.matchers().isEmpty())
-                            .map(read -> new Input(read.matchers(), read.offset()))
-                            .distinct()
+            long lookback = engine.lookback().toMillis();
+            this.reads =
+                    Selectors.reads(query.prepared().expr()).stream()
+                            .map(read ->
+                                    new Read(
+                                            read.matchers(),
+                                            read.offset(),
+                                            read.reach() - read.offset(),
+                                            read.reach() + (read.looksBack() ? lookback : 0)))
                             .toList();
-            this.inputMonitors =
-                    inputs.stream().map(EmbeddedStoreExpressions.this::monitor).toList();
+        }
+
+        @Override
+        public long oldestUnwatched() {
+            return engine.source().oldestUnwatched();
+        }
+
+        @Override
+        public Duration tolerance() {
+            return tolerance.get();
+        }
+
+        @Override
+        public List<Read> reads() {
+            return reads;
         }
 
         @Override
         public Optional<Duration> embeddedStoreReach() {
             return reads.stream()
-                    .map(read ->
-                            (read.looksBack() ? engine.lookback() : Duration.ZERO)
-                                    .plusMillis(read.reach()))
+                    .map(read -> Duration.ofMillis(read.reach()))
                     .max(Comparator.naturalOrder());
-        }
-
-        @Override
-        public LateInputs lateInputs(long atMillis, Duration grace, boolean resuming)
-                throws EvaluationException {
-            checkedAt = atMillis;
-            try {
-                return SelectorMonitor.check(
-                        inputMonitors,
-                        atMillis,
-                        tolerance.get().toMillis(),
-                        grace.toMillis(),
-                        resuming);
-            } catch (MemoryLimitException e) {
-                throw new EvaluationException("cannot wait for late samples: " + e.getMessage(), e);
-            } catch (SourceException e) {
-                throw new EvaluationException(String.valueOf(e.getMessage()));
-            }
         }
 
         @Override
@@ -124,27 +124,47 @@ public final class EmbeddedStoreExpressions implements Expressions {
         }
 
         @Override
-        public Answer answer(long atMillis, Map<Labels, Long> overdue) throws EvaluationException {
-            // Shared results for an earlier time were computed before the late samples arrived.
-            PromqlExpressions.Compiled plan = atMillis < checkedAt ? query.unshared() : query;
-            if (overdue.isEmpty()) {
-                return plan.answer(atMillis);
+        public List<Sample> evaluateAgain(long at, Optional<Predicate<Labels>> unwritten)
+                throws EvaluationException {
+            Engine.Wishes wishes = Engine.Wishes.none();
+            if (unwritten.isPresent()) {
+                wishes =
+                        wishes.withView(series ->
+                                unwritten.get().test(series.labels())
+                                        ? new Before(series, at)
+                                        : series);
             }
-            long limit = tolerance.get().toMillis();
-            UnaryOperator<Series> shifted =
-                    series -> {
-                        Long interval = overdue.get(series.labels());
-                        return interval == null
-                                ? series
-                                : new ShiftedSeries(series, interval, atMillis, limit);
-                    };
-            try {
-                return plan.answerWith(atMillis, Engine.Wishes.none().withView(shifted));
-            } catch (EvaluationException _) {
-                // A series that was replaced without a stale marker can collide with its successor
-                // in a join.
-                return query.unshared().answer(atMillis);
+            return query.unshared().answerWith(at, wishes).samples();
+        }
+
+        @Override
+        public List<InputSeries> inputs(Read read, long since, long at) throws EvaluationException {
+            long horizon = Math.max(engine.lookback().toMillis(), tolerance().toMillis());
+            long end = at - read.offset();
+            long windowStart = end - Math.min(read.range(), horizon);
+            long from = since - read.offset() - horizon;
+            var found = new ArrayList<InputSeries>();
+            var samples = new SampleBuffer();
+            try (SeriesSource.Selector selector = engine.source().prepare(read.matchers())) {
+                for (Series series : selector.select(from, end).series()) {
+                    samples.clear();
+                    series.read(from, end, samples);
+                    if (samples.size() > 0) {
+                        found.add(
+                                new InputSeries(
+                                        series.labels(), SeriesLag.of(samples, windowStart, end)));
+                    }
+                }
+            } catch (SourceException e) {
+                throw new EvaluationException(String.valueOf(e.getMessage()), e);
             }
+            return found;
+        }
+
+        @Override
+        public List<Sample> lastOf(List<Matcher> matchers, long fromExclusive, long toInclusive)
+                throws EvaluationException {
+            return plain.lastOf(matchers, fromExclusive, toInclusive);
         }
 
         @Override
@@ -167,14 +187,9 @@ public final class EmbeddedStoreExpressions implements Expressions {
             return query.selectors();
         }
 
-        /// The rules of a group are closed together, so the first one closes a shared monitor.
         @Override
         public void close() {
             query.close();
-            inputs.stream()
-                    .map(monitors::remove)
-                    .filter(Objects::nonNull)
-                    .forEach(SelectorMonitor::close);
         }
     }
 }

@@ -4,6 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.config.Storages;
+import tocsin.promql.source.ArrivalListener;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
@@ -94,6 +95,11 @@ public final class RoutedStorages {
             @Override
             public Expression compile(String text) {
                 return common().expressions().compile(text);
+            }
+
+            @Override
+            public void watch(ArrivalListener listener) {
+                routes.byName().values().forEach(served -> served.expressions().watch(listener));
             }
 
             @Override

@@ -131,6 +131,11 @@ public final class RulesPart {
         }
 
         @Override
+        public boolean isInMajority() {
+            return cluster.isInMajority();
+        }
+
+        @Override
         public void watch(Runnable listener) {
             cluster.watch(listener);
         }

@@ -35,6 +35,12 @@ public interface SeriesSource {
     /// remote storage, never calls it.
     default void watch(ArrivalListener listener) {}
 
+    /// The oldest timestamp of the senders' samples that arrived before a listener was set, or
+    /// [Long#MAX_VALUE] if there were none.
+    default long oldestUnwatched() {
+        return Long.MAX_VALUE;
+    }
+
     /// A reusable selector.
     interface Selector extends AutoCloseable {
         /// Returns the distinct matching series that may have samples in `(fromExclusive,

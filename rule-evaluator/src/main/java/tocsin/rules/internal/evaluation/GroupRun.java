@@ -1,0 +1,135 @@
+package tocsin.rules.internal.evaluation;
+
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.state.LateSamples;
+import tocsin.rules.internal.state.Tick;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// One evaluation of a group. A rule starts when the rules that it depends on have written their
+/// results. Independent rules run concurrently, within the concurrency limit. Confined to the rules
+/// loop.
+public final class GroupRun {
+    private final RuleGroup group;
+    private final RuleContext context;
+    private final LateSamples late;
+    private final Tick tick;
+    private final Consumer<GroupRun> onFinish;
+    private final Instant started;
+    private final long startedNanos;
+    private final BitSet begun = new BitSet();
+    private final BitSet done = new BitSet();
+    private final Predicate<Rule> permitted;
+    private int running;
+    private boolean complete = true;
+
+    GroupRun(
+            RuleGroup group,
+            RuleContext context,
+            LateSamples late,
+            Tick tick,
+            Predicate<Rule> permitted,
+            Consumer<GroupRun> onFinish) {
+        this.permitted = permitted;
+        this.group = group;
+        this.context = context;
+        this.late = late;
+        this.tick = tick;
+        this.onFinish = onFinish;
+        this.started = context.loop().now();
+        this.startedNanos = context.loop().monotonicNanos();
+    }
+
+    public Tick tick() {
+        return tick;
+    }
+
+    public Instant started() {
+        return started;
+    }
+
+    public Duration took() {
+        return Duration.ofNanos(context.loop().monotonicNanos() - startedNanos);
+    }
+
+    /// The number of rules that have finished.
+    public int finished() {
+        return done.cardinality();
+    }
+
+    /// Whether no rule's result was discarded.
+    public boolean isComplete() {
+        return complete;
+    }
+
+    private boolean isPermitted(Rule rule) {
+        boolean result = permitted.test(rule);
+        complete &= result;
+        return result;
+    }
+
+    public void start(Set<Rule> selected) {
+        for (int i = 0; i < group.rules().size(); i++) {
+            Rule rule = group.rules().get(i);
+            if (!selected.contains(rule) || !isPermitted(rule)) {
+                begun.set(i);
+                done.set(i);
+            } else if (tick.again()) {
+                rule.forgetSeries();
+            }
+        }
+        pump();
+    }
+
+    private void pump() {
+        var ready = new ArrayList<Integer>();
+        for (int i = begun.nextClearBit(0);
+                i < group.rules().size();
+                i = begun.nextClearBit(i + 1)) {
+            if (isReady(i)) {
+                if (running > 0 && !context.permits().take()) {
+                    break;
+                }
+                begun.set(i);
+                running++;
+                ready.add(i);
+            }
+        }
+        ready.forEach(this::begin);
+        if (running == 0 && done.cardinality() == group.rules().size()) {
+
+            onFinish.accept(this);
+        }
+    }
+
+    private boolean isReady(int index) {
+        for (int before : group.waitsFor(index)) {
+            if (!done.get(before)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void begin(int index) {
+        Rule rule = group.rules().get(index);
+        new RuleRun(group, rule, tick, context, late, () -> isPermitted(rule), () -> ended(index))
+                .start();
+    }
+
+    private void ended(int index) {
+        done.set(index);
+        running--;
+        if (running > 0) {
+            context.permits().giveBack();
+        }
+        pump();
+    }
+}

@@ -1,0 +1,147 @@
+package tocsin.rules.internal.evaluation;
+
+import tocsin.loop.EventLoop;
+import tocsin.memory.MemoryBudget;
+import tocsin.replica.Replication;
+import tocsin.rules.AlertSink;
+import tocsin.rules.Expressions;
+import tocsin.rules.RuleGroupSchema;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleManager;
+import tocsin.rules.RuleSettings;
+import tocsin.rules.RuleStateSchema;
+import tocsin.rules.SampleSink;
+import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.replicated.AlertTimelineSchema;
+import tocsin.rules.internal.replicated.AlertTimelines;
+import tocsin.rules.internal.replicated.GroupCheckpointSchema;
+import tocsin.rules.internal.replicated.GroupProgress;
+import tocsin.rules.internal.replicated.RuleStates;
+import tocsin.rules.internal.state.AlertBatch;
+import tocsin.rules.internal.state.AlertingRules;
+import tocsin.rules.internal.state.RuleMemory;
+import tocsin.rules.internal.state.StoredAlerts;
+import tocsin.rules.internal.state.Tick;
+import tocsin.rules.internal.time.RuleTiming;
+
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/// The services that all groups share.
+///
+/// @param io runs blocking work
+/// @param self this member's name
+/// @param permits limits the rules that run concurrently with another of their group
+public record RuleContext(
+        EventLoop loop,
+        Executor io,
+        String self,
+        CurrentSettings config,
+        RuleTiming timing,
+        Expressions expressions,
+        SampleSink samples,
+        AlertSink alerts,
+        TemplateExpander templates,
+        AlertingRules alerting,
+        StoredAlerts stored,
+        GroupProgress progress,
+        Permits permits,
+        RuleMemory memory,
+        EvaluationMetrics metrics) {
+    /// Opens the replicated maps of alerts and progress. Call it on the rules loop.
+    public static RuleContext open(
+            RuleManager.Surroundings around, RuleSettings settings, MemoryBudget budget) {
+        EventLoop loop = around.loop();
+        Replication replication = around.replication();
+        var memory = new RuleMemory(budget);
+        var stateMap = replication.open(new RuleStateSchema(), loop);
+        var timelineMap = replication.open(new AlertTimelineSchema(), loop);
+        memory.track(stateMap);
+        memory.trackTimelines(timelineMap);
+        var states = new RuleStates(stateMap, loop);
+        var timelines = new AlertTimelines(timelineMap, loop::now);
+        var config = new CurrentSettings(settings);
+        return new RuleContext(
+                loop,
+                around.io(),
+                around.ownership().self(),
+                config,
+                RuleTiming.DEFAULT,
+                around.expressions(),
+                around.samples(),
+                around.alerts(),
+                around.templates(),
+                new AlertingRules(states, timelines, memory, config::settings, RuleTiming.DEFAULT),
+                new StoredAlerts(states, timelines),
+                new GroupProgress(
+                        replication.open(new RuleGroupSchema(), loop),
+                        replication.open(new GroupCheckpointSchema(), loop)),
+                new Permits(config),
+                memory,
+                new EvaluationMetrics(around.metrics().registry()));
+    }
+
+    /// A group with the current settings and storages.
+    public RuleGroup group(RuleGroupSpec spec, List<Rule> rules) {
+        return new RuleGroup(
+                spec,
+                rules,
+                settings(),
+                new RuleGroup.Storage(expressions.expressionsOf(spec), samples.sinkOf(spec)));
+    }
+
+    /// Keeps a rule's firing alerts from expiring while it has no new result.
+    public void resendFiring(RuleGroup group, Rule rule, Tick tick) {
+        send(List.of(alerting.firingToResend(group, rule, tick)));
+    }
+
+    public void send(List<AlertBatch> batches) {
+        batches.forEach(batch -> metrics.missedIncidents(batch.missed()));
+        AlertBatch.send(batches, alerts);
+    }
+
+    public RuleSettings settings() {
+        return config.settings;
+    }
+
+    /// The current settings. Replaced on the rules loop, and read from any thread.
+    public static final class CurrentSettings {
+        private volatile RuleSettings settings;
+
+        CurrentSettings(RuleSettings settings) {
+            this.settings = settings;
+        }
+
+        RuleSettings settings() {
+            return settings;
+        }
+
+        public void use(RuleSettings other) {
+            settings = other;
+        }
+    }
+
+    /// Counts concurrently evaluated rules against the limit. Confined to the rules loop.
+    public static final class Permits {
+        private final CurrentSettings config;
+        private int taken;
+
+        Permits(CurrentSettings config) {
+            this.config = config;
+        }
+
+        boolean take() {
+            if (taken >= config.settings.operation().concurrency()) {
+                return false;
+            }
+            taken++;
+            return true;
+        }
+
+        void giveBack() {
+            taken--;
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package tocsin.rules.internal.evaluation;
+
+import tocsin.labels.Labels;
+import tocsin.memory.MemoryLease;
+import tocsin.rules.EvaluationException;
+import tocsin.rules.Expression;
+import tocsin.rules.RuleSpec;
+import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.group.RuleIndex;
+import tocsin.rules.internal.state.AlertResult;
+import tocsin.rules.internal.state.LateSamples;
+import tocsin.rules.internal.state.OverdueInputs;
+import tocsin.rules.internal.state.Tick;
+
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/// The blocking part of a rule's evaluation: runs its expression, expands its templates, and looks
+/// for overdue series if an alert has left the result. Created on the rules loop.
+final class RuleQuery {
+    /// A rule that reuses another rule's subexpression checks for input every this many
+    /// evaluations.
+    private static final int INPUT_CHECK_PERIOD = 16;
+
+    private final RuleGroup group;
+    private final Rule rule;
+    private final Tick tick;
+    private final RuleContext context;
+    private final MemoryLease memory;
+    private final long sampleMillis;
+    private final Map<Labels, Long> active;
+    private final List<RuleIndex.Source> sources;
+
+    sealed interface Outcome {
+        /// The samples of a recording rule, or the alerts of an alerting rule.
+        record Evaluated(
+                List<Sample> samples,
+                List<AlertResult> alerts,
+                OverdueInputs inputs,
+                OptionalLong samplesRead)
+                implements Outcome {}
+
+        /// A missed evaluation found no samples at all in a storage whose lag is unknown. That is
+        /// no evidence that an alert resolved.
+        record NoData() implements Outcome {}
+
+        record Failed(String error) implements Outcome {}
+    }
+
+    RuleQuery(
+            RuleGroup group,
+            Rule rule,
+            Tick tick,
+            RuleContext context,
+            LateSamples late,
+            MemoryLease memory) {
+        this.group = group;
+        this.rule = rule;
+        this.tick = tick;
+        this.context = context;
+        this.memory = memory;
+        this.sampleMillis = group.sampleMillis(tick.slot());
+        boolean holds = rule.isAlerting() && rule.readsPushedSamples();
+        this.active = holds ? context.stored().activeSince(group, rule, tick.slot()) : Map.of();
+        this.sources = active.isEmpty() ? List.of() : late.sources(rule);
+    }
+
+    Outcome run() throws EvaluationException {
+        Expression.Answer result = rule.expression().answer(sampleMillis);
+        if (tick.isPast() && !rule.readsPushedSamples() && hasNoData(result)) {
+            return new Outcome.NoData();
+        }
+        context.memory().reserveResult(memory, rule.spec(), result.samples());
+        return switch (rule.spec()) {
+            case RuleSpec.Recording recording ->
+                    new Outcome.Evaluated(
+                            RecordingRules.samples(
+                                    recording,
+                                    result.samples(),
+                                    sampleMillis,
+                                    group.spec().limit()),
+                            List.of(),
+                            OverdueInputs.NONE,
+                            samplesRead(result));
+            case RuleSpec.Alerting alerting -> {
+                List<AlertResult> alerts =
+                        AlertResult.of(
+                                alerting,
+                                result.samples(),
+                                tick.slot().toEpochMilli(),
+                                context.templates().templatesOf(group.spec()));
+                yield new Outcome.Evaluated(
+                        List.of(),
+                        alerts,
+                        OverdueInputs.find(alerting, sources, active, alerts, sampleMillis),
+                        samplesRead(result));
+            }
+        };
+    }
+
+    private OptionalLong samplesRead(Expression.Answer result) throws EvaluationException {
+        long iteration = tick.slot().getEpochSecond() / Math.max(1, group.interval().toSeconds());
+        return result.samplesRead().isEmpty()
+                        && iteration % INPUT_CHECK_PERIOD == 0
+                        && hasNoData(result)
+                ? OptionalLong.of(0)
+                : result.samplesRead();
+    }
+
+    private boolean hasNoData(Expression.Answer result) throws EvaluationException {
+        return result.samplesRead().orElse(0) == 0
+                && result.samples().isEmpty()
+                && !rule.expression().selectors().isEmpty()
+                && !rule.expression().hasData(sampleMillis);
+    }
+}

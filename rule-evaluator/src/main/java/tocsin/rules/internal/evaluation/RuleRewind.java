@@ -1,0 +1,131 @@
+package tocsin.rules.internal.evaluation;
+
+import tocsin.labels.Labels;
+import tocsin.memory.MemoryLease;
+import tocsin.rules.EvaluationException;
+import tocsin.rules.RuleSpec;
+import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.PushedExpression;
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.group.RuleIndex;
+import tocsin.rules.internal.group.SeriesName;
+import tocsin.rules.internal.state.AlertBatch;
+import tocsin.rules.internal.state.AlertResult;
+import tocsin.rules.internal.state.LateSamples;
+import tocsin.rules.internal.state.OverdueInputs;
+import tocsin.rules.internal.state.Refold;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Repeats the evaluations of one rule from a past time on. It is created and finished on the rules
+/// loop, and takes its steps elsewhere, one at a time.
+final class RuleRewind {
+    private final RuleGroup group;
+    private final Rule rule;
+    private final PushedExpression expression;
+    private final RuleContext context;
+    private final Instant first;
+    private final Optional<Refold> refold;
+    private final List<RuleIndex.Source> sources;
+    private final Optional<Predicate<Labels>> unwritten;
+    private final MemoryLease foldMemory;
+    private Optional<Set<Labels>> series = Optional.empty();
+    private OverdueInputs inputs = OverdueInputs.NONE;
+    private boolean failed;
+
+    RuleRewind(RuleIndex.Entry entry, Instant first, RuleContext context, LateSamples late) {
+        this.group = entry.group();
+        this.rule = entry.rule();
+        this.expression = entry.expression();
+        this.context = context;
+        this.first = first;
+        this.refold =
+                rule.spec() instanceof RuleSpec.Alerting spec
+                        ? Optional.of(context.alerting().refold(group, rule, spec, first))
+                        : Optional.empty();
+        this.sources = rule.isAlerting() ? late.sources(rule) : List.of();
+        Set<SeriesName> later = group.readBeforeWritten(rule);
+        this.unwritten =
+                later.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(labels -> later.contains(SeriesName.of(labels)));
+        this.foldMemory = context.memory().lease();
+    }
+
+    Rule rule() {
+        return rule;
+    }
+
+    PushedExpression expression() {
+        return expression;
+    }
+
+    /// Whether it takes part in the step at this time.
+    boolean runsAt(Instant slot) {
+        return !slot.isBefore(first);
+    }
+
+    /// Evaluates the rule again, and returns what it writes for that time. Blocks.
+    ///
+    /// @throws EvaluationException if the rule fails, which leaves its alerts as they were before
+    ///   this time, as in a current evaluation
+    List<Sample> step(Instant slot) throws EvaluationException {
+        long at = group.sampleMillis(slot);
+        failed = true;
+        try (MemoryLease memory = context.memory().lease()) {
+            List<Sample> result = expression.evaluateAgain(at, unwritten);
+            context.memory().reserveResult(memory, rule.spec(), result);
+            List<Sample> samples =
+                    switch (rule.spec()) {
+                        case RuleSpec.Recording spec ->
+                                RecordingRules.samples(spec, result, at, group.spec().limit());
+                        case RuleSpec.Alerting spec -> fold(spec, slot, result);
+                    };
+            series = Optional.of(samples.stream().map(Sample::labels).collect(Collectors.toSet()));
+            failed = false;
+            return samples;
+        }
+    }
+
+    private List<Sample> fold(RuleSpec.Alerting spec, Instant slot, List<Sample> result)
+            throws EvaluationException {
+        Refold fold = refold.orElseThrow();
+        List<AlertResult> alerts =
+                AlertResult.of(
+                        spec,
+                        result,
+                        slot.toEpochMilli(),
+                        context.templates().templatesOf(group.spec()));
+        context.memory().reserveFold(foldMemory, spec, Math.max(fold.size(), alerts.size()));
+        inputs =
+                OverdueInputs.find(
+                        spec, sources, fold.active(slot), alerts, group.sampleMillis(slot));
+        return fold.step(slot, alerts, inputs, expression.tolerance());
+    }
+
+    /// Makes the rule continue from the rewind, and adds what its receivers have missed. A rule
+    /// whose last step failed keeps its state.
+    ///
+    /// @throws EvaluationException if its new alerts exceed the memory budget
+    void finish(List<AlertBatch> toSend) throws EvaluationException {
+        if (failed || series.isEmpty()) {
+            return;
+        }
+        if (refold.isPresent()) {
+            toSend.add(context.alerting().reconcile(group, rule, refold.get()));
+            rule.lateData(inputs.summary().filter(_ -> expression.tolerance().isPositive()));
+            refold.get().lastFired().ifPresent(rule::fired);
+        }
+        rule.wrote(series.get());
+    }
+
+    void close() {
+        foldMemory.close();
+    }
+}

@@ -1,0 +1,320 @@
+package tocsin.rules.internal.evaluation;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.labels.Labels;
+import tocsin.memory.MemoryLease;
+import tocsin.promql.value.StaleMarker;
+import tocsin.rules.EvaluationException;
+import tocsin.rules.RuleSpec;
+import tocsin.rules.SampleSink;
+import tocsin.rules.SampleSink.Refused;
+import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.EvaluationHistory;
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.state.AlertingRules;
+import tocsin.rules.internal.state.LateSamples;
+import tocsin.rules.internal.state.Tick;
+import tocsin.rules.internal.state.TimerRestoration;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/// One evaluation of one rule. The query and the write run off the rules loop; state changes happen
+/// on it.
+final class RuleRun {
+    private static final Logger LOG = LoggerFactory.getLogger(RuleRun.class);
+
+    static final String NO_DATA = "no samples exist for that time";
+
+    private final RuleGroup group;
+    private final Rule rule;
+    private final Tick tick;
+    private final RuleContext context;
+    private final LateSamples late;
+    private final BooleanSupplier permitted;
+    private final Runnable done;
+    private final MemoryLease memory;
+    private final long sampleMillis;
+    private final Instant started;
+    private final long startedNanos;
+    private OptionalLong samplesIn = OptionalLong.empty();
+    private boolean overtaken;
+
+    RuleRun(
+            RuleGroup group,
+            Rule rule,
+            Tick tick,
+            RuleContext context,
+            LateSamples late,
+            BooleanSupplier permitted,
+            Runnable done) {
+        this.permitted = permitted;
+        this.group = group;
+        this.rule = rule;
+        this.tick = tick;
+        this.context = context;
+        this.late = late;
+        MemoryLease lease = context.memory().lease();
+        this.memory = lease;
+        this.done =
+                () -> {
+                    lease.close();
+                    done.run();
+                };
+        this.sampleMillis = group.sampleMillis(tick.slot());
+        this.started = context.loop().now();
+        this.startedNanos = context.loop().monotonicNanos();
+    }
+
+    void start() {
+        if (rule.isFresh() && !rule.formerKey().equals(rule.key())) {
+            context.stored().adopt(rule);
+        }
+        if (rule.hasUnknownSeries() && rule.isAlerting() && permitted.getAsBoolean()) {
+            rule.inherit(context.stored().series(group, rule, tick));
+        }
+        var query = new RuleQuery(group, rule, tick, context, late, memory);
+        context.io()
+                .execute(() -> {
+                    RuleQuery.Outcome outcome = run(query);
+                    context.loop().execute(() -> apply(outcome));
+                });
+    }
+
+    private RuleQuery.Outcome run(RuleQuery query) {
+        try {
+            return query.run();
+        } catch (EvaluationException e) {
+            context.memory().failed(rule.spec(), e);
+            return new RuleQuery.Outcome.Failed(String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            return new RuleQuery.Outcome.Failed(unexpected(e));
+        }
+    }
+
+    private void apply(RuleQuery.Outcome outcome) {
+        if (!permitted.getAsBoolean()) {
+            done.run();
+            return;
+        }
+        context.metrics().ruleEvaluated(group.key());
+        switch (outcome) {
+            case RuleQuery.Outcome.Failed(String error) -> failed(error);
+            case RuleQuery.Outcome.NoData() -> skipForMissingData();
+            case RuleQuery.Outcome.Evaluated result -> {
+                samplesIn = result.samplesRead();
+
+                try {
+                    write(
+                            rule.spec() instanceof RuleSpec.Alerting spec
+                                    ? updateAlerts(spec, result)
+                                    : result.samples());
+                } catch (EvaluationException e) {
+                    failed(String.valueOf(e.getMessage()));
+                } catch (RuntimeException e) {
+                    failed(unexpected(e));
+                }
+            }
+        }
+    }
+
+    private void skipForMissingData() {
+        if (rule.spec() instanceof RuleSpec.Alerting && !tick.again()) {
+            context.stored().freeze(rule, group.interval(), tick.slot());
+        }
+        rule.history().add(EvaluationHistory.Evaluation.skipped(tick.slot(), started, NO_DATA));
+        done.run();
+    }
+
+    /// Advances and sends the rule's alerts, and returns their `ALERTS` and `ALERTS_FOR_STATE`
+    /// samples.
+    private List<Sample> updateAlerts(RuleSpec.Alerting spec, RuleQuery.Outcome.Evaluated result)
+            throws EvaluationException {
+        var evaluation =
+                new AlertingRules.Evaluation(
+                        group,
+                        rule,
+                        spec,
+                        tick.asOf(context.loop().now(), group),
+                        result.inputs(),
+                        late);
+        AlertingRules.Outcome outcome = context.alerting().apply(evaluation, result.alerts());
+        context.send(List.of(outcome.toSend()));
+        rule.lateData(result.inputs().summary().filter(_ -> outcome.holds()));
+        if (outcome.fires()) {
+            rule.fired(tick.slot());
+        }
+        overtaken = outcome.overtaken();
+        return rule.awaitsRestoration() ? List.of() : outcome.samples();
+    }
+
+    /// An unexpected exception in one rule must not stop its group.
+    private String unexpected(RuntimeException e) {
+        LOG.atError()
+                .addKeyValue("group", group.spec().key())
+                .addKeyValue("rule", rule.spec().name())
+                .setCause(e)
+                .log("Rule evaluation failed unexpectedly");
+        return e.toString();
+    }
+
+    /// Writes the samples, and stale markers for the series that have ended.
+    private void write(List<Sample> samples) {
+        var batch = new ArrayList<>(samples);
+        Set<Labels> live = HashSet.newHashSet(samples.size());
+        samples.forEach(sample -> live.add(sample.labels()));
+        if (!overtaken && !rule.awaitsRestoration()) {
+            for (Labels series : rule.written()) {
+                if (!live.contains(series)) {
+                    batch.add(new Sample(series, sampleMillis, StaleMarker.VALUE));
+                }
+            }
+        }
+        if (batch.isEmpty()) {
+            // A task of its own keeps the stack flat in a large group.
+            context.loop().execute(() -> written(live, List.of()));
+            return;
+        }
+        context.io()
+                .execute(() -> {
+                    List<Refused> refused = append(batch);
+                    context.loop().execute(() -> written(live, refused));
+                });
+    }
+
+    private SampleSink results() {
+        return context.samples().sinkOf(group.spec());
+    }
+
+    private List<Refused> append(List<Sample> batch) {
+        try {
+            return results().append(batch);
+        } catch (RuntimeException e) {
+            LOG.atError()
+                    .addKeyValue("group", group.spec().key())
+                    .setCause(e)
+                    .log("Writing rule results failed");
+            Sample first = batch.getFirst();
+            return List.of(new Refused(first, SampleSink.Reason.LIMIT, e.toString()));
+        }
+    }
+
+    private void written(Set<Labels> series, List<Refused> refused) {
+        @Nullable Refused first =
+                refused.stream().filter(one -> matters(one)).findFirst().orElse(null);
+        if (first != null) {
+            LOG.atWarn()
+                    .addKeyValue("group", group.spec().key())
+                    .addKeyValue("rule", rule.spec().name())
+                    .addKeyValue("refused", refused.size())
+                    .addKeyValue("reason", first.reason())
+                    .log("Storage rejected rule results");
+            failed(first.message());
+            return;
+        }
+        Duration took = took();
+        rule.wrote(series);
+        if (overtaken || !permitted.getAsBoolean()) {
+            rule.forgetSeries();
+        }
+        rule.succeeded(tick.slot(), took, series.size());
+        note(series.size(), "");
+        context.metrics().ruleTook(took);
+        end();
+    }
+
+    private void end() {
+        if (rule.isRestoredNow()) {
+            RuleSpec.Alerting spec = (RuleSpec.Alerting) rule.spec();
+            context.io()
+                    .execute(() -> {
+                        Map<Labels, Instant> activeSince = before(spec);
+                        context.loop().execute(() -> restore(activeSince));
+                    });
+        } else {
+            done.run();
+        }
+    }
+
+    /// Reads the alerts' earlier start times. If the storage fails, their timers restart.
+    private Map<Labels, Instant> before(RuleSpec.Alerting spec) {
+        var restoration = new TimerRestoration(context.settings().operation().restoration());
+        long to = tick.slot().toEpochMilli();
+        long from = to - restoration.settings().outageTolerance().toMillis() - 1;
+        try {
+            List<Sample> last =
+                    context.expressions()
+                            .expressionsOf(group.spec())
+                            .lastOf(TimerRestoration.matchers(spec), from, to);
+            return restoration.activeSince(
+                    last, spec.holdFor(), tick.slot(), context.settings().externalLabels());
+        } catch (EvaluationException | RuntimeException e) {
+            LOG.atError()
+                    .addKeyValue("group", group.spec().key())
+                    .addKeyValue("rule", spec.name())
+                    .addKeyValue("err", e)
+                    .log(
+                            "Restoring alert state from ALERTS_FOR_STATE failed; pending timers"
+                                    + " restart");
+            return Map.of();
+        }
+    }
+
+    private void restore(Map<Labels, Instant> activeSince) {
+        int restored = context.stored().restore(rule, activeSince, tick.slot());
+        if (restored > 0) {
+            LOG.atInfo()
+                    .addKeyValue("group", group.spec().key())
+                    .addKeyValue("rule", rule.spec().name())
+                    .addKeyValue("alerts", restored)
+                    .log("Restored alert state from ALERTS_FOR_STATE");
+        }
+        context.metrics().restored(group.spec().key(), took());
+        done.run();
+    }
+
+    /// Samples for a past time may already exist, so their rejection is no error.
+    private boolean matters(Refused refused) {
+        boolean expected = tick.isPast() && refused.reason() != SampleSink.Reason.LIMIT;
+        return !expected && !StaleMarker.is(refused.sample().value());
+    }
+
+    private void failed(String error) {
+        context.metrics().ruleFailed(group.spec().key());
+        LOG.atWarn()
+                .addKeyValue("group", group.spec().key())
+                .addKeyValue("rule", rule.spec().name())
+                .addKeyValue("err", error)
+                .log("Evaluating rule failed");
+        if (!tick.quiet() && !tick.isPast() && tick.owned() && permitted.getAsBoolean()) {
+            context.resendFiring(group, rule, tick);
+        }
+        Duration took = took();
+        rule.failed(tick.slot(), took, error);
+        note(0, error);
+        context.metrics().ruleTook(took);
+        end();
+    }
+
+    private void note(int series, String error) {
+        rule.history()
+                .add(
+                        new EvaluationHistory.Evaluation(
+                                tick.slot(), started, took(), samplesIn, series, error, ""));
+    }
+
+    private Duration took() {
+        return Duration.ofNanos(context.loop().monotonicNanos() - startedNanos);
+    }
+}

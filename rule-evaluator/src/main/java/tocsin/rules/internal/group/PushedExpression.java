@@ -1,0 +1,54 @@
+package tocsin.rules.internal.group;
+
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.rules.EvaluationException;
+import tocsin.rules.Expression;
+import tocsin.rules.SampleSink.Sample;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// An expression over a store whose senders push their samples, and may lag. Only such rules
+/// settle, hold and rewind. Times are in epoch milliseconds.
+public interface PushedExpression extends Expression {
+    /// The oldest timestamp of the samples that arrived before the store was watched, or
+    /// [Long#MAX_VALUE].
+    long oldestUnwatched();
+
+    /// How long an alert may be held.
+    Duration tolerance();
+
+    /// What each of its selectors reads.
+    List<Read> reads();
+
+    /// A selector, which reads from `reach` to `offset` milliseconds before the evaluation time.
+    ///
+    /// @param matchers empty if it may read any series
+    /// @param range the length of its windows; 0 for an instant selector
+    record Read(List<Matcher> matchers, long offset, long range, long reach) {}
+
+    /// Evaluates a past time again, without cached results. Blocks.
+    ///
+    /// @param unwritten selects the series whose samples from `at` on did not exist yet
+    /// @throws EvaluationException if the query fails
+    List<Sample> evaluateAgain(long at, Optional<Predicate<Labels>> unwritten)
+            throws EvaluationException;
+
+    /// The series of one selector that were read around `since`, and their lag at `at`. Blocks.
+    ///
+    /// @throws EvaluationException if the storage fails
+    List<InputSeries> inputs(Read read, long since, long at) throws EvaluationException;
+
+    /// @param lag the length of the gap that makes it overdue; 0 if it lacks no sample
+    record InputSeries(Labels labels, long lag) {}
+
+    /// The last sample in `(fromExclusive, toInclusive]` of each matching series, including stale
+    /// markers. Blocks.
+    ///
+    /// @throws EvaluationException if the storage fails
+    List<Sample> lastOf(List<Matcher> matchers, long fromExclusive, long toInclusive)
+            throws EvaluationException;
+}

@@ -1,0 +1,121 @@
+package tocsin.rules.internal.group;
+
+import tocsin.labels.Labels;
+import tocsin.labels.MatchType;
+import tocsin.labels.Matcher;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds the rules that read or write a series, among those that read pushed samples. Confined to
+/// the rules loop.
+public final class RuleIndex {
+    private final Map<String, List<Reader>> readersByMetric = new HashMap<>();
+    private final List<Reader> readersOfAnyMetric = new ArrayList<>();
+    private final Map<SeriesName, List<Entry>> writers = new LinkedHashMap<>();
+    private final Map<String, Entry> byKey = new LinkedHashMap<>();
+    private final Map<String, List<Source>> sources = new HashMap<>();
+
+    /// A rule and its group.
+    public record Entry(RuleGroup group, Rule rule, PushedExpression expression) {}
+
+    /// One selector of a rule.
+    public record Reader(Entry entry, PushedExpression.Read read) {}
+
+    /// A selector on which a rule's result depends.
+    ///
+    /// @param delay how long its samples can take to affect the rule, in milliseconds
+    public record Source(PushedExpression expression, PushedExpression.Read read, long delay) {}
+
+    public RuleIndex(Collection<RuleGroup> groups) {
+        for (RuleGroup group : groups) {
+            for (Rule rule : group.rules()) {
+                if (rule.expression() instanceof PushedExpression expression) {
+                    add(new Entry(group, rule, expression));
+                }
+            }
+        }
+    }
+
+    private void add(Entry entry) {
+        byKey.put(entry.rule().key(), entry);
+        writers.computeIfAbsent(entry.rule().output(), _ -> new ArrayList<>()).add(entry);
+        for (PushedExpression.Read read : entry.expression().reads()) {
+            metricOf(read)
+                    .map(metric -> readersByMetric.computeIfAbsent(metric, _ -> new ArrayList<>()))
+                    .orElse(readersOfAnyMetric)
+                    .add(new Reader(entry, read));
+        }
+    }
+
+    private static Optional<String> metricOf(PushedExpression.Read read) {
+        return read.matchers().stream()
+                .filter(each ->
+                        each.name().equals(Labels.METRIC_NAME) && each.type() == MatchType.EQUAL)
+                .map(Matcher::value)
+                .findFirst();
+    }
+
+    public Collection<Entry> all() {
+        return byKey.values();
+    }
+
+    public Optional<Entry> get(String ruleKey) {
+        return Optional.ofNullable(byKey.get(ruleKey));
+    }
+
+    public List<Reader> readers(SeriesName name) {
+        return Stream.concat(
+                        name.metrics().stream()
+                                .flatMap(metric ->
+                                        readersByMetric.getOrDefault(metric, List.of()).stream()),
+                        readersOfAnyMetric.stream())
+                .filter(reader -> name.isReadBy(reader.read().matchers()))
+                .toList();
+    }
+
+    public List<Entry> writers(SeriesName name) {
+        return writers.getOrDefault(name, List.of());
+    }
+
+    /// The selectors of a rule, and of the recording rules that it reads directly or indirectly.
+    public List<Source> sources(Rule rule) {
+        return sources.computeIfAbsent(
+                rule.key(),
+                key -> {
+                    var found = new ArrayList<Source>();
+                    get(key).ifPresent(entry -> addSources(entry, 0, new HashSet<>(), found));
+                    return List.copyOf(found);
+                });
+    }
+
+    private void addSources(Entry entry, long downstream, Set<String> seen, List<Source> into) {
+        if (!seen.add(entry.rule().key())) {
+            return;
+        }
+        long delay = downstream + entry.group().interval().toMillis();
+        for (PushedExpression.Read read : entry.expression().reads()) {
+            if (!read.matchers().isEmpty()) {
+                into.add(new Source(entry.expression(), read, delay));
+                recorders(read).forEach(recorder -> addSources(recorder, delay, seen, into));
+            }
+        }
+    }
+
+    private List<Entry> recorders(PushedExpression.Read read) {
+        return metricOf(read)
+                .map(metric -> Stream.of(new SeriesName(metric, "")))
+                .orElseGet(() -> writers.keySet().stream())
+                .filter(name -> name.alert().isEmpty() && name.isReadBy(read.matchers()))
+                .flatMap(name -> writers(name).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,600 @@
+package tocsin.rules.internal.schedule;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.cluster.ClusterTiming;
+import tocsin.loop.EventLoop;
+import tocsin.rules.RuleSettings;
+import tocsin.rules.SampleCoverage;
+import tocsin.rules.internal.evaluation.GroupEvaluator;
+import tocsin.rules.internal.evaluation.GroupRun;
+import tocsin.rules.internal.evaluation.RuleContext;
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.ownership.OwnershipStateMachine;
+import tocsin.rules.internal.ownership.RuleMembers;
+import tocsin.rules.internal.ownership.StateRecovery;
+import tocsin.rules.internal.replicated.GroupAssignments;
+import tocsin.rules.internal.state.Tick;
+import tocsin.rules.internal.time.Slots;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Decides when a group is evaluated. The evaluation for a time starts one settle time later.
+/// Evaluations never overlap: while one is slow, the newest due evaluation waits and the others are
+/// skipped. Evaluations missed during downtime run later, at their original timestamps. Confined to
+/// the rules loop.
+final class GroupScheduler implements OwnershipStateMachine.Schedule {
+    /// This many overruns in a row indicate a slow group. A single one may be a process pause.
+    private static final int SLOW_AFTER_OVERRUNS = 2;
+
+    /// The settle time falls by at most this fraction of the interval in each evaluation.
+    private static final int SETTLE_DECAY = 20;
+
+    private final RuleGroup group;
+    private final RuleContext context;
+    private final RuleMembers members;
+    private final DependencyBarrier barrier;
+    private final Rewinder rewinder;
+    private final Duration interval;
+    private final Slots slots;
+    private final GroupEvaluator evaluator;
+    private final StateRecovery recovery;
+    private final OwnershipStateMachine ownership;
+    private final CatchUpPlanner planner;
+    private final ArrayDeque<Tick> due = new ArrayDeque<>();
+    private Set<String> inputs = Set.of();
+    private EventLoop.@Nullable Timer timer;
+    private Optional<Instant> lastSlot = Optional.empty();
+    private Duration settle = Duration.ZERO;
+    private Instant startedThrough = Instant.MIN;
+    private Instant finishedThrough = Instant.MIN;
+    private Optional<GroupRun> current = Optional.empty();
+
+    /// The rules of the current evaluation that had finished when its progress was last shown.
+    private int shownProgress;
+
+    private Duration catchUpTime = Duration.ZERO;
+    private int overruns;
+    private boolean running;
+    private boolean catchingUp;
+    private boolean stopped;
+    private boolean startScheduled;
+
+    /// Whether the version before a reload has yet to pass on its state.
+    private boolean awaitsPredecessor;
+
+    /// Whether the rules know since when they have applied.
+    private boolean knowsPast;
+
+    private Runnable onStopped = () -> {};
+
+    /// Whether the previous evaluation's series were written by this process.
+    private boolean knowsSeries;
+
+    /// What all schedulers share.
+    record Shared(
+            RuleContext context,
+            RuleMembers members,
+            GroupAssignments assignments,
+            DependencyBarrier barrier,
+            Rewinder rewinder) {}
+
+    GroupScheduler(RuleGroup group, Shared shared) {
+        this.group = group;
+        this.context = shared.context();
+        this.members = shared.members();
+        this.barrier = shared.barrier();
+        this.rewinder = shared.rewinder();
+        this.interval = group.interval();
+        this.slots = Slots.of(group.spec().file(), group.spec().name(), interval);
+        this.evaluator = new GroupEvaluator(group, context, rewinder);
+        this.recovery = new StateRecovery(group, context, members);
+        this.planner = new CatchUpPlanner(group, context, slots);
+        this.ownership =
+                new OwnershipStateMachine(
+                        group, context, members, shared.assignments(), recovery, this);
+    }
+
+    RuleGroup group() {
+        return group;
+    }
+
+    GroupEvaluator evaluator() {
+        return evaluator;
+    }
+
+    StateRecovery recovery() {
+        return recovery;
+    }
+
+    OwnershipStateMachine ownership() {
+        return ownership;
+    }
+
+    /// Whether no rule of the group runs on this member.
+    boolean isElsewhere() {
+        return group.isShared() && !ownership.isOwner();
+    }
+
+    @Override
+    public boolean isIdle() {
+        return !running && due.isEmpty();
+    }
+
+    @Override
+    public boolean isEvaluating() {
+        return running;
+    }
+
+    @Override
+    public boolean isUpToDate() {
+        return !hasMissedEvaluations()
+                && group.rules().stream()
+                        .noneMatch(rule -> rule.awaitsRestoration() && !rule.isFresh());
+    }
+
+    private boolean hasMissedEvaluations() {
+        return due.stream().anyMatch(Tick::isPast);
+    }
+
+    /// Sets the groups that record this group's inputs.
+    void waitsFor(Set<String> groups) {
+        inputs = groups;
+    }
+
+    /// Stops the version of this group before a reload, and continues from it when its running
+    /// evaluation has finished. If this version is replaced meanwhile, it passes that state on.
+    void startAfter(GroupScheduler before) {
+        awaitsPredecessor = true;
+        before.stop(() -> {
+            awaitsPredecessor = false;
+            continueFrom(before);
+            if (stopped) {
+                close();
+            } else {
+                start();
+            }
+        });
+    }
+
+    private void continueFrom(GroupScheduler before) {
+        before.learnPast();
+        knowsPast = true;
+        knowsSeries = before.knowsSeries;
+        settle = before.settle;
+        planner.continueFrom(before.planner);
+        evaluator.continueFrom(before.evaluator);
+        if (before.interval.equals(interval)
+                && before.group.queryOffset().equals(group.queryOffset())) {
+            startedThrough = before.startedThrough;
+            finishedThrough = before.finishedThrough;
+        } else {
+            group.rules().forEach(rule -> rule.neverRewindBefore(context.loop().now()));
+        }
+        if (before.interval.equals(interval)) {
+            lastSlot = before.lastSlot;
+        }
+    }
+
+    void start() {
+        Instant now = context.loop().now();
+        Instant last = lastSlot.orElse(slots.atOrBefore(now));
+        lastSlot = Optional.of(last);
+        settle = Collections.max(List.of(settle, rewinder.settle(group)));
+        if (startedThrough.equals(Instant.MIN)) {
+            startedThrough = Slots.millis(last);
+            finishedThrough = startedThrough;
+        }
+        rewinder.evaluating(group, startedThrough);
+        group.rules().forEach(rule -> rule.definedSince(now));
+        context.metrics().groupStarted(group.key(), interval, group.rules().size());
+        barrier.begins(group.key(), slots, last.plus(interval));
+        arm(last.plus(interval));
+        refresh();
+        if (!ownership.isOwner()) {
+            ownershipLost();
+        }
+    }
+
+    @Override
+    public void refresh() {
+        if (!stopped && lastSlot.isPresent()) {
+            ownership.review();
+            startNext();
+        }
+    }
+
+    @Override
+    public void ownershipAcquired(Instant restoredTo) {
+        // Rule state and alerts replicate separately, so a crash can lose the alert alone.
+        Instant lastEvaluation = Collections.max(List.of(restoredTo, Instant.EPOCH));
+        group.rules()
+                .forEach(rule ->
+                        rule.unconfirmedSince(
+                                lastEvaluation.minus(ClusterTiming.DEFAULT.syncTimeout())));
+        String stateKey = recovery.stateKey();
+        context.progress()
+                .of(stateKey)
+                .ifPresent(mark -> Rule.recall(group.rules(), stateKey, mark));
+        List<Tick> missed =
+                planner.resume(
+                        stateKey, restoredTo, knowsSeries, lastSlot.orElseThrow().plus(interval));
+        if (!missed.isEmpty()) {
+            due.clear();
+            due.addAll(missed);
+            catchingUp = true;
+        }
+        rewinder.acquired(group);
+    }
+
+    /// Writes no stale markers, because the new owner continues the series.
+    @Override
+    public void ownershipLost() {
+        group.rules().stream().filter(group::needsOwner).forEach(Rule::disown);
+        knowsSeries &= !group.isShared();
+        planner.reset();
+        List<Tick> local =
+                due.stream()
+                        .filter(tick -> !group.isShared() && !tick.isPast())
+                        .map(tick -> Tick.inTime(tick.slot(), false))
+                        .toList();
+        due.clear();
+        due.addAll(local);
+    }
+
+    private void arm(Instant next) {
+        // The cap matters when the wall clock has briefly jumped back by hours.
+        Duration left = Duration.between(context.loop().now(), next.plus(settle));
+        timer = context.loop().after(left.compareTo(interval) < 0 ? left : interval, this::onTimer);
+    }
+
+    private void onTimer() {
+        if (stopped) {
+            return;
+        }
+        if (context.loop().now().isBefore(lastSlot.orElseThrow())) {
+            onClockSetBack(context.loop().now());
+        }
+        // Falling slowly, the settle time never makes two evaluations due at once.
+        settle =
+                Collections.max(
+                        List.of(
+                                rewinder.settle(group),
+                                settle.minus(interval.dividedBy(SETTLE_DECAY))));
+        Instant now = context.loop().now().minus(settle);
+        Instant last = lastSlot.orElseThrow();
+        Instant next = last.plus(interval);
+        if (now.isBefore(next)) {
+            arm(next);
+            return;
+        }
+        // A late timer indicates a process pause, not a slow evaluation.
+        catchingUp |= now.isAfter(next.plus(interval.dividedBy(10)));
+        Instant slot = slots.atOrBefore(now);
+        arm(slot.plus(interval));
+        ownership.review();
+        lastSlot = Optional.of(slot);
+        onDue(slot, Math.max(1, Duration.between(last, slot).dividedBy(interval)));
+    }
+
+    /// Handles a wall clock that was set back: the times after `now` will come again.
+    private void onClockSetBack(Instant now) {
+        Instant last = slots.atOrBefore(now);
+        lastSlot = Optional.of(last);
+        startedThrough = Slots.millis(last);
+        finishedThrough = startedThrough;
+        due.removeIf(tick -> tick.slot().isAfter(now));
+        barrier.startsOver(group.key(), last.plus(interval));
+    }
+
+    /// Keeps the alerts and the ownership of a group whose evaluation is still running.
+    private void keepAlive(GroupRun run, Instant slot) {
+        Tick tick = Tick.inTime(slot, true).settledFor(settle);
+        group.rules().forEach(rule -> context.resendFiring(group, rule, tick));
+        if (run.finished() > shownProgress) {
+            shownProgress = run.finished();
+            ownership.progressed();
+        }
+    }
+
+    private void onDue(Instant slot, long iterations) {
+        if (running && ownership.isOwner()) {
+            current.filter(run -> !isCatchingUp() || run.took().compareTo(interval) >= 0)
+                    .ifPresent(run -> keepAlive(run, slot));
+        }
+        if (isElsewhere()) {
+            if (!recovery.stateKey().equals(group.key())) {
+                // The owner has another path, and so other evaluation times, for this group.
+                barrier.done(group.key(), slot);
+            }
+        } else if (running && !isCatchingUp()) {
+            waitForSlowEvaluation(slot, iterations);
+        } else {
+            if (ownership.isOwner()) {
+                due.addAll(planner.missedBefore(slot));
+            } else if (iterations > 1) {
+                recordLater(slot.minus(interval.multipliedBy(iterations - 1)));
+            }
+            long caughtUp = Math.min(due.size(), iterations - 1);
+            context.metrics()
+                    .iterations(group.key(), iterations - caughtUp, iterations - 1 - caughtUp);
+            enqueue(slot);
+            startNext();
+        }
+    }
+
+    private void enqueue(Instant slot) {
+        boolean owned = ownership.isOwner() && !wasEvaluatedElsewhere(Slots.millis(slot));
+        due.add(Tick.inTime(Slots.millis(slot), owned));
+        if (owned) {
+            planner.planned(Slots.millis(slot));
+        }
+    }
+
+    /// Whether a previous owner with a shorter settle time has passed this time already.
+    private boolean wasEvaluatedElsewhere(Instant slot) {
+        Instant last = context.progress().lastEvaluation(group.key());
+        return settle.isPositive() && !slot.isAfter(last) && !last.isAfter(context.loop().now());
+    }
+
+    /// Leaves the recording rules' evaluations from this time on to a rewind.
+    private void recordLater(Instant from) {
+        group.rules().stream()
+                .filter(rule -> !rule.isAlerting())
+                .forEach(rule -> rewinder.rewind(rule, Slots.millis(from)));
+    }
+
+    /// As in Prometheus, only the newest due evaluation waits.
+    private void waitForSlowEvaluation(Instant slot, long iterations) {
+        long skipped = iterations;
+        if (hasMissedEvaluations()) {
+            planner.skip(Slots.millis(slot));
+        } else {
+            skipped += due.size() - 1;
+            due.forEach(tick -> planner.skip(tick.slot()));
+            due.clear();
+            enqueue(slot);
+        }
+        context.metrics().iterations(group.key(), iterations, skipped);
+    }
+
+    /// Whether the group is behind because of downtime, so that due evaluations may queue up.
+    private boolean isCatchingUp() {
+        return catchingUp
+                && overruns < SLOW_AFTER_OVERRUNS
+                && due.size() < context.settings().operation().mostCaughtUp();
+    }
+
+    private void startNext() {
+        if (running || due.isEmpty()) {
+            return;
+        }
+        Instant now = context.loop().now();
+        if (startsLater(due.element(), now)) {
+            return;
+        }
+        running = true;
+        Tick next = due.remove().settledFor(settle);
+        Tick tick = next.asOf(now, group);
+        catchingUp = tick.isPast() || next.isLate(now, interval);
+        long term = ownership.term();
+        barrier.await(
+                inputs,
+                tick.slot(),
+                context.settings().operation().inputWait(),
+                missingInputs -> {
+                    if (!missingInputs.isEmpty()) {
+                        context.metrics().inputWaitTimedOut(group.key());
+                    }
+                    run(tick, term);
+                });
+    }
+
+    /// Lets a missed evaluation settle too.
+    private boolean startsLater(Tick tick, Instant now) {
+        Duration unsettled =
+                Collections.min(List.of(settle, Duration.between(now, tick.slot().plus(settle))));
+        Duration wait =
+                Collections.max(
+                        List.of(
+                                tick.isPast() ? unsettled : Duration.ZERO,
+                                rewinder.untilResumed(group)));
+        if (wait.isPositive() && !startScheduled) {
+            startScheduled = true;
+            context.loop()
+                    .after(
+                            wait,
+                            () -> {
+                                startScheduled = false;
+                                refresh();
+                            });
+        }
+        return wait.isPositive();
+    }
+
+    private void run(Tick tick, long term) {
+        learnPast();
+        rewinder.noticeLateSamples();
+        startedThrough = Collections.max(List.of(startedThrough, tick.slot()));
+        rewinder.evaluating(group, tick.slot());
+        if (!ownership.hasUsableSamples()) {
+            planner.giveBack(tick.slot());
+            recordLater(tick.slot());
+            finish(tick);
+            return;
+        }
+        shownProgress = 0;
+        GroupRun started =
+                evaluator.evaluate(
+                        tick,
+                        rule ->
+                                ownership.hasUsableSamples()
+                                        && (!group.needsOwner(rule) || ownership.term() == term),
+                        run -> {
+                            overruns = run.took().compareTo(interval) < 0 ? 0 : overruns + 1;
+                            if (run.isComplete() && ownership.term() == term) {
+                                commit(run);
+                            }
+                            if (!run.isComplete()) {
+                                recordLater(tick.slot());
+                            }
+                            skipToPresentIfOverBudget(run);
+                            rewinder.recorded(group, tick.slot());
+                            finish(tick);
+                        });
+        current = Optional.of(started);
+    }
+
+    /// The plan for catching up rests on the last known duration, which may be missing or too
+    /// short.
+    private void skipToPresentIfOverBudget(GroupRun run) {
+        catchUpTime = run.tick().isPast() ? catchUpTime.plus(run.took()) : Duration.ZERO;
+        if (catchUpTime.compareTo(context.timing().catchUpBudget()) > 0 && due.size() > 1) {
+            Instant from = due.element().slot();
+            while (due.size() > 1) {
+                planner.letGo(due.remove().slot());
+            }
+            group.rules().forEach(rule -> rewinder.rewind(rule, from));
+        }
+    }
+
+    private void commit(GroupRun run) {
+        Tick tick = run.tick();
+        knowsSeries = true;
+        if (tick.owned() && !tick.again()) {
+            ownership.evaluated(tick.slot());
+            evaluator.checkpoint(tick.slot(), ownership.epoch(), planner.historyAfter(run));
+        }
+    }
+
+    private void finish(Tick tick) {
+        running = false;
+        finishedThrough = Collections.max(List.of(finishedThrough, tick.slot()));
+        if (stopped) {
+            close();
+        } else {
+            barrier.done(group.key(), tick.slot());
+            refresh();
+        }
+    }
+
+    /// Whether this member runs a rule.
+    boolean evaluates(Rule rule) {
+        return !group.needsOwner(rule) || ownership.isOwner();
+    }
+
+    Slots slots() {
+        return slots;
+    }
+
+    /// The newest time whose samples an evaluation has begun to read.
+    Instant startedThrough() {
+        return startedThrough;
+    }
+
+    /// The time of the last finished evaluation, which a rewind must reach.
+    Instant evaluatedThrough() {
+        return ownership.isOwner()
+                ? context.progress().lastEvaluation(group.key())
+                : finishedThrough;
+    }
+
+    /// Whether evaluations take longer than the interval, so that the group is never idle.
+    boolean isSlow() {
+        return overruns >= SLOW_AFTER_OVERRUNS;
+    }
+
+    /// Whether it will shortly be ready for a rewind, after a reload or a change of owner.
+    boolean isResuming() {
+        return lastSlot.isEmpty()
+                || (ownership.isAssigned()
+                        && (!ownership.isOwner()
+                                || hasMissedEvaluations()
+                                || evaluatedThrough().isAfter(startedThrough)));
+    }
+
+    boolean mayRewind() {
+        return !stopped && ownership.hasUsableSamples();
+    }
+
+    boolean isReadyToRewind() {
+        return mayRewind() && !isResuming() && (!ownership.isOwner() || isUpToDate());
+    }
+
+    /// The oldest time within the reach of a rewind.
+    Instant rewindHorizon() {
+        Duration reach =
+                interval.multipliedBy(context.settings().operation().mostCaughtUp()).plus(settle);
+        return context.loop()
+                .now()
+                .minus(Collections.min(List.of(reach, context.timing().rewinding().reach())));
+    }
+
+    /// The time before which a rule did not apply, or this member lacks samples that it reads.
+    Instant rewindFloor(Rule rule) {
+        learnPast();
+        Duration reach =
+                rule.expression()
+                        .embeddedStoreReach()
+                        .orElse(Duration.ZERO)
+                        .plus(group.queryOffset());
+        long complete = members.completeSince();
+        return ownership.isDegraded() || complete == SampleCoverage.ALL || reach.isZero()
+                ? rule.definedSince()
+                : Collections.max(
+                        List.of(rule.definedSince(), Instant.ofEpochMilli(complete).plus(reach)));
+    }
+
+    /// Rules that another member or process has evaluated have applied since then.
+    private void learnPast() {
+        if (!knowsPast && group.readsPushedSamples()) {
+            knowsPast = true;
+            Instant since =
+                    context.progress().evaluatedSince(recovery.stateKey(), group.rulesHash());
+            if (context.settings().operation().downtime() == RuleSettings.Downtime.RECHECK) {
+                group.rules().forEach(rule -> rule.definedSince(since));
+            }
+        }
+    }
+
+    /// Publishes the state that a rewind has left.
+    void rewound() {
+        Instant since = context.progress().evaluatedSince(group.key(), group.rulesHash());
+        if (ownership.isOwner() && !running && since.isBefore(Instant.MAX)) {
+            evaluator.checkpointAgain(evaluatedThrough(), ownership.epoch());
+        }
+    }
+
+    /// Stops scheduling, and calls `then` when any running evaluation has finished.
+    void stop(Runnable then) {
+        stopped = true;
+        due.stream()
+                .filter(tick -> !tick.again())
+                .findFirst()
+                .ifPresent(tick -> {
+                    planner.giveBack(tick.slot());
+                    recordLater(tick.slot());
+                });
+        due.clear();
+        if (timer != null) {
+            timer.cancel();
+        }
+        onStopped = then;
+        if (!running && !awaitsPredecessor) {
+            close();
+        }
+    }
+
+    private void close() {
+        context.metrics().groupStopped(group.key());
+        group.close();
+        onStopped.run();
+    }
+}

@@ -1,0 +1,213 @@
+package tocsin.rules.internal.schedule;
+
+import tocsin.rules.internal.evaluation.GroupRewind;
+import tocsin.rules.internal.evaluation.RuleContext;
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleIndex;
+import tocsin.rules.internal.state.AlertBatch;
+import tocsin.rules.internal.state.LateSamples;
+import tocsin.rules.internal.time.Deadline;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/// One rewind of all marked rules. It always takes the oldest step that any group has left, so each
+/// reads corrected inputs, and all reach the present together. That lets the pipeline judge their
+/// incidents against each other. One step runs at a time, beside the current evaluations, whose
+/// times it then covers too. Confined to the rules loop.
+final class RewindRound {
+    private final RuleContext context;
+    private final RewindQueue queue;
+    private final RewindMetrics metrics;
+    private final Runnable onEnd;
+    private final Deadline budget;
+    private final List<Cursor> cursors = new ArrayList<>();
+    private final Map<String, Instant> rules = new HashMap<>();
+
+    private final List<AlertBatch> toSend = new ArrayList<>();
+
+    /// The progress of one group.
+    private static final class Cursor {
+        private final GroupScheduler scheduler;
+        private final GroupRewind rewind;
+        private final List<String> rules;
+        private final boolean owner;
+        private final long term;
+        private Instant next;
+
+        Cursor(GroupScheduler scheduler, GroupRewind rewind, List<String> rules, Instant next) {
+            this.scheduler = scheduler;
+            this.rewind = rewind;
+            this.rules = rules;
+            this.owner = scheduler.ownership().isOwner();
+            this.term = scheduler.ownership().term();
+            this.next = next;
+        }
+
+        boolean isValid() {
+            return scheduler.mayRewind()
+                    && scheduler.ownership().isOwner() == owner
+                    && scheduler.ownership().term() == term;
+        }
+
+        boolean hasStep() {
+            return !next.isAfter(scheduler.evaluatedThrough());
+        }
+    }
+
+    RewindRound(RuleContext context, RewindQueue queue, RewindMetrics metrics, Runnable onEnd) {
+        this.context = context;
+        this.queue = queue;
+        this.metrics = metrics;
+        this.onEnd = onEnd;
+        this.budget = new Deadline(context.loop(), context.timing().rewinding().budget());
+    }
+
+    /// Takes the marked rules. Those that cannot be rewound yet are marked again.
+    ///
+    /// @return whether there is anything to evaluate
+    boolean plan(LateSamples late) {
+        List<GroupScheduler> groups = queue.groups().toList();
+        Map<String, Instant> marks = queue.take();
+        for (GroupScheduler scheduler : groups) {
+            var firsts = new LinkedHashMap<RuleIndex.Entry, Instant>();
+            for (Rule rule : scheduler.group().rules()) {
+                Instant from = marks.get(rule.key());
+                if (from == null) {
+                    continue;
+                }
+                if (scheduler.isReadyToRewind() && scheduler.evaluates(rule)) {
+                    Instant first = first(scheduler, rule, from);
+                    if (!first.isAfter(scheduler.startedThrough())) {
+                        firsts.put(queue.index().get(rule.key()).orElseThrow(), first);
+                        rules.put(rule.key(), first);
+                    }
+                } else {
+                    queue.mark(rule.key(), from);
+                }
+            }
+            if (!firsts.isEmpty()) {
+                cursors.add(
+                        new Cursor(
+                                scheduler,
+                                new GroupRewind(scheduler.group(), firsts, context, late),
+                                firsts.keySet().stream().map(entry -> entry.rule().key()).toList(),
+                                Collections.min(firsts.values())));
+            }
+        }
+        budget.restart();
+        return !cursors.isEmpty();
+    }
+
+    private Instant first(GroupScheduler scheduler, Rule rule, Instant from) {
+        Instant wanted = Collections.max(List.of(from, scheduler.rewindFloor(rule)));
+        Instant horizon = scheduler.rewindHorizon();
+        if (wanted.isBefore(horizon)) {
+            metrics.truncated("reach");
+        }
+        return scheduler.slots().atOrAfter(wanted.isBefore(horizon) ? horizon : wanted);
+    }
+
+    boolean contains(String ruleKey) {
+        return rules.containsKey(ruleKey);
+    }
+
+    /// The oldest time that an unfinished rule started from, or [Instant#MAX].
+    Instant oldest() {
+        return rules.values().stream().min(Comparator.naturalOrder()).orElse(Instant.MAX);
+    }
+
+    /// Takes the next step, or finishes the groups that have none left.
+    void advance() {
+        Optional<Cursor> oldest = nextCursor();
+        if (oldest.isPresent()) {
+            step(oldest.get());
+            return;
+        }
+        for (Cursor cursor : List.copyOf(cursors)) {
+            if (!cursor.isValid()) {
+                abandon(cursor);
+            } else if (!cursor.scheduler.isEvaluating() || cursor.scheduler.isSlow()) {
+                finish(cursor);
+            }
+        }
+        send();
+        if (cursors.isEmpty()) {
+            onEnd.run();
+        } else {
+            context.loop().after(context.timing().rewinding().checkInterval(), this::advance);
+        }
+    }
+
+    private Optional<Cursor> nextCursor() {
+        while (true) {
+            Optional<Cursor> oldest =
+                    cursors.stream()
+                            .filter(Cursor::hasStep)
+                            .min(Comparator.comparing(cursor -> cursor.next));
+            if (oldest.isEmpty() || oldest.get().isValid()) {
+                return oldest;
+            }
+            abandon(oldest.get());
+        }
+    }
+
+    private void step(Cursor cursor) {
+        Instant newest = cursor.scheduler.evaluatedThrough();
+        boolean last = !budget.isPending();
+        if (last && cursor.next.isBefore(newest)) {
+            metrics.truncated("time");
+            cursor.next = newest;
+        }
+        Instant slot = cursor.next;
+        cursor.next = cursor.scheduler.slots().atOrAfter(slot.plusMillis(1));
+        context.io()
+                .execute(() -> {
+                    try {
+                        cursor.rewind.step(slot);
+                    } finally {
+                        context.loop().surely(() -> stepped(cursor, last));
+                    }
+                });
+    }
+
+    /// A group that is out of time finishes at once, since it may never overtake its schedule.
+    private void stepped(Cursor cursor, boolean last) {
+        if (last && cursor.isValid()) {
+            finish(cursor);
+            send();
+        }
+        advance();
+    }
+
+    private void finish(Cursor cursor) {
+        cursor.rewind.finish(toSend);
+        cursor.scheduler.rewound();
+        remove(cursor);
+    }
+
+    private void send() {
+        context.send(toSend);
+        toSend.clear();
+    }
+
+    /// Leaves the rules to a later rewind, after a reload or a change of owner.
+    private void abandon(Cursor cursor) {
+        cursor.rules.forEach(key -> queue.mark(key, Objects.requireNonNull(rules.get(key))));
+        remove(cursor);
+    }
+
+    private void remove(Cursor cursor) {
+        cursor.rules.forEach(rules::remove);
+        cursor.rewind.close();
+        cursors.remove(cursor);
+    }
+}

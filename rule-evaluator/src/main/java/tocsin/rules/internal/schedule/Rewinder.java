@@ -1,0 +1,295 @@
+package tocsin.rules.internal.schedule;
+
+import tocsin.loop.EventLoop;
+import tocsin.replica.ReplicatedMap;
+import tocsin.rules.GroupOwnership;
+import tocsin.rules.RuleManager;
+import tocsin.rules.internal.evaluation.RuleContext;
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.group.RuleIndex;
+import tocsin.rules.internal.replicated.MapWrites;
+import tocsin.rules.internal.replicated.RewindStatus;
+import tocsin.rules.internal.replicated.RewindStatusSchema;
+import tocsin.rules.internal.state.LateSamples;
+import tocsin.rules.internal.time.RuleTiming;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// Makes rules give Prometheus's results although their samples are pushed, and may be late.
+///
+/// A late sender cannot be told from a dead one, so nothing is guessed. Every result is plain
+/// PromQL on the samples that are stored, and three mechanisms surround it:
+///
+/// 1. **Settle.** The evaluation for time T starts a little after T, so that scrapes are whole
+///    ([Settle]).
+/// 2. **Hold.** An alert that leaves the result while its series are overdue keeps its state, for
+///    at most the tolerance (`AlertFold`).
+/// 3. **Rewind.** A sample for a time that was already evaluated marks the rules that read it
+///    ([RewindQueue]). When the backlog has arrived, they are evaluated again from that time
+///    ([RewindRound]). Stored results are replaced, missed incidents are sent, and wrong ones are
+///    resolved (`Reconciliation`).
+///
+/// So punctual senders give Prometheus's pages and values, except for later resolutions. Within the
+/// tolerance, a lag ends no alert. Once the samples are complete, every incident in them has been
+/// sent, and the recorded series are Prometheus's. Repeating a rewind changes nothing, so a restart
+/// or a new owner repeats any that may not have finished.
+///
+/// Confined to the rules loop.
+final class Rewinder implements LateSamples {
+    /// The pause after a rewind is this fraction of the time that it covered.
+    private static final int PAUSE_DIVISOR = 4;
+
+    private final RuleContext context;
+    private final EventLoop loop;
+    private final RuleTiming.Rewinding timing;
+    private final GroupOwnership cluster;
+    private final ReplicatedMap<String, RewindStatus> statuses;
+    private final Settle settle;
+    private final Arrivals arrivals;
+    private final RewindQueue queue;
+    private final RewindMetrics metrics;
+    private Optional<RewindRound> round = Optional.empty();
+    private boolean checkScheduled;
+    private boolean started;
+    private boolean stopped;
+
+    /// On the monotonic clock: when the queue got its first and its last mark, and until when
+    /// rewinds and, after a restart, evaluations pause.
+    private OptionalLong firstMarked = OptionalLong.empty();
+
+    private long lastMarked;
+    private long pausedUntil;
+    private long resumesAt;
+
+    /// The oldest time that a rewind has started from since the status was last renewed.
+    private Instant recentlyRewound = Instant.MAX;
+
+    /// @param groups a live view of the running groups
+    Rewinder(
+            RuleManager.Surroundings around,
+            RuleContext context,
+            Map<String, GroupScheduler> groups) {
+        this.context = context;
+        this.loop = context.loop();
+        this.timing = context.timing().rewinding();
+        this.cluster = around.ownership();
+        this.statuses = around.replication().open(new RewindStatusSchema(), loop);
+        this.settle =
+                new Settle(
+                        loop,
+                        context.timing().settling(),
+                        () -> context.settings().operation().maxSettle());
+        this.arrivals = new Arrivals(loop, settle, this::checkSoon);
+        this.queue = new RewindQueue(groups, this::onMarked);
+        this.metrics = new RewindMetrics(context.metrics().registry(), settle);
+        this.pausedUntil = loop.monotonicNanos();
+        this.resumesAt = pausedUntil;
+    }
+
+    /// Call it when the groups have been replaced, and before the new ones start.
+    void rulesLoaded() {
+        queue.rulesLoaded();
+        context.expressions().watch(arrivals);
+        if (!started && !queue.index().all().isEmpty()) {
+            started = true;
+            statuses.forEach((_, status) -> settle.assume(status.settle()));
+            statuses.get(context.self()).ifPresent(this::continueFrom);
+        }
+    }
+
+    /// After a restart, groups wait one settle time for what the senders have queued. They are
+    /// rewound for the time that the previous process left unfinished, and for the samples that
+    /// arrived before the rules were loaded.
+    private void continueFrom(RewindStatus status) {
+        resumesAt = loop.monotonicNanos() + settle.get().toNanos();
+        Instant unseen = status.updatedAt().minus(context.settings().operation().maxSettle());
+        Instant from = status.pending().filter(unseen::isAfter).orElse(unseen);
+        for (RuleIndex.Entry entry : queue.index().all()) {
+            Instant unwatched = Instant.ofEpochMilli(entry.expression().oldestUnwatched());
+            queue.mark(entry.rule().key(), Collections.min(List.of(from, unwatched)));
+        }
+    }
+
+    /// How long a group's evaluations wait after their time.
+    Duration settle(RuleGroup group) {
+        Duration left = settle.get().minus(group.queryOffset());
+        return group.readsPushedSamples() && left.isPositive() ? left : Duration.ZERO;
+    }
+
+    /// How long a group still waits after a restart; negative when it does not.
+    Duration untilResumed(RuleGroup group) {
+        return group.readsPushedSamples()
+                ? Duration.ofNanos(resumesAt - loop.monotonicNanos())
+                : Duration.ZERO;
+    }
+
+    /// Call it before a group reads the samples for a time.
+    void evaluating(RuleGroup group, Instant slot) {
+        if (group.readsPushedSamples()) {
+            arrivals.evaluating(group.sampleMillis(slot));
+        }
+    }
+
+    /// Marks the rules that late samples affect. A group calls it before it moves on to a new time,
+    /// which has then seen them.
+    void noticeLateSamples() {
+        arrivals.drain(queue::late);
+    }
+
+    void recorded(RuleGroup group, Instant slot) {
+        queue.recorded(group, slot);
+    }
+
+    void acquired(RuleGroup group) {
+        var unfinished = new ArrayList<>(List.of(Instant.MAX));
+        Instant reach = loop.now().minus(timing.reach());
+        statuses.forEach((_, status) ->
+                status.pending()
+                        .filter(_ -> status.updatedAt().isAfter(reach))
+                        .ifPresent(unfinished::add));
+        queue.acquired(group, Collections.min(unfinished));
+    }
+
+    @Override
+    public List<RuleIndex.Source> sources(Rule rule) {
+        return queue.index().sources(rule);
+    }
+
+    @Override
+    public boolean awaitsRewind(Rule rule) {
+        return queue.contains(rule.key())
+                || round.filter(running -> running.contains(rule.key())).isPresent();
+    }
+
+    @Override
+    public void rewind(Rule rule, Instant from) {
+        queue.mark(rule.key(), from);
+    }
+
+    @Override
+    public boolean isCutOffSince(Instant time) {
+        return !cluster.isInMajority() && arrivals.lastReceived().isBefore(time);
+    }
+
+    private void onMarked() {
+        lastMarked = loop.monotonicNanos();
+        if (firstMarked.isEmpty()) {
+            firstMarked = OptionalLong.of(lastMarked);
+        }
+        checkSoon();
+    }
+
+    private void checkSoon() {
+        if (!checkScheduled && !stopped) {
+            checkScheduled = true;
+            loop.after(timing.checkInterval(), this::check);
+        }
+    }
+
+    private void check() {
+        checkScheduled = false;
+        if (stopped) {
+            return;
+        }
+        noticeLateSamples();
+        Instant oldest = oldestPending();
+        if (oldest.isBefore(
+                statuses.get(context.self()).flatMap(RewindStatus::pending).orElse(Instant.MAX))) {
+            publish(oldest);
+        }
+        if (round.isEmpty() && isDue()) {
+            startRound();
+        }
+        oldest = oldestPending();
+        metrics.lag(
+                oldest.isBefore(loop.now()) ? Duration.between(oldest, loop.now()) : Duration.ZERO);
+        if (oldest.isBefore(Instant.MAX)) {
+            checkSoon();
+        }
+    }
+
+    private Instant oldestPending() {
+        return round.map(RewindRound::oldest)
+                .filter(queue.oldest()::isAfter)
+                .orElse(queue.oldest());
+    }
+
+    /// Whether the backlog has arrived and all groups can take part, or waiting has taken as long
+    /// as the samples were late.
+    private boolean isDue() {
+        long now = loop.monotonicNanos();
+        if (firstMarked.isEmpty() || now - pausedUntil < 0) {
+            return false;
+        }
+        Duration waited = Duration.ofNanos(now - firstMarked.getAsLong());
+        Duration lateBy = Duration.between(queue.oldest(), loop.now()).minus(waited);
+        Duration patience =
+                Collections.min(
+                        List.of(
+                                timing.maxWait(),
+                                Collections.max(List.of(timing.minWait(), lateBy))));
+        return waited.compareTo(patience) >= 0
+                || (now - lastMarked >= timing.quiet().toNanos()
+                        && queue.groups().noneMatch(GroupScheduler::isResuming));
+    }
+
+    private void startRound() {
+        long start = loop.monotonicNanos();
+        Duration covered = Duration.between(queue.oldest(), loop.now());
+        firstMarked = OptionalLong.empty();
+        var planned = new RewindRound(context, queue, metrics, () -> onRoundEnd(start, covered));
+        if (planned.plan(this)) {
+            round = Optional.of(planned);
+            recentlyRewound = Collections.min(List.of(recentlyRewound, planned.oldest()));
+            planned.advance();
+        }
+    }
+
+    /// The pause is at least as long as the rewind took, so rewinds use at most half a core.
+    private void onRoundEnd(long start, Duration covered) {
+        round = Optional.empty();
+        long now = loop.monotonicNanos();
+        Duration pause =
+                Collections.min(List.of(covered.dividedBy(PAUSE_DIVISOR), timing.maxPause()));
+        pausedUntil = now + Math.max(now - start, pause.toNanos());
+        metrics.rewound(Duration.ofNanos(now - start));
+        checkSoon();
+    }
+
+    /// Renews this member's status. A finished rewind stays in it until the next call, because its
+    /// groups may have been handed over just before.
+    void renew() {
+        queue.age();
+        if (!queue.index().all().isEmpty()) {
+            publish(Collections.min(List.of(oldestPending(), recentlyRewound)));
+        }
+        recentlyRewound = Instant.MAX;
+    }
+
+    private void publish(Instant pending) {
+        MapWrites.put(
+                statuses,
+                context.self(),
+                new RewindStatus(
+                        Optional.of(pending).filter(Instant.MAX::isAfter),
+                        settle.get(),
+                        loop.now()));
+    }
+
+    /// Leaves the unfinished rewinds to the next owner or process.
+    void stop() {
+        if (!stopped) {
+            noticeLateSamples();
+            renew();
+            stopped = true;
+        }
+    }
+}

@@ -1,0 +1,321 @@
+package tocsin.rules.internal.schedule;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.loop.EventLoop;
+import tocsin.replica.Replication;
+import tocsin.rules.RuleEngine;
+import tocsin.rules.RuleGroupMark;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleManager;
+import tocsin.rules.RuleMemberView;
+import tocsin.rules.RuleSettings;
+import tocsin.rules.SampleCoverage;
+import tocsin.rules.internal.evaluation.RuleContext;
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleGraph;
+import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.ownership.Balancer;
+import tocsin.rules.internal.ownership.ConfigDrift;
+import tocsin.rules.internal.ownership.GroupDefinitions;
+import tocsin.rules.internal.ownership.OwnershipStateMachine;
+import tocsin.rules.internal.ownership.RuleMembers;
+import tocsin.rules.internal.replicated.GroupAssignmentSchema;
+import tocsin.rules.internal.replicated.GroupAssignments;
+import tocsin.rules.internal.replicated.GroupPlaceSchema;
+import tocsin.rules.internal.replicated.MemberStatusSchema;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/// Runs all rule groups and keeps their state across reloads. Methods may be called from any
+/// thread; the work happens on the rules loop.
+final class ScheduledEngine implements RuleEngine.Scheduled {
+    private static final Logger LOG = LoggerFactory.getLogger(RuleManager.class);
+
+    private final RuleContext context;
+    private final RuleMembers members;
+    private final GroupScheduler.Shared shared;
+    private final Map<String, GroupScheduler> groups = new LinkedHashMap<>();
+
+    /// Removed groups whose last evaluation is still running.
+    private final Map<String, GroupScheduler> stopping = new HashMap<>();
+
+    private final Balancer balancer;
+    private final ConfigDrift drift;
+    private RuleGraph graph = RuleGraph.EMPTY;
+    private boolean started;
+    private boolean stopped;
+    private boolean polling;
+    private boolean refreshScheduled;
+
+    ScheduledEngine(RuleManager.Surroundings around, RuleContext context, SampleCoverage coverage) {
+        EventLoop loop = around.loop();
+        Replication replication = around.replication();
+        var assignments =
+                new GroupAssignments(
+                        replication.open(new GroupAssignmentSchema(), loop),
+                        replication.open(new GroupPlaceSchema(), loop));
+        this.context = context;
+        this.members =
+                new RuleMembers(
+                        replication.open(new MemberStatusSchema(), loop),
+                        around.ownership(),
+                        coverage,
+                        loop::now);
+        this.shared =
+                new GroupScheduler.Shared(
+                        context,
+                        members,
+                        assignments,
+                        new DependencyBarrier(loop),
+                        new Rewinder(around, context, groups));
+        this.balancer = new Balancer(context, members);
+        this.drift = new ConfigDrift(context, members);
+        around.ownership().watch(() -> loop.surely(this::refreshSoon));
+        assignments.watch(this::refreshSoon);
+        members.watch(this::refreshSoon);
+        context.progress().watch(this::onProgress);
+        members.advertise();
+        loop.after(context.timing().ownership().balancePeriod(), this::maintain);
+    }
+
+    /// Reviews the ownership of all groups, once for a batch of changes.
+    private void refreshSoon() {
+        if (refreshScheduled || stopped) {
+            return;
+        }
+        refreshScheduled = true;
+        context.loop()
+                .surely(() -> {
+                    refreshScheduled = false;
+                    groups.values().forEach(GroupScheduler::refresh);
+                    if (!polling) {
+                        poll();
+                    }
+                });
+    }
+
+    /// Repeats only while there are peers; a change of membership starts it again.
+    private void poll() {
+        if (stopped) {
+            return;
+        }
+        members.advertise();
+        drift.check();
+        polling = members.live().size() > 1;
+        if (polling) {
+            context.loop().after(context.timing().pollInterval(), this::poll);
+        }
+    }
+
+    /// Releases the groups that wait for a shared group's results, whichever member wrote them.
+    private void onProgress(String key, RuleGroupMark mark) {
+        GroupScheduler scheduler = groups.get(key);
+        if (scheduler != null && scheduler.group().isShared()) {
+            shared.barrier().done(key, mark.slot());
+        }
+    }
+
+    private void maintain() {
+        if (!stopped) {
+            members.advertise();
+            Map<String, OwnershipStateMachine> ownerships = ownerships();
+            ownerships.values().forEach(OwnershipStateMachine::checkForStall);
+            balancer.balance(ownerships);
+            shared.rewinder().renew();
+            context.loop().after(context.timing().ownership().balancePeriod(), this::maintain);
+        }
+    }
+
+    private Map<String, OwnershipStateMachine> ownerships() {
+        var ownerships = new LinkedHashMap<String, OwnershipStateMachine>();
+        groups.forEach((key, scheduler) -> ownerships.put(key, scheduler.ownership()));
+        return ownerships;
+    }
+
+    @Override
+    public RuleSettings settings() {
+        return context.settings();
+    }
+
+    @Override
+    public void routingLoaded(long hash) {
+        context.loop().surely(() -> members.routingLoaded(hash));
+    }
+
+    @Override
+    public CompletableFuture<List<RuleMemberView>> members() {
+        return context.loop().ask(() -> drift.members(ownerships().values()));
+    }
+
+    @Override
+    public CompletableFuture<Void> update(List<RuleGroupSpec> specs, RuleSettings settings) {
+        Map<RuleGroupSpec, List<Rule>> compiled = new LinkedHashMap<>();
+        specs.forEach(spec ->
+                compiled.put(spec, Rule.compile(spec, context.expressions().expressionsOf(spec))));
+        return context.loop()
+                .ask(() -> {
+                    context.config().use(settings);
+                    replaceGroups(compiled);
+                    return null;
+                });
+    }
+
+    private void replaceGroups(Map<RuleGroupSpec, List<Rule>> compiled) {
+        var loaded = new LinkedHashMap<String, RuleGroup>();
+        compiled.forEach((spec, rules) -> loaded.put(spec.key(), context.group(spec, rules)));
+        updateGraph(loaded);
+        members.rulesLoaded(
+                loaded.values().stream()
+                        .map(group ->
+                                GroupDefinitions.describe(
+                                        group,
+                                        graph.transitiveInputs(group.key()).stream()
+                                                .map(loaded::get)
+                                                .toList()))
+                        .toList());
+        followMovedRules(
+                loaded.values().stream().flatMap(group -> group.rules().stream()).toList());
+        var previous = new LinkedHashMap<>(groups);
+        var starts = new ArrayList<Runnable>();
+        groups.clear();
+        loaded.forEach((key, group) -> {
+            GroupScheduler scheduler = replace(previous.remove(key), group, starts);
+            scheduler.waitsFor(graph.inputs().getOrDefault(key, Set.of()));
+            groups.put(key, scheduler);
+        });
+        shared.rewinder().rulesLoaded();
+        starts.forEach(Runnable::run);
+        previous.values().forEach(this::remove);
+        started = true;
+    }
+
+    private void updateGraph(Map<String, RuleGroup> loaded) {
+        var rules = new LinkedHashMap<String, List<Rule>>();
+        loaded.forEach((key, group) -> rules.put(key, group.rules()));
+        graph = RuleGraph.of(rules);
+        graph.cycles()
+                .forEach(cycle ->
+                        LOG.atWarn()
+                                .addKeyValue("groups", cycle)
+                                .log("Rule groups depend on each other in a cycle"));
+        context.metrics().cycles(graph.cycles().size());
+    }
+
+    /// Keeps the series of a rule that moved to another file or group from being marked stale.
+    private void followMovedRules(List<Rule> loaded) {
+        var removed = new HashMap<String, Rule>();
+        groups.values()
+                .forEach(scheduler ->
+                        scheduler.group().rules().forEach(rule -> removed.put(rule.key(), rule)));
+        var added = new HashMap<String, Rule>();
+        for (Rule rule : loaded) {
+            if (removed.remove(rule.key()) == null) {
+                added.put(rule.spec().identity() + rule.expression().canonical(), rule);
+            }
+        }
+        for (Rule rule : removed.values()) {
+            Rule successor = added.remove(rule.spec().identity() + rule.expression().canonical());
+            if (successor != null) {
+                rule.moveTo(successor);
+            }
+        }
+        context.stored().rulesLoaded(loaded);
+    }
+
+    /// @param starts receives what starts a new scheduler, to run when all groups are in place
+    private GroupScheduler replace(
+            @Nullable GroupScheduler running, RuleGroup group, List<Runnable> starts) {
+        if (running != null && running.group().isSame(group)) {
+            group.close();
+            return running;
+        }
+        var scheduler = new GroupScheduler(group, shared);
+        GroupScheduler previous = running == null ? stopping.remove(group.key()) : running;
+        if (previous != null) {
+            starts.add(() -> scheduler.startAfter(previous));
+            return scheduler;
+        }
+        if (!started) {
+            // Cancelled for each rule whose replicated state turns out to exist.
+            group.rules()
+                    .forEach(rule ->
+                            scheduler.recovery().restoreFromSamples(rule, context.loop().now()));
+        }
+        starts.add(scheduler::start);
+        return scheduler;
+    }
+
+    private void remove(GroupScheduler scheduler) {
+        Instant now = context.loop().now();
+        String key = scheduler.group().key();
+        shared.barrier().ends(key);
+        stopping.put(key, scheduler);
+        scheduler.stop(() -> {
+            stopping.remove(key);
+            scheduler.evaluator().retire(now);
+        });
+    }
+
+    @Override
+    public CompletableFuture<List<List<String>>> cycles() {
+        return context.loop().ask(() -> graph.cycles());
+    }
+
+    @Override
+    public CompletableFuture<Void> stop() {
+        return context.loop()
+                .ask(() -> {
+                    var _ = stopGroups();
+                    return null;
+                });
+    }
+
+    @Override
+    public CompletableFuture<Void> drain() {
+        return CompletableFuture.completedFuture(this)
+                .thenComposeAsync(ScheduledEngine::stopGroups, context.loop());
+    }
+
+    private CompletableFuture<Void> stopGroups() {
+        stopped = true;
+        shared.rewinder().stop();
+        var released = new ArrayList<CompletableFuture<Void>>();
+        for (GroupScheduler scheduler : groups.values()) {
+            var done = new CompletableFuture<Void>();
+            released.add(done);
+            scheduler.stop(() -> {
+                scheduler.ownership().shutDown();
+                done.complete(null);
+            });
+        }
+        groups.clear();
+        shared.rewinder().rulesLoaded();
+        return CompletableFuture.allOf(released.toArray(CompletableFuture<?>[]::new))
+                .thenRun(members::withdraw);
+    }
+
+    @Override
+    public CompletableFuture<List<RuleGroupView>> groups() {
+        return context.loop()
+                .ask(() ->
+                        groups.values().stream()
+                                .map(group -> GroupViews.of(group, context))
+                                .sorted(
+                                        Comparator.comparing(
+                                                        (RuleGroupView view) -> view.spec().file())
+                                                .thenComparing(view -> view.spec().name()))
+                                .toList());
+    }
+}

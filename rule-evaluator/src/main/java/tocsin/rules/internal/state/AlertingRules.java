@@ -1,0 +1,344 @@
+package tocsin.rules.internal.state;
+
+import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.rules.AlertState;
+import tocsin.rules.EvaluationException;
+import tocsin.rules.RuleAlert;
+import tocsin.rules.RuleAlertKey;
+import tocsin.rules.RuleSettings;
+import tocsin.rules.RuleSpec;
+import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.PushedExpression;
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleGroup;
+import tocsin.rules.internal.replicated.AlertTimeline;
+import tocsin.rules.internal.replicated.AlertTimeline.Episode;
+import tocsin.rules.internal.replicated.AlertTimeline.Hold;
+import tocsin.rules.internal.replicated.AlertTimeline.Span;
+import tocsin.rules.internal.replicated.AlertTimelines;
+import tocsin.rules.internal.replicated.RuleAlerts;
+import tocsin.rules.internal.replicated.RuleStates;
+import tocsin.rules.internal.time.RuleTiming;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Applies the result of an alerting rule to the replicated state, and returns the alerts to send
+/// and the samples of `ALERTS` and `ALERTS_FOR_STATE`. Confined to the rules loop.
+public final class AlertingRules {
+    private final RuleStates states;
+    private final AlertTimelines timelines;
+    private final RuleMemory memory;
+    private final Supplier<RuleSettings> settings;
+    private final Duration isolationHold;
+    private final ClockSkewGuard skewGuard = new ClockSkewGuard();
+
+    /// When an alert was last held because this member was cut off. The tolerance runs from then,
+    /// so that the peers' samples can arrive.
+    private Instant lastCutOff = Instant.EPOCH;
+
+    public AlertingRules(
+            RuleStates states,
+            AlertTimelines timelines,
+            RuleMemory memory,
+            Supplier<RuleSettings> settings,
+            RuleTiming timing) {
+        this.states = states;
+        this.timelines = timelines;
+        this.memory = memory;
+        this.settings = settings;
+        this.isolationHold = timing.isolationHold();
+    }
+
+    /// The effects of one evaluation.
+    ///
+    /// @param fires whether any alert is firing
+    /// @param holds whether any alert is held
+    /// @param overtaken whether some alerts have state from a later evaluation, so that their
+    ///   samples for this one are already written
+    public record Outcome(
+            List<Sample> samples,
+            AlertBatch toSend,
+            boolean fires,
+            boolean holds,
+            boolean overtaken) {}
+
+    /// The parameters of one evaluation of a rule.
+    public record Evaluation(
+            RuleGroup group,
+            Rule rule,
+            RuleSpec.Alerting spec,
+            Tick tick,
+            OverdueInputs inputs,
+            LateSamples late) {
+        Instant slot() {
+            return tick.slot();
+        }
+    }
+
+    /// The step of one alert.
+    private record Change(RuleAlert alert, AlertFold before, AlertFold after) {}
+
+    /// Advances a rule's alerts, except those that have state from a later evaluation.
+    ///
+    /// @throws EvaluationException if the active alerts exceed the group's limit; as in Prometheus,
+    ///   all of the rule's state is then dropped. Also if new alerts exceed the memory budget,
+    ///   which leaves the state unchanged
+    public Outcome apply(Evaluation evaluation, List<AlertResult> results)
+            throws EvaluationException {
+        Map<Fingerprint, RuleAlert> known = states.of(evaluation.rule().key());
+        memory.admit(
+                evaluation.spec(),
+                results.stream()
+                        .filter(result -> !known.containsKey(result.labels().fingerprint()))
+                        .toList());
+        Instant effective = evaluation.tick().isPast() ? states.now() : evaluation.slot();
+        known.replaceAll((_, alert) -> RuleAlerts.clampedTo(alert, effective));
+        var changes = new ArrayList<Change>();
+        for (AlertResult result : results) {
+            RuleAlert before = known.remove(result.labels().fingerprint());
+            var alert =
+                    new RuleAlert(
+                            result.labels(),
+                            result.annotations(),
+                            result.value(),
+                            before == null ? Optional.empty() : before.state(),
+                            before == null || !RuleAlerts.isFiring(before)
+                                    ? Optional.empty()
+                                    : before.lastSentAt(),
+                            evaluation.slot());
+            step(evaluation, alert, true).ifPresent(changes::add);
+        }
+        known.values().forEach(alert -> step(evaluation, alert, false).ifPresent(changes::add));
+        enforceLimit(evaluation, changes);
+        return conclude(evaluation, changes, changes.size() < results.size() + known.size());
+    }
+
+    /// Empty if the alert has state from a later evaluation.
+    private Optional<Change> step(Evaluation evaluation, RuleAlert alert, boolean present) {
+        var key = new RuleAlertKey(evaluation.rule().key(), alert.labels().fingerprint());
+        Instant slot = evaluation.slot();
+        Optional<Hold> hold = timelines.get(key.rule(), key.alert()).holdOf(alert.state());
+        if (evaluation.tick().isPast()
+                && (states.isAhead(key.rule(), key.alert(), slot)
+                        || (!present && states.isAhead(alert, slot))
+                        || hold.filter(held -> held.since().isAfter(slot)).isPresent())) {
+            return Optional.empty();
+        }
+        var delays =
+                new AlertState.Delays(
+                        evaluation.spec().holdFor(), evaluation.spec().keepFiringFor());
+        var before = new AlertFold(skewGuard.effective(key, alert.state(), slot), hold);
+        // The tolerance does not run while this member misses evaluations, and so samples.
+        Instant time = evaluation.tick().isPast() ? states.now() : slot;
+        AlertFold after =
+                present
+                        ? before.present(slot, delays)
+                        : before.absent(
+                                slot,
+                                slot.minus(evaluation.group().interval()),
+                                time,
+                                delays,
+                                held -> continues(evaluation, alert.labels(), held, time));
+        if (present && hold.isPresent()) {
+            evaluation.late().rewind(evaluation.rule(), hold.get().since());
+        }
+        Optional<AlertState> state = skewGuard.written(key, after.state());
+        return Optional.of(new Change(RuleAlerts.evaluated(alert, state, slot), before, after));
+    }
+
+    private boolean continues(Evaluation evaluation, Labels alert, Hold hold, Instant time) {
+        if (!(evaluation.rule().expression() instanceof PushedExpression expression)) {
+            return false;
+        }
+        if (evaluation.late().isCutOffSince(hold.since().minus(evaluation.group().interval()))) {
+            lastCutOff = time;
+            return time.isBefore(hold.began().plus(isolationHold));
+        }
+        Instant began = Collections.max(List.of(hold.began(), lastCutOff));
+        return time.isBefore(began.plus(expression.tolerance()))
+                && (!evaluation.inputs().complete().contains(alert)
+                        || evaluation.late().awaitsRewind(evaluation.rule()));
+    }
+
+    /// Held alerts do not count, because Prometheus would not have them.
+    private void enforceLimit(Evaluation evaluation, List<Change> changes)
+            throws EvaluationException {
+        int limit = evaluation.group().spec().limit();
+        long active =
+                changes.stream().filter(change -> change.after().activeAt().isPresent()).count();
+        if (limit > 0 && active > limit) {
+            for (Change change : changes) {
+                states.put(
+                        evaluation.rule().key(),
+                        RuleAlerts.evaluated(change.alert(), Optional.empty(), evaluation.slot()));
+            }
+            throw new EvaluationException(
+                    "exceeded limit of " + limit + " with " + active + " alerts");
+        }
+    }
+
+    private Outcome conclude(Evaluation evaluation, List<Change> changes, boolean overtaken) {
+        Tick tick = evaluation.tick();
+        Rule rule = evaluation.rule();
+        // An alert from a missed or slow evaluation must not arrive already expired.
+        Duration interval = evaluation.group().interval();
+        boolean late = tick.isPast() || tick.isLate(states.now(), interval);
+        var batch =
+                new AlertBatch(rule, interval, settings.get(), late ? states.now() : tick.start());
+        // A rewind will shortly judge the missed evaluations on more samples.
+        boolean quiet = tick.quiet() || (tick.isPast() && evaluation.late().awaitsRewind(rule));
+        long sampleMillis = evaluation.group().sampleMillis(tick.slot());
+        var samples = new ArrayList<Sample>();
+        boolean fires = false;
+        for (Change change : changes) {
+            RuleAlert alert =
+                    change.before().isResolvedBy(change.after()) && !tick.again()
+                            ? sendResolved(evaluation, change.alert(), batch)
+                            : quiet ? change.alert() : sendIfDue(evaluation, change.alert(), batch);
+            if (rule.readsPushedSamples()) {
+                updateTimeline(rule, change, tick.slot());
+            }
+            states.put(rule.key(), alert);
+            AlertSeries.add(
+                    evaluation.spec(),
+                    alert.labels(),
+                    change.after(),
+                    tick.slot(),
+                    sampleMillis,
+                    samples);
+            fires |= RuleAlerts.isFiring(alert);
+        }
+        if (!quiet) {
+            rule.unconfirmedSince(Instant.MAX);
+        }
+        boolean holds = changes.stream().anyMatch(change -> change.after().hold().isPresent());
+        return new Outcome(samples, batch, fires, holds, overtaken);
+    }
+
+    private void updateTimeline(Rule rule, Change change, Instant slot) {
+        Optional<Episode> ended = change.before().endedBy(change.after(), slot);
+        if (ended.isEmpty() && change.before().hold().equals(change.after().hold())) {
+            return;
+        }
+        Optional<Span> resolved =
+                change.before()
+                        .firedAt()
+                        .filter(_ -> change.before().isResolvedBy(change.after()))
+                        .filter(_ -> change.alert().lastSentAt().isPresent())
+                        .map(firedAt -> new Span(firedAt, slot));
+        Fingerprint alert = change.alert().labels().fingerprint();
+        timelines.put(
+                rule.key(),
+                alert,
+                timelines.get(rule.key(), alert).after(change.after().hold(), ended, resolved));
+    }
+
+    /// Sends the end of an incident at once, before a later evaluation can start another. One that
+    /// lies wholly within missed evaluations is left to a rewind, where there is one, because its
+    /// samples may still be arriving.
+    private static RuleAlert sendResolved(
+            Evaluation evaluation, RuleAlert alert, AlertBatch batch) {
+        if (alert.lastSentAt().isPresent()) {
+            batch.add(alert, evaluation.slot());
+        } else if (evaluation.rule().readsPushedSamples()) {
+            var resolved = (AlertState.Resolved) alert.state().orElseThrow();
+            evaluation.late().rewind(evaluation.rule(), resolved.firedAt());
+            return RuleAlerts.evaluated(alert, Optional.empty(), evaluation.slot());
+        } else {
+            batch.addMissed(alert, evaluation.slot());
+        }
+        return RuleAlerts.sent(alert, evaluation.slot());
+    }
+
+    private RuleAlert sendIfDue(Evaluation evaluation, RuleAlert alert, AlertBatch batch) {
+        boolean due =
+                RuleAlerts.needsSending(alert, evaluation.slot(), settings.get().resendDelay());
+        if (due || isUnconfirmed(evaluation, alert)) {
+            batch.add(alert, evaluation.slot());
+        }
+        return due ? RuleAlerts.sent(alert, evaluation.slot()) : alert;
+    }
+
+    /// Whether the alert fired or resolved just before this member took over its group.
+    private static boolean isUnconfirmed(Evaluation evaluation, RuleAlert alert) {
+        Instant changed =
+                switch (alert.state().orElse(null)) {
+                    case AlertState.Firing firing -> firing.firedAt();
+                    case AlertState.Resolved resolved -> resolved.resolvedAt();
+                    case null, default -> Instant.MIN;
+                };
+        return changed.isAfter(evaluation.rule().unconfirmedSince());
+    }
+
+    /// The firing alerts to resend for a rule whose evaluation failed or is still running, so that
+    /// they do not expire.
+    ///
+    /// @param tick that evaluation. Its time becomes the update time, so that a member resuming
+    ///   from a pause cannot overwrite newer results
+    public AlertBatch firingToResend(RuleGroup group, Rule rule, Tick tick) {
+        var batch = new AlertBatch(rule, group.interval(), settings.get(), tick.start());
+        for (RuleAlert alert : states.of(rule.key()).values()) {
+            if (RuleAlerts.isFiring(alert)
+                    && RuleAlerts.needsSending(alert, tick.slot(), settings.get().resendDelay())) {
+                states.put(rule.key(), RuleAlerts.sent(alert, tick.slot()));
+                batch.add(alert, tick.slot());
+            }
+        }
+        return batch;
+    }
+
+    /// Starts a fold of a rule from the state that its alerts had before the evaluation at `first`.
+    public Refold refold(RuleGroup group, Rule rule, RuleSpec.Alerting spec, Instant first) {
+        var refold = new Refold(group, spec, first);
+        Map<Fingerprint, AlertTimeline> pasts = timelines.of(rule.key());
+        states.of(rule.key())
+                .keySet()
+                .forEach(alert -> pasts.putIfAbsent(alert, AlertTimeline.EMPTY));
+        pasts.forEach((alert, timeline) ->
+                states.get(rule.key(), alert).ifPresent(stored -> refold.seed(stored, timeline)));
+        return refold;
+    }
+
+    /// Replaces the state of a rule's alerts with that of a fold which has reached the present.
+    ///
+    /// @return what the receivers have not heard yet
+    /// @throws EvaluationException if new alerts exceed the memory budget, which changes nothing
+    public AlertBatch reconcile(RuleGroup group, Rule rule, Refold refold)
+            throws EvaluationException {
+        Map<Fingerprint, RuleAlert> known = states.of(rule.key());
+        Map<Fingerprint, Refold.Track> tracks = refold.tracks();
+        memory.admit(
+                rule.spec(),
+                tracks.values().stream()
+                        .map(Refold.Track::result)
+                        .filter(result -> !known.containsKey(result.labels().fingerprint()))
+                        .toList());
+        var all = new LinkedHashSet<>(tracks.keySet());
+        all.addAll(known.keySet());
+        all.addAll(timelines.of(rule.key()).keySet());
+        var batch = new AlertBatch(rule, group.interval(), settings.get(), states.now());
+        for (Fingerprint alert : all) {
+            var outcome =
+                    new Reconciliation(
+                            refold,
+                            states.get(rule.key(), alert),
+                            timelines.get(rule.key(), alert),
+                            states.now());
+            outcome.apply(Optional.ofNullable(tracks.get(alert)), batch)
+                    .ifPresent(result -> {
+                        timelines.put(rule.key(), alert, result.timeline());
+                        states.put(rule.key(), result.alert());
+                    });
+        }
+        return batch;
+    }
+}

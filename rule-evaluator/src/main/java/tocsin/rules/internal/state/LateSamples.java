@@ -1,0 +1,44 @@
+package tocsin.rules.internal.state;
+
+import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleIndex;
+
+import java.time.Instant;
+import java.util.List;
+
+/// What current evaluations need to know about late samples. Confined to the rules loop.
+public interface LateSamples {
+    /// Without a schedule, nothing is ever evaluated again.
+    LateSamples NONE =
+            new LateSamples() {
+                @Override
+                public List<RuleIndex.Source> sources(Rule rule) {
+                    return List.of();
+                }
+
+                @Override
+                public boolean awaitsRewind(Rule rule) {
+                    return false;
+                }
+
+                @Override
+                public void rewind(Rule rule, Instant from) {}
+
+                @Override
+                public boolean isCutOffSince(Instant time) {
+                    return false;
+                }
+            };
+
+    /// The selectors on which a rule's result depends.
+    List<RuleIndex.Source> sources(Rule rule);
+
+    /// Whether a rewind of the rule is waiting or running, so that its state may yet change.
+    boolean awaitsRewind(Rule rule);
+
+    /// Asks for the rule's evaluations from this time on to be repeated.
+    void rewind(Rule rule, Instant from);
+
+    /// Whether this member reaches no majority, and has received no sample since this time.
+    boolean isCutOffSince(Instant time);
+}

@@ -1,0 +1,113 @@
+package tocsin.rules.internal.state;
+
+import tocsin.labels.Labels;
+import tocsin.rules.EvaluationException;
+import tocsin.rules.LateData;
+import tocsin.rules.RuleSpec;
+import tocsin.rules.internal.group.PushedExpression.InputSeries;
+import tocsin.rules.internal.group.RuleIndex;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/// Which of the alerts that have left a rule's result depend on overdue series.
+///
+/// An alert depends on those series of each selector that agree with it on all labels that both
+/// have. If none agrees, as after `label_replace` or a join on other labels, it depends on all of
+/// them. Nothing is read while no alert leaves the result.
+///
+/// @param complete the alerts that were checked, and for which no sample is missing
+/// @param summary the overdue series, if any alert depends on one
+public record OverdueInputs(Set<Labels> complete, Optional<LateData> summary) {
+    public static final OverdueInputs NONE = new OverdueInputs(Set.of(), Optional.empty());
+
+    /// Checks the active alerts that a result lacks. Blocks.
+    ///
+    /// @param active each with the time from which its input matters, in the clock of `at`
+    /// @throws EvaluationException if the storage fails
+    public static OverdueInputs find(
+            RuleSpec rule,
+            List<RuleIndex.Source> sources,
+            Map<Labels, Long> active,
+            List<AlertResult> results,
+            long at)
+            throws EvaluationException {
+        if (active.isEmpty()) {
+            return NONE;
+        }
+        var absent = new HashMap<>(active);
+        results.forEach(result -> absent.remove(result.labels()));
+        if (absent.isEmpty()) {
+            return NONE;
+        }
+        var ignored = new HashSet<>(rule.labels().keySet());
+        ignored.add(Labels.ALERT_NAME);
+        long since = Collections.min(absent.values());
+        var complete = new HashSet<>(absent.keySet());
+        int series = 0;
+        long lag = 0;
+        for (RuleIndex.Source source : sources) {
+            List<InputSeries> inputs =
+                    source.expression().inputs(source.read(), since - source.delay(), at);
+            List<InputSeries> overdue = inputs.stream().filter(input -> input.lag() > 0).toList();
+            if (!overdue.isEmpty()) {
+                var index = new Index(inputs);
+                List<Labels> waiting =
+                        absent.keySet().stream()
+                                .filter(alert -> index.isOverdue(alert.without(ignored)))
+                                .toList();
+                waiting.forEach(complete::remove);
+                if (!waiting.isEmpty()) {
+                    series += overdue.size();
+                    lag = overdue.stream().mapToLong(InputSeries::lag).reduce(lag, Math::max);
+                }
+            }
+        }
+        return new OverdueInputs(
+                complete,
+                series == 0
+                        ? Optional.empty()
+                        : Optional.of(new LateData(series, Duration.ofMillis(lag), true)));
+    }
+
+    /// The series of one selector, of which some are overdue.
+    private static final class Index {
+        private final List<InputSeries> inputs;
+
+        /// By an alert's label names, then by those that a series shares, then by their values.
+        private final Map<Set<String>, Map<Set<String>, Map<Labels, Boolean>>> overdue =
+                new HashMap<>();
+
+        Index(List<InputSeries> inputs) {
+            this.inputs = inputs;
+        }
+
+        boolean isOverdue(Labels alert) {
+            return overdue
+                    .computeIfAbsent(alert.toMap().keySet(), this::project)
+                    .entrySet()
+                    .stream()
+                    .map(shared -> shared.getValue().get(alert.retain(shared.getKey())))
+                    .filter(Objects::nonNull)
+                    .reduce(Boolean::logicalOr)
+                    .orElse(true);
+        }
+
+        private Map<Set<String>, Map<Labels, Boolean>> project(Set<String> names) {
+            var index = new HashMap<Set<String>, Map<Labels, Boolean>>();
+            for (InputSeries input : inputs) {
+                Labels shared = input.labels().retain(names);
+                index.computeIfAbsent(shared.toMap().keySet(), _ -> new HashMap<>())
+                        .merge(shared, input.lag() > 0, Boolean::logicalOr);
+            }
+            return index;
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package tocsin.rules.promql;
+
+import tocsin.promql.value.SampleBuffer;
+import tocsin.promql.value.StaleMarker;
+
+import java.util.Arrays;
+
+/// Tells from the timestamps of a series whether samples are missing. Times are in milliseconds.
+final class SeriesLag {
+    private SeriesLag() {}
+
+    /// The length of a gap at the end of a series, or of one that ended after `windowStart`. It is
+    /// 0 if there is none; a stale marker shows that no sample is missing.
+    ///
+    /// @param samples at least one, and none after `at`
+    static long of(SampleBuffer samples, long windowStart, long at) {
+        int last = samples.size() - 1;
+        long interval = interval(samples);
+        long age = at - samples.timestamp(last);
+        // Beyond 110% of the interval, `rate()` stops extrapolating to the end of its range.
+        if (!StaleMarker.is(samples.value(last)) && age > interval + interval / 10) {
+            return age;
+        }
+        for (int i = last; i > 0 && samples.timestamp(i) > windowStart; i--) {
+            long gap = samples.timestamp(i) - samples.timestamp(i - 1);
+            if (gap > interval + interval / 2 && !StaleMarker.is(samples.value(i - 1))) {
+                return gap;
+            }
+        }
+        return 0;
+    }
+
+    /// The lower median of the times between samples; 0 for a single sample.
+    private static long interval(SampleBuffer samples) {
+        long[] gaps = new long[samples.size() - 1];
+        Arrays.setAll(gaps, i -> samples.timestamp(i + 1) - samples.timestamp(i));
+        Arrays.sort(gaps);
+        return gaps.length == 0 ? 0 : gaps[(gaps.length - 1) / 2];
+    }
+}

@@ -1,0 +1,128 @@
+package tocsin.rules;
+
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.promql.source.ArrivalListener;
+import tocsin.promql.source.Patience;
+import tocsin.promql.source.SeriesSource;
+import tocsin.promql.source.SeriesSource.Selection;
+import tocsin.promql.source.SeriesSource.Series;
+import tocsin.promql.value.SampleBuffer;
+import tocsin.rules.SampleSink.Sample;
+
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/// A member's embedded store: it accepts samples in any order, overwrites them on request and
+/// reports their arrival.
+final class PushedStore implements SeriesSource {
+    private final NavigableMap<Labels, Points> series = new TreeMap<>();
+    private ArrivalListener listener = ArrivalListener.NONE;
+    private long oldestUnwatched = Long.MAX_VALUE;
+
+    private record Points(Labels labels, NavigableMap<Long, Double> values) implements Series {
+        @Override
+        public void read(long fromExclusive, long toInclusive, SampleBuffer into) {
+            if (fromExclusive < toInclusive) {
+                values.subMap(fromExclusive, false, toInclusive, true).forEach(into::add);
+            }
+        }
+    }
+
+    /// Stores one request of a sender.
+    void push(List<Sample> samples) {
+        samples.forEach(this::replace);
+        samples.stream().mapToLong(Sample::timestampMillis).min().ifPresent(listener::received);
+        samples.forEach(this::reportIfLate);
+        if (listener.equals(ArrivalListener.NONE)) {
+            samples.forEach(sample ->
+                    oldestUnwatched = Math.min(oldestUnwatched, sample.timestampMillis()));
+        }
+    }
+
+    /// Stores a peer's rule result, which replaces an existing sample only if it is a correction.
+    void fromPeer(Sample sample, boolean correction) {
+        Double before = points(sample).get(sample.timestampMillis());
+        if (before == null || correction) {
+            replace(sample);
+        }
+        if (before == null || bits(before) != bits(sample.value())) {
+            reportIfLate(sample);
+        }
+    }
+
+    private static long bits(double value) {
+        return Double.doubleToRawLongBits(value);
+    }
+
+    private void reportIfLate(Sample sample) {
+        if (sample.timestampMillis() <= listener.evaluatedThrough()) {
+            listener.late(sample.labels(), sample.timestampMillis());
+        }
+    }
+
+    void append(Sample sample) {
+        points(sample).putIfAbsent(sample.timestampMillis(), sample.value());
+    }
+
+    void replace(Sample sample) {
+        points(sample).put(sample.timestampMillis(), sample.value());
+    }
+
+    private NavigableMap<Long, Double> points(Sample sample) {
+        return series.computeIfAbsent(
+                        sample.labels(), labels -> new Points(labels, new TreeMap<>()))
+                .values();
+    }
+
+    /// The stored samples and stale markers of each series.
+    Map<Labels, NavigableMap<Long, Double>> contents() {
+        var contents = new TreeMap<Labels, NavigableMap<Long, Double>>();
+        series.forEach((labels, points) -> contents.put(labels, points.values()));
+        return contents;
+    }
+
+    @Override
+    public void watch(ArrivalListener other) {
+        listener = other;
+    }
+
+    @Override
+    public long oldestUnwatched() {
+        return oldestUnwatched;
+    }
+
+    /// Stands for the end of a process. Later samples are those that the next one copies first.
+    void reopen() {
+        listener = ArrivalListener.NONE;
+        oldestUnwatched = Long.MAX_VALUE;
+    }
+
+    @Override
+    public Selector prepare(List<Matcher> matchers) {
+        return new Selector() {
+            private int seen = -1;
+            private Selection selection = Selection.EMPTY;
+
+            @Override
+            public Selection select(long fromExclusive, long toInclusive, Patience patience) {
+                if (seen != series.size()) {
+                    seen = series.size();
+                    selection =
+                            new Selection(
+                                    series.values().stream()
+                                            .filter(each -> Matcher.all(matchers, each.labels()))
+                                            .map(Series.class::cast)
+                                            .toList(),
+                                    List.of());
+                }
+                return selection;
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+}

@@ -1,0 +1,146 @@
+package tocsin.rules;
+
+import tocsin.labels.Labels;
+import tocsin.labels.LabelsBuilder;
+import tocsin.promql.value.StaleMarker;
+import tocsin.rules.SampleSink.Sample;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// Random rules and samples. Series come and go, with and without stale markers, have gaps, and are
+/// pushed at regular or irregular times.
+///
+/// @param scrapes by sender, in time order
+record Workload(String rules, List<List<Scrape>> scrapes) {
+    /// How long the senders run.
+    static final Duration LENGTH = Duration.ofMinutes(30);
+
+    private static final String RECORDING =
+            """
+            groups:
+            - name: rates
+              interval: 15s
+              rules:
+              - {record: 'host:requests', expr: 'sum by (site, host) (rate(requests[1m]))'}
+              - {record: 'site:requests', expr: 'sum by (site) (host:requests)'}
+            - name: totals
+              interval: 30s
+              rules:
+              - {record: 'all:requests', expr: 'sum(site:requests)'}
+              - {record: 'all:peak', expr: 'max(load) > on () all:peak or max(all:peak) or vector(0)'}
+            """;
+
+    private static final List<String> CONDITIONS =
+            List.of(
+                    "load > 1",
+                    "max(load) > 2",
+                    "max_over_time(load[1m]) > 2",
+                    "absent(load{host=\"h0\"})",
+                    "absent_over_time(load{site=\"s1\"}[1m])",
+                    "time() - timestamp(load) > 60",
+                    "rate(requests[1m]) > 1.4",
+                    "sum(rate(requests[1m])) > 7.3",
+                    "sum(rate(requests[2m])) < 5.3",
+                    "sum by (site) (rate(errors[1m])) / sum by (site) (rate(requests[1m])) > 0.21",
+                    "(load > 1) * on (host) group_left (team) info",
+                    "requests - finished != 0",
+                    "host:requests > 1.4",
+                    "all:requests > 7.3",
+                    "min_over_time(rate(requests[1m])[2m:30s]) > 0.7",
+                    "load > 2 or (load > 0 and on (host) ALERTS{alertname=\"SELF\"})");
+
+    /// The samples of one target at one time.
+    record Scrape(Instant at, List<Sample> samples) {}
+
+    static Workload random(RandomGenerator random, Instant start) {
+        var rules = new StringBuilder(RECORDING);
+        for (int group = 0; group < 2; group++) {
+            rules.append(
+                    "- name: alerts%d\n  interval: %ds\n  rules:\n"
+                            .formatted(group, 15 << random.nextInt(2)));
+            for (int rule = 0; rule < 4; rule++) {
+                String name = "A" + group + rule;
+                rules.append(
+                        "  - {alert: %s, expr: '%s', for: %ds, keep_firing_for: %ds}\n"
+                                .formatted(
+                                        name,
+                                        CONDITIONS
+                                                .get(random.nextInt(CONDITIONS.size()))
+                                                .replace("SELF", name),
+                                        random.nextInt(4) * 40,
+                                        random.nextInt(5) == 0 ? 50 : 0));
+            }
+        }
+        var scrapes = new ArrayList<List<Scrape>>();
+        for (int site = 0; site < 2; site++) {
+            var ofSite = new ArrayList<Scrape>();
+            for (int host = 3 * site; host < 3 * site + 3; host++) {
+                ofSite.addAll(
+                        target(random, start, Labels.of("site", "s" + site, "host", "h" + host)));
+            }
+            ofSite.sort(Comparator.comparing(Scrape::at));
+            scrapes.add(ofSite);
+        }
+        return new Workload(rules.toString(), scrapes);
+    }
+
+    private static List<Scrape> target(RandomGenerator random, Instant start, Labels target) {
+        long length = LENGTH.toMillis();
+        long first = random.nextLong(random.nextInt(3) == 0 ? length / 2 : 15_000);
+        long last = random.nextInt(3) == 0 ? random.nextLong(first + 60_000, length) : length;
+        boolean irregular = random.nextInt(6) == 0;
+        var scrapes = new ArrayList<Scrape>();
+        int load = 0;
+        double requests = 0;
+        double errors = 0;
+        long at = first;
+        while (at < last) {
+            load = random.nextInt(8) == 0 ? random.nextInt(4) : load;
+            requests += 10 + 8 * load;
+            errors += load == 3 ? 15 : 1;
+            scrapes.add(
+                    scrape(
+                            start.plusMillis(at),
+                            target,
+                            List.of((double) load, requests, errors, requests, 1.0)));
+            at += irregular ? random.nextLong(2_000, 28_000) : 15_000;
+            at += random.nextInt(100) == 0 ? 15_000L * random.nextInt(1, 30) : 0;
+        }
+        if (last < length && random.nextBoolean()) {
+            scrapes.add(
+                    scrape(
+                            start.plusMillis(at),
+                            target,
+                            Collections.nCopies(5, StaleMarker.VALUE)));
+        }
+        return scrapes;
+    }
+
+    private static Scrape scrape(Instant at, Labels target, List<Double> values) {
+        var samples = new ArrayList<Sample>();
+        for (String name : List.of("load", "requests", "errors", "finished", "info")) {
+            LabelsBuilder labels = target.toBuilder().set(Labels.METRIC_NAME, name);
+            labels.set("team", name.equals("info") ? "blue" : "");
+            samples.add(new Sample(labels.build(), at.toEpochMilli(), values.get(samples.size())));
+        }
+        return new Scrape(at, samples);
+    }
+
+    List<Sample> samples() {
+        return scrapes.stream()
+                .flatMap(List::stream)
+                .flatMap(scrape -> scrape.samples().stream())
+                .toList();
+    }
+
+    @Override
+    public String toString() {
+        return rules;
+    }
+}
