@@ -2,6 +2,7 @@ package tocsin.storage.block;
 
 import org.roaringbitmap.IntIterator;
 
+import tocsin.labels.Labels;
 import tocsin.promql.source.Patience;
 import tocsin.storage.block.IndexWriter.ChunkRef;
 import tocsin.storage.chunk.Chunk;
@@ -19,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.LongPredicate;
 
 /// A block open for reading. It needs no closing: its files are unmapped when it is garbage
 /// collected.
@@ -91,14 +94,35 @@ public final class Block {
             series.interval(from, to).ifPresent(found -> intervals.put(series.id(), found));
         }
         if (!intervals.isEmpty()) {
-            Tombstones more = tombstones.with(intervals);
-            more.write(folder);
-            tombstones = more;
-            BlockMeta counted = meta.withTombstones(more.count());
-            counted.write(folder);
-            meta = counted;
+            save(tombstones.with(intervals));
         }
         return intervals.size();
+    }
+
+    /// Durably deletes single samples. One thread at a time.
+    ///
+    /// @param deleted for each series, tests whether to delete the sample with a timestamp
+    public void deleteSamples(Map<Labels, LongPredicate> deleted) throws IOException {
+        var intervals = new HashMap<Long, List<Tombstones.Interval>>();
+        for (Iteration all = iteration(); all.hasNext(); ) {
+            BlockSeries series = all.next();
+            LongPredicate test = deleted.get(series.labels());
+            List<Tombstones.Interval> runs = test == null ? List.of() : series.runs(test);
+            if (!runs.isEmpty()) {
+                intervals.put(series.id(), runs);
+            }
+        }
+        if (!intervals.isEmpty()) {
+            save(tombstones.withAll(intervals));
+        }
+    }
+
+    private void save(Tombstones more) throws IOException {
+        more.write(folder);
+        tombstones = more;
+        BlockMeta counted = meta.withTombstones(more.count());
+        counted.write(folder);
+        meta = counted;
     }
 
     /// Whether the block still contains deleted samples.

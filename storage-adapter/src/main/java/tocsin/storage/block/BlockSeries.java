@@ -15,6 +15,7 @@ import tocsin.storage.codec.CorruptDataException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /// A series of a block.
 public final class BlockSeries implements Series, ChunkedSeries {
@@ -88,6 +89,25 @@ public final class BlockSeries implements Series, ChunkedSeries {
         long first = Math.max(from, chunks.getFirst().minTime());
         long last = Math.min(to, chunks.getLast().maxTime());
         return first <= last ? Optional.of(new Interval(first, last)) : Optional.empty();
+    }
+
+    /// The ranges of consecutive samples whose timestamps pass a test.
+    List<Interval> runs(LongPredicate test) throws CorruptDataException {
+        var runs = new ArrayList<Interval>();
+        boolean continues = false;
+        for (Chunk chunk : chunks(Long.MIN_VALUE, Long.MAX_VALUE)) {
+            var samples = new SampleBuffer();
+            chunk.read(Long.MIN_VALUE, Long.MAX_VALUE, samples);
+            for (int i = 0; i < samples.size(); i++) {
+                long at = samples.timestamp(i);
+                boolean passes = test.test(at);
+                if (passes) {
+                    runs.add(new Interval(continues ? runs.removeLast().from() : at, at));
+                }
+                continues = passes;
+            }
+        }
+        return runs;
     }
 
     /// Returns the chunks in order of time, re-encoding those that contain deleted samples.

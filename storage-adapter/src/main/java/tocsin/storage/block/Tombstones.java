@@ -84,6 +84,13 @@ final class Tombstones {
         return new Tombstones(all);
     }
 
+    /// Returns a copy with several further deleted ranges for each series.
+    Tombstones withAll(Map<Long, List<Interval>> more) {
+        var all = new TreeMap<>(bySeries);
+        more.forEach((series, intervals) -> all.merge(series, intervals, Tombstones::united));
+        return new Tombstones(all);
+    }
+
     /// Returns sorted, disjoint ranges.
     private static List<Interval> united(List<Interval> some, List<Interval> more) {
         var sorted = new ArrayList<>(some);

@@ -3,6 +3,7 @@ package tocsin.storage.head;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.memory.Admission;
+import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.storage.chunk.IntHistogram;
 import tocsin.storage.codec.ByteOut;
@@ -15,8 +16,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /// Samples that are validated against one window and committed together. Confined to one thread.
+///
+/// A replacement is logged in the out-of-order WAL as a deletion of its timestamp, followed by the
+/// new sample. Releases that do not know replacements can replay that too.
 public final class Batch {
     /// Records of about 64 KiB: large enough to compress, far below what a segment holds.
     private static final int RECORD_SAMPLES = 4096;
@@ -30,6 +35,31 @@ public final class Batch {
     private final Log main = new Log();
     private final Log late = new Log();
     private final List<LoggedExemplar> exemplars = new ArrayList<>();
+
+    private final List<Replacement> replacements = new ArrayList<>();
+
+    /// The samples at which a peer has another value.
+    private final List<Conflict> conflicts = new ArrayList<>();
+
+    private boolean reportsLate;
+    private @Nullable String shortage;
+
+    private record Replacement(
+            MemSeries series,
+            long timestamp,
+            long bits,
+            @Nullable FloatHistogram histogram,
+            boolean changed) {
+        void addTo(Log log) {
+            if (histogram == null) {
+                log.add(series.id(), timestamp, bits);
+            } else {
+                log.histograms.add(new Logged(series.id(), timestamp, null, histogram));
+            }
+        }
+    }
+
+    private record Conflict(MemSeries series, long timestamp) {}
 
     /// The samples for one of the two logs.
     private static final class Log {
@@ -79,6 +109,13 @@ public final class Batch {
         this.window = window;
         this.origin = origin;
         this.fromPeer = fromPeer;
+        this.reportsLate = fromPeer || origin == SampleOrigin.CLIENT;
+    }
+
+    /// Reports this member's own samples as late too.
+    Batch reportingLate() {
+        reportsLate = true;
+        return this;
     }
 
     /// Selects the series for the following samples, creating it if necessary.
@@ -109,10 +146,21 @@ public final class Batch {
     /// it.
     private MemSeries admit(long timestamp) throws RefusedSeriesException {
         MemSeries selected = current();
-        if (!fromPeer && window.keepsOutsideChunks(timestamp, selected)) {
-            head.memory().admitLate(selected);
+        if (window.keepsOutsideChunks(timestamp) && !fromPeer) {
+            try {
+                head.memory().admitLate(selected);
+            } catch (RefusedSeriesException e) {
+                shortage = e.getMessage();
+                throw e;
+            }
         }
         return selected;
+    }
+
+    /// Why samples were refused only for now, if any were. Their sender should retry after the
+    /// commit.
+    public Optional<String> retryReason() {
+        return Optional.ofNullable(shortage);
     }
 
     /// Replaces the selected series after the head has dropped it.
@@ -139,7 +187,9 @@ public final class Batch {
         if (verdict.isNew()) {
             log(verdict).add(into.id(), timestamp, raw);
         }
-        return recordResult(into, verdict);
+        return overrulesPeer(into, verdict)
+                ? overwrite(timestamp, raw, null)
+                : recordResult(into, timestamp, verdict);
     }
 
     /// Adds a histogram with integer counts to the current series.
@@ -156,7 +206,9 @@ public final class Batch {
                     into, histogram.positiveDeltas().length + histogram.negativeDeltas().length);
             log(verdict).histograms.add(new Logged(into.id(), timestamp, histogram, null));
         }
-        return recordResult(into, verdict);
+        return overrulesPeer(into, verdict)
+                ? overwrite(timestamp, 0, histogram.toFloat())
+                : recordResult(into, timestamp, verdict);
     }
 
     /// Adds a histogram with float counts to the current series.
@@ -173,7 +225,61 @@ public final class Batch {
                     into, histogram.positiveBuckets().length + histogram.negativeBuckets().length);
             log(verdict).histograms.add(new Logged(into.id(), timestamp, null, histogram));
         }
-        return recordResult(into, verdict);
+        return overrulesPeer(into, verdict)
+                ? overwrite(timestamp, 0, histogram)
+                : recordResult(into, timestamp, verdict);
+    }
+
+    /// Whether a peer's result for this evaluation arrived before this member's own.
+    private boolean overrulesPeer(MemSeries into, Verdict verdict) {
+        return (verdict == Verdict.DUPLICATE || verdict == Verdict.OUT_OF_ORDER)
+                && origin != SampleOrigin.CLIENT
+                && !fromPeer
+                && into.writtenByPeer;
+    }
+
+    /// Stores a rule's float in the current series, in place of any sample at its timestamp.
+    public Verdict replace(long timestamp, double value)
+            throws RefusedSeriesException, IOException {
+        return yieldsToOwnResult()
+                ? add(timestamp, value)
+                : overwrite(timestamp, Double.doubleToRawLongBits(value), null);
+    }
+
+    /// Stores a rule's histogram in the current series, in place of any sample at its timestamp.
+    public Verdict replace(long timestamp, FloatHistogram histogram)
+            throws RefusedSeriesException, IOException {
+        return yieldsToOwnResult() ? add(timestamp, histogram) : overwrite(timestamp, 0, histogram);
+    }
+
+    /// Each member corrects its own results of a recording rule.
+    private boolean yieldsToOwnResult() {
+        return fromPeer && origin == SampleOrigin.RECORDING_RULE && !current().writtenByPeer;
+    }
+
+    private Verdict overwrite(long timestamp, long bits, @Nullable FloatHistogram histogram)
+            throws RefusedSeriesException, IOException {
+        MemSeries into = current();
+        if (!fromPeer && timestamp < window.headStart()) {
+            head.memory().admitLate(into);
+        }
+        Verdict verdict = into.overwrite(timestamp, bits, histogram, window);
+        while (verdict == Verdict.SERIES_GONE) {
+            into = recreateSeries();
+            verdict = into.overwrite(timestamp, bits, histogram, window);
+        }
+        into.isOwn = true;
+        replacements.add(new Replacement(into, timestamp, bits, histogram, verdict.isNew()));
+        if (verdict.isNew()) {
+            if (histogram != null) {
+                head.reserveHistogram(
+                        into,
+                        histogram.positiveBuckets().length + histogram.negativeBuckets().length);
+            }
+            head.storedLate(into, window);
+            head.moveMany(window);
+        }
+        return verdict;
     }
 
     /// Adds an exemplar of the current series.
@@ -190,20 +296,18 @@ public final class Batch {
         return verdict == Verdict.STORED_LATE ? late : main;
     }
 
-    private Verdict recordResult(MemSeries into, Verdict verdict) {
-        head.moveMany(window);
+    private Verdict recordResult(MemSeries into, long timestamp, Verdict verdict) {
         if (verdict == Verdict.STORED_LATE) {
-            head.memory().resizeLate(into);
+            head.storedLate(into, window);
         }
+        head.moveMany(window);
         boolean own = origin != SampleOrigin.CLIENT;
         if (own) {
             into.isOwn = true;
-            if (verdict.isNew()) {
+            if (fromPeer ? verdict.isNew() : verdict == Verdict.STORED) {
                 into.writtenByPeer = fromPeer;
-            } else if (into.writtenByPeer
-                    && (verdict == Verdict.DUPLICATE || verdict == Verdict.OUT_OF_ORDER)) {
-                // A peer's result for this evaluation arrived first, which is no fault of the rule.
-                return Verdict.SAME;
+            } else if (fromPeer && verdict == Verdict.DUPLICATE) {
+                conflicts.add(new Conflict(into, timestamp));
             }
         }
         if (verdict.isStored() || fromPeer) {
@@ -218,10 +322,12 @@ public final class Batch {
     /// @throws IOException if the write fails; the samples are then readable but not durable
     public void commit() throws IOException {
         CommitListener listener = head.listener();
-        if (main.size() + late.size() > 0) {
-            listener.stored(origin, window.oldest());
+        long oldest = window.oldest();
+        if (oldest != Long.MAX_VALUE) {
+            listener.stored(origin, oldest);
         }
         window.close();
+        reportArrival(oldest);
         head.moveAll(window);
         int histograms = main.histograms.size() + late.histograms.size();
         head.metrics().appended(main.floats + late.floats, histograms, late.size());
@@ -233,15 +339,94 @@ public final class Batch {
             // nothing.
             listener.publish(origin, inOrder);
             listener.publish(origin, outOfOrder);
+            listener.publish(origin, replacementsForPeers());
         }
         // The main log goes first, because it defines the series of both.
         write(inOrder, head.logs().main());
+        logReplacements();
         write(outOfOrder, head.logs().late());
         main.clear();
         late.clear();
         exemplars.clear();
+        replacements.clear();
+        conflicts.clear();
         if (origin == SampleOrigin.CLIENT && !fromPeer) {
             listener.awaitReplication();
+        }
+    }
+
+    private void reportArrival(long oldest) {
+        if (!reportsLate) {
+            return;
+        }
+        ArrivalListener listener = head.arrivals();
+        if (origin == SampleOrigin.CLIENT && oldest != Long.MAX_VALUE) {
+            listener.received(oldest);
+        }
+        long through = listener.evaluatedThrough();
+        if (oldest > through && conflicts.isEmpty()) {
+            return;
+        }
+        var report = new LateReport(head, listener, through);
+        for (Log log : List.of(main, late)) {
+            for (int i = 0; i < log.floats; i++) {
+                report.add(log.refs[i], log.timestamps[i]);
+            }
+            log.histograms.forEach(each -> report.add(each.ref(), each.timestamp()));
+        }
+        conflicts.forEach(each -> report.add(each.series().id(), each.timestamp()));
+        for (Replacement each : replacements) {
+            if (each.changed()) {
+                report.add(each.series().id(), each.timestamp());
+            }
+        }
+        report.flush();
+    }
+
+    /// Only a group's owner writes its `ALERTS`, so peers get those even if nothing changed here.
+    private List<ByteOut> replacementsForPeers() {
+        if (replacements.isEmpty()) {
+            return List.of();
+        }
+        var samples = new Log();
+        for (Replacement each : replacements) {
+            if (each.changed() || origin == SampleOrigin.MEMBER) {
+                each.addTo(samples);
+            }
+        }
+        return records(samples).stream().map(WalRecords::replacing).toList();
+    }
+
+    private void logReplacements() throws IOException {
+        for (int from = 0; from < replacements.size(); from += RECORD_SAMPLES) {
+            int to = Math.min(replacements.size(), from + RECORD_SAMPLES);
+            head.loggingReplacements.lock();
+            try {
+                logIfCurrent(replacements.subList(from, to));
+            } finally {
+                head.loggingReplacements.unlock();
+            }
+        }
+    }
+
+    /// Skips a sample that has since been replaced again or written to a block.
+    private void logIfCurrent(List<Replacement> some) throws IOException {
+        var deletions = new ByteOut(1024);
+        WalRecords.beginTombstones(deletions);
+        var samples = new Log();
+        for (Replacement each : some) {
+            long timestamp = each.timestamp();
+            if (each.changed() && each.series().holds(timestamp, each.bits(), each.histogram())) {
+                WalRecords.tombstone(deletions, each.series().id(), timestamp, timestamp);
+                each.addTo(samples);
+            }
+        }
+        if (samples.size() > 0) {
+            LogSink log = head.logs().late();
+            log.append(deletions);
+            for (ByteOut record : records(samples)) {
+                log.append(record);
+            }
         }
     }
 

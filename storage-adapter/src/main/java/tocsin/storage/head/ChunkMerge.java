@@ -14,13 +14,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /// The result of merging a chunk into the ordered chunks of a series: `replacement` takes the place
-/// of the chunks at the indexes `[from, to)`. Where both have a timestamp, the stored sample wins.
+/// of the chunks at the indexes `[from, to)`.
 record ChunkMerge(int from, int to, List<Chunk> replacement) {
     /// Two adjacent chunks with no more samples than this are joined, to avoid fragmentation.
     private static final int JOIN_SAMPLES = 120;
 
-    /// Returns null if `incoming` has no new sample. No chunk may span two block ranges.
-    static @Nullable ChunkMerge of(List<Chunk> stored, Chunk incoming, Window window)
+    /// Returns null if nothing changes. No chunk may span two block ranges.
+    ///
+    /// @param overwrites whether `incoming` wins where both have a timestamp
+    static @Nullable ChunkMerge of(
+            List<Chunk> stored, Chunk incoming, boolean overwrites, Window window)
             throws CorruptDataException {
         int from = 0;
         while (from < stored.size() && stored.get(from).maxTime() < incoming.minTime()) {
@@ -41,8 +44,9 @@ record ChunkMerge(int from, int to, List<Chunk> replacement) {
         }
         SampleBuffer existing = decode(stored.subList(from, to));
         var merged = new SampleBuffer();
-        Merging.merge(existing, decode(List.of(incoming)), merged);
-        return merged.size() == existing.size()
+        SampleBuffer added = decode(List.of(incoming));
+        Merging.merge(overwrites ? added : existing, overwrites ? existing : added, merged);
+        return !overwrites && merged.size() == existing.size()
                 ? null
                 : new ChunkMerge(from, to, Recode.chunks(merged));
     }

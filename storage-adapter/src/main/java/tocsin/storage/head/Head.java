@@ -1,5 +1,6 @@
 package tocsin.storage.head;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -8,6 +9,7 @@ import tocsin.labels.Matcher;
 import tocsin.memory.Admission;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
+import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.source.Patience;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.codec.ByteOut;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 
 /// The newest samples of all series, in memory. Thread-safe.
 ///
@@ -32,6 +35,10 @@ public final class Head {
     private static final Logger LOG = LoggerFactory.getLogger(Head.class);
     private static final int LARGE_RECORD = 64 * 1024;
     private static final int MOVED_AT_ONCE = 64;
+
+    /// The number of out-of-order samples for which a series rewrites its chunks. More take more
+    /// memory, and fewer take more time.
+    private static final int FOLDED_AT_ONCE = 32;
 
     private final SeriesTable table = new SeriesTable();
     private final LabelIndex index = new LabelIndex();
@@ -44,6 +51,10 @@ public final class Head {
     private final SeriesMemory memory;
     private final AtomicInteger count = new AtomicInteger();
     private volatile CommitListener listener = CommitListener.NONE;
+    private volatile ArrivalListener arrivals = ArrivalListener.NONE;
+
+    /// Held while replacements are logged, so that the last record has the current value.
+    final ReentrantLock loggingReplacements = new ReentrantLock();
 
     /// The head's write-ahead logs.
     ///
@@ -148,6 +159,22 @@ public final class Head {
     /// Begins a batch of samples that this member produced at `now`.
     public Batch ownBatch(long now, SampleOrigin origin) {
         return new Batch(this, bounds.own(now), origin, false);
+    }
+
+    /// Begins a batch of this member's own metrics at `now`. Unlike a rule result, such a sample
+    /// can be late for the rules.
+    public Batch metricsBatch(long now) {
+        return ownBatch(now, SampleOrigin.MEMBER).reportingLate();
+    }
+
+    /// Sets the listener for the arrival of samples.
+    public void watch(ArrivalListener newListener) {
+        arrivals = newListener;
+    }
+
+    /// The listener for the arrival of samples.
+    public ArrivalListener arrivals() {
+        return arrivals;
     }
 
     /// Returns the operations that replication needs.
@@ -262,6 +289,35 @@ public final class Head {
     /// Updates the reservations for the out-of-order samples of all series.
     public void resizeLate() {
         table.all().forEach(memory::resizeLate);
+    }
+
+    /// Accounts for a new out-of-order sample. The series' chunks take its out-of-order samples
+    /// once there are many, or when memory is short.
+    public void storedLate(MemSeries series, Window window) {
+        boolean isShort = memory.resizeLate(series) && !memory.hasRoomForLate(series);
+        if (series.foldLate(isShort ? 1 : FOLDED_AT_ONCE, window) == 0 || isShort) {
+            memory.resizeLate(series);
+        }
+    }
+
+    /// Moves the out-of-order samples of all series into their chunks, where they take less memory
+    /// and are faster to read.
+    ///
+    /// @return whether those that remain, for closed ranges, take memory that writers wait for
+    public boolean foldLate() {
+        Window window = bounds.replay();
+        boolean remain = false;
+        for (MemSeries series : table.all()) {
+            remain |= series.foldLate(1, window) > 0;
+            memory.resizeLate(series);
+            moveMany(window);
+        }
+        moveAll(window);
+        return memory.takeLateRefused() && remain;
+    }
+
+    @Nullable MemSeries byId(int id) {
+        return index.series(id);
     }
 
     SeriesMemory memory() {

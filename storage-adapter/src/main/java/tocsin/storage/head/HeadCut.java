@@ -8,8 +8,11 @@ import tocsin.storage.match.ValueTest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 
 /// An immutable view of the head's samples before a time, from which blocks are written.
 public final class HeadCut {
@@ -84,6 +87,19 @@ public final class HeadCut {
                 consumer.take(labels, chunks);
             }
         }
+    }
+
+    /// For each series with out-of-order samples in `[from, to)`, tests whether it has one at a
+    /// timestamp. Only those can overlap an existing block.
+    public Map<Labels, LongPredicate> outOfOrder(long from, long to) {
+        var found = new HashMap<Labels, LongPredicate>();
+        for (Part part : parts) {
+            LateSamples late = part.contents().late();
+            if (late != null && late.any(from - 1, to - 1)) {
+                found.put(part.series().labels(), at -> at >= from && at < to && late.has(at));
+            }
+        }
+        return found;
     }
 
     /// Returns a copy without deleted samples.

@@ -2,12 +2,15 @@ package tocsin.storage.head;
 
 import tocsin.labels.Labels;
 import tocsin.memory.Admission;
+import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.source.SourceException;
 import tocsin.storage.chunk.Chunk;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 
 /// Exports samples of the head to peers, and imports theirs. Thread-safe.
 public final class HeadReplica {
@@ -98,15 +101,22 @@ public final class HeadReplica {
     }
 
     /// Merges a peer's chunks into the head. They bypass the WAL: only a head snapshot persists
-    /// them.
+    /// them. Where the peer has another value, this member keeps its own, and reports the sample as
+    /// late so that rules evaluate its time again.
     ///
     /// @return whether any sample was new
     /// @throws IOException if the head no longer covers their time range
     public boolean merge(List<SeriesChunks> page) throws IOException {
         Window window = Window.replicated(head.bounds(), false);
+        var differing = new LinkedHashMap<Integer, LongSummaryStatistics>();
         try {
             boolean changed = false;
             for (SeriesChunks each : page) {
+                LongSummaryStatistics times = each.series().settled().differences(each.chunks());
+                if (times.getCount() == 0) {
+                    continue;
+                }
+                differing.put(each.series().id(), times);
                 Verdict verdict = each.series().merge(each.chunks(), window);
                 if (!verdict.isStored()) {
                     throw new IOException("the head was truncated during the copy");
@@ -117,6 +127,10 @@ public final class HeadReplica {
         } finally {
             window.close();
             head.moveAll(window);
+            ArrivalListener listener = head.arrivals();
+            var report = new LateReport(head, listener, listener.evaluatedThrough());
+            differing.forEach((id, times) -> report.add(id, times.getMin(), times.getMax()));
+            report.flush();
         }
     }
 }

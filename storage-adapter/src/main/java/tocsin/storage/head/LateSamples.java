@@ -12,8 +12,9 @@ import tocsin.storage.wal.HistogramRecords;
 
 import java.util.Arrays;
 
-/// The out-of-order samples of one series, in a sorted array because there are few. Guarded by the
-/// series' lock; readers use `copy`.
+/// The samples of one series that are not in its chunks: those that came out of order, and
+/// replacements. They take precedence over the chunks. Guarded by the series' lock; readers use a
+/// copy.
 final class LateSamples {
     private static final int SLOT_BYTES = 20;
 
@@ -33,13 +34,15 @@ final class LateSamples {
         this.size = size;
     }
 
-    /// Adds a sample unless its timestamp is present.
+    /// Adds a sample, in place of any with its timestamp.
     ///
     /// @param histogram an integer or float histogram; null for a float
-    boolean insert(long timestamp, long valueBits, @Nullable Object histogram) {
+    void put(long timestamp, long valueBits, @Nullable Object histogram) {
         int found = Arrays.binarySearch(timestamps, 0, size, timestamp);
         if (found >= 0) {
-            return false;
+            bits[found] = valueBits;
+            histograms[found] = histogram;
+            return;
         }
         int at = -found - 1;
         if (size == timestamps.length) {
@@ -54,7 +57,6 @@ final class LateSamples {
         bits[at] = valueBits;
         histograms[at] = histogram;
         size++;
-        return true;
     }
 
     /// Writes the samples for `resume`.
@@ -77,9 +79,9 @@ final class LateSamples {
         for (int i = 0; i < count; i++) {
             long timestamp = from.varint();
             switch (from.u8()) {
-                case 0 -> late.insert(timestamp, from.u64(), null);
-                case 1 -> late.insert(timestamp, 0, HistogramRecords.readIntegers(from));
-                default -> late.insert(timestamp, 0, HistogramRecords.readFloats(from));
+                case 0 -> late.put(timestamp, from.u64(), null);
+                case 1 -> late.put(timestamp, 0, HistogramRecords.readIntegers(from));
+                default -> late.put(timestamp, 0, HistogramRecords.readFloats(from));
             }
         }
         return count == 0 ? null : late;
@@ -110,12 +112,45 @@ final class LateSamples {
         return new LateSamples(timestamps.clone(), bits.clone(), histograms.clone(), size);
     }
 
-    /// Removes the samples that were written to blocks; null if none remain.
+    /// Copies the samples in a range; null if there are none.
+    @Nullable LateSamples copy(long fromExclusive, long toInclusive) {
+        int from = indexAfter(fromExclusive);
+        int to = indexAfter(toInclusive);
+        return from >= to
+                ? null
+                : new LateSamples(
+                        Arrays.copyOfRange(timestamps, from, to),
+                        Arrays.copyOfRange(bits, from, to),
+                        Arrays.copyOfRange(histograms, from, to),
+                        to - from);
+    }
+
+    private int indexAfter(long timestamp) {
+        int found = Arrays.binarySearch(timestamps, 0, size, timestamp);
+        return found >= 0 ? found + 1 : -found - 1;
+    }
+
+    boolean has(long timestamp) {
+        return Arrays.binarySearch(timestamps, 0, size, timestamp) >= 0;
+    }
+
+    long newest() {
+        return timestamps[size - 1];
+    }
+
+    /// The number of samples at or after a time.
+    int countFrom(long timestamp) {
+        return size - indexAfter(timestamp) + (has(timestamp) ? 1 : 0);
+    }
+
+    /// Removes the samples that were written to blocks and not replaced since; null if none remain.
+    @SuppressWarnings("ReferenceEquality") // A copy shares its histograms.
     @Nullable LateSamples without(LateSamples written) {
         var left = new LateSamples();
         for (int i = 0; i < size; i++) {
-            if (Arrays.binarySearch(written.timestamps, 0, written.size, timestamps[i]) < 0) {
-                left.insert(timestamps[i], bits[i], histograms[i]);
+            int at = Arrays.binarySearch(written.timestamps, 0, written.size, timestamps[i]);
+            if (at < 0 || written.bits[at] != bits[i] || written.histograms[at] != histograms[i]) {
+                left.put(timestamps[i], bits[i], histograms[i]);
             }
         }
         return left.size == 0 ? null : left;
@@ -126,7 +161,7 @@ final class LateSamples {
         var left = new LateSamples();
         for (int i = 0; i < size; i++) {
             if (!deleted.holds(timestamps[i])) {
-                left.insert(timestamps[i], bits[i], histograms[i]);
+                left.put(timestamps[i], bits[i], histograms[i]);
             }
         }
         return left.size == 0 ? null : left;
@@ -160,8 +195,7 @@ final class LateSamples {
     }
 
     boolean any(long fromExclusive, long toInclusive) {
-        int found = Arrays.binarySearch(timestamps, 0, size, fromExclusive);
-        int next = found >= 0 ? found + 1 : -found - 1;
+        int next = indexAfter(fromExclusive);
         return next < size && timestamps[next] <= toInclusive;
     }
 

@@ -26,6 +26,9 @@ import java.util.Optional;
 
 /// One series of the head: sealed chunks, an open chunk and out-of-order samples.
 ///
+/// Out-of-order samples and replacements wait in [LateSamples] until [#foldLate] moves them into
+/// the chunks, so that a reordered backlog does not rewrite a chunk for each sample.
+///
 /// Readers decode outside the lock: sealed chunks are immutable, and the open chunk is copied.
 public final class MemSeries extends SpinLocked implements Series, ChunkedSeries {
     private static final Chunk[] NONE = {};
@@ -83,9 +86,15 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
     /// senders retry.
     public Verdict append(long timestamp, long bits, Window window) {
         Verdict verdict = appendFloat(timestamp, bits, window);
-        return isRejected(verdict) && contents(timestamp - 1, timestamp).holds(timestamp, bits)
-                ? Verdict.SAME
-                : verdict;
+        return isRejected(verdict) && holds(timestamp, bits, null) ? Verdict.SAME : verdict;
+    }
+
+    /// Whether the series has exactly this sample.
+    ///
+    /// @param histogram an integer or float histogram; null for a float
+    boolean holds(long timestamp, long bits, @Nullable Object histogram) {
+        return contents(timestamp - 1, timestamp).compare(timestamp, bits, histogram)
+                == Verdict.SAME;
     }
 
     private static boolean isRejected(Verdict verdict) {
@@ -111,7 +120,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
                     yield verdict;
                 }
                 case DUPLICATE ->
-                        end instanceof OpenXor xor && xor.lastBits() == bits
+                        late == null && end instanceof OpenXor xor && xor.lastBits() == bits
                                 ? Verdict.SAME
                                 : verdict;
                 case STORED_LATE -> insertLate(timestamp, bits, null, window);
@@ -125,18 +134,13 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
     /// Adds a histogram with integer counts.
     public Verdict append(long timestamp, IntHistogram histogram, Window window) {
         Verdict verdict = readLocked(() -> appendLocked(timestamp, histogram, window));
-        return isRejected(verdict)
-                        && contents(timestamp - 1, timestamp).holds(timestamp, histogram.toFloat())
-                ? Verdict.SAME
-                : verdict;
+        return isRejected(verdict) && holds(timestamp, 0, histogram) ? Verdict.SAME : verdict;
     }
 
     /// Adds a histogram with float counts.
     public Verdict append(long timestamp, FloatHistogram histogram, Window window) {
         Verdict verdict = readLocked(() -> appendLocked(timestamp, histogram, window));
-        return isRejected(verdict) && contents(timestamp - 1, timestamp).holds(timestamp, histogram)
-                ? Verdict.SAME
-                : verdict;
+        return isRejected(verdict) && holds(timestamp, 0, histogram) ? Verdict.SAME : verdict;
     }
 
     private Verdict appendLocked(long timestamp, IntHistogram histogram, Window window) {
@@ -147,10 +151,6 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
                 window.took(timestamp);
                 yield verdict;
             }
-            case DUPLICATE ->
-                    open instanceof OpenHistogram end && Histograms.same(end.last(), histogram)
-                            ? Verdict.SAME
-                            : verdict;
             case STORED_LATE -> insertLate(timestamp, 0, histogram, window);
             default -> verdict;
         };
@@ -164,10 +164,6 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
                 window.took(timestamp);
                 yield verdict;
             }
-            case DUPLICATE ->
-                    open instanceof OpenFloatHistogram end && Histograms.same(end.last(), histogram)
-                            ? Verdict.SAME
-                            : verdict;
             case STORED_LATE -> insertLate(timestamp, 0, histogram, window);
             default -> verdict;
         };
@@ -178,7 +174,8 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
             return Verdict.SERIES_GONE;
         }
         long end = end();
-        return window.judge(timestamp, end, end != Long.MIN_VALUE);
+        Verdict verdict = window.judge(timestamp, end, end != Long.MIN_VALUE);
+        return late != null && late.has(timestamp) ? Verdict.DUPLICATE : verdict;
     }
 
     private long end() {
@@ -199,32 +196,94 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
 
     private Verdict insertLate(
             long timestamp, long bits, @Nullable Object histogram, Window window) {
-        if (window.merges(timestamp)) {
-            return mergeSample(timestamp, bits, histogram, window);
+        Verdict verdict = compareLocked(timestamp, bits, histogram);
+        if (verdict == Verdict.STORED_LATE) {
+            putLate(timestamp, bits, histogram, window);
         }
+        return verdict;
+    }
+
+    /// Stores a float, given as its bits, in place of any sample at its timestamp.
+    public Verdict overwrite(long timestamp, long bits, Window window) {
+        return overwrite(timestamp, bits, null, window);
+    }
+
+    /// Stores a histogram in place of any sample at its timestamp.
+    public Verdict overwrite(long timestamp, FloatHistogram histogram, Window window) {
+        return overwrite(timestamp, 0, histogram, window);
+    }
+
+    Verdict overwrite(
+            long timestamp, long bits, @Nullable FloatHistogram histogram, Window window) {
+        lock();
+        try {
+            if (gone) {
+                return Verdict.SERIES_GONE;
+            }
+            if (compareLocked(timestamp, bits, histogram) == Verdict.SAME) {
+                return Verdict.SAME;
+            }
+            putLate(timestamp, bits, histogram, window);
+            return Verdict.STORED_LATE;
+        } finally {
+            unlock();
+        }
+    }
+
+    private Verdict compareLocked(long timestamp, long bits, @Nullable Object histogram) {
+        return SeriesContents.of(sealed, open, late, timestamp - 1, timestamp)
+                .compare(timestamp, bits, histogram);
+    }
+
+    private void putLate(long timestamp, long bits, @Nullable Object histogram, Window window) {
         if (late == null) {
             late = new LateSamples();
         }
+        late.put(timestamp, bits, histogram);
         recent = null;
         window.took(timestamp);
-        return late.insert(timestamp, bits, histogram) ? Verdict.STORED_LATE : Verdict.SAME;
     }
 
-    /// Rewrites a chunk to insert a sample. Unlike [LateSamples], this does not slow down reads.
-    private Verdict mergeSample(
-            long timestamp, long bits, @Nullable Object histogram, Window window) {
-        var sample = new SampleBuffer();
-        switch (histogram) {
-            case IntHistogram integers -> sample.add(timestamp, integers.toFloat());
-            case FloatHistogram floats -> sample.add(timestamp, floats);
-            case null, default -> sample.add(timestamp, Double.longBitsToDouble(bits));
-        }
+    /// Moves out-of-order samples into the chunks, if there are at least `minimum`. Those of ranges
+    /// that are closed stay until they are written to a block.
+    ///
+    /// @return the number of samples that stay outside the chunks
+    int foldLate(int minimum, Window window) {
+        lock();
         try {
-            return mergeLocked(Recode.chunks(sample).getFirst(), window)
-                    ? Verdict.STORED_LATE
-                    : Verdict.SAME;
+            LateSamples waiting = late;
+            if (waiting == null) {
+                return 0;
+            }
+            long start = window.headStart();
+            if (waiting.countFrom(start) < minimum) {
+                return waiting.size();
+            }
+            int kept = waiting.size() - waiting.countFrom(start);
+            for (int i = kept; i < waiting.size(); ) {
+                var samples = new SampleBuffer();
+                long first = waiting.timestamp(i);
+                waiting.read(first - 1, window.rangeEnd(first) - 1, samples);
+                for (Chunk chunk : Recode.chunks(samples)) {
+                    mergeLocked(chunk, true, window);
+                }
+                i += samples.size();
+            }
+            late = kept == 0 ? null : waiting.before(start);
+            queueUnmapped(window);
+            return kept;
         } catch (CorruptDataException e) {
             throw new IllegalStateException("a chunk in memory does not decode", e);
+        } finally {
+            unlock();
+        }
+    }
+
+    private void queueUnmapped(Window window) {
+        for (Chunk chunk : sealed) {
+            if (!chunk.isMapped()) {
+                window.sealed(this, chunk);
+            }
         }
     }
 
@@ -240,26 +299,27 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
             }
             boolean changed = false;
             for (Chunk chunk : chunks) {
-                changed |= mergeLocked(chunk, window);
+                if (mergeLocked(chunk, false, window)) {
+                    changed = true;
+                    window.took(chunk.minTime());
+                    window.took(chunk.maxTime());
+                }
             }
             if (!changed) {
                 return Verdict.SAME;
             }
             writtenByPeer = true;
-            for (Chunk chunk : sealed) {
-                if (!chunk.isMapped()) {
-                    window.sealed(this, chunk);
-                }
-            }
+            queueUnmapped(window);
             return Verdict.STORED;
         } finally {
             unlock();
         }
     }
 
-    private boolean mergeLocked(Chunk incoming, Window window) throws CorruptDataException {
+    private boolean mergeLocked(Chunk incoming, boolean overwrites, Window window)
+            throws CorruptDataException {
         var chunks = new ArrayList<>(SeriesContents.of(sealed, open, null).chunks());
-        ChunkMerge merge = ChunkMerge.of(chunks, incoming, window);
+        ChunkMerge merge = ChunkMerge.of(chunks, incoming, overwrites, window);
         if (merge == null) {
             return false;
         }
@@ -276,8 +336,6 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         }
         sealed = chunks.toArray(NONE);
         recent = null;
-        window.took(incoming.minTime());
-        window.took(incoming.maxTime());
         return true;
     }
 
@@ -347,8 +405,9 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
             if (recent != null && recent.read(fromExclusive, toInclusive, into)) {
                 return;
             }
-            boolean ends = open instanceof OpenXor end && end.maxTime() <= toInclusive;
-            fresh = ends && late == null ? RecentSamples.awaited(recent, span) : null;
+            boolean ends =
+                    open instanceof OpenXor end && isLast(end) && end.maxTime() <= toInclusive;
+            fresh = ends ? RecentSamples.awaited(recent, span) : null;
             recent = fresh == null ? recent : fresh;
         } finally {
             unlock();
@@ -366,7 +425,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         lock();
         try {
             OpenChunk end = open;
-            if (late == null && end != null && end.maxTime() <= toInclusive) {
+            if (end != null && isLast(end) && end.maxTime() <= toInclusive) {
                 if (end.maxTime() <= fromExclusive) {
                     return;
                 }
@@ -379,6 +438,11 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
             unlock();
         }
         contents(fromExclusive, toInclusive).last(labels, fromExclusive, toInclusive, into);
+    }
+
+    /// Whether the open chunk ends with the newest sample of the series.
+    private boolean isLast(OpenChunk end) {
+        return late == null || late.newest() < end.maxTime();
     }
 
     /// Updates the reservation for out-of-order samples, and returns by how much it changed.

@@ -6,7 +6,9 @@ import tocsin.labels.Labels;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.SampleBuffer;
+import tocsin.promql.value.StaleMarker;
 import tocsin.storage.chunk.Chunk;
+import tocsin.storage.chunk.IntHistogram;
 import tocsin.storage.chunk.Merging;
 import tocsin.storage.chunk.OpenChunk;
 import tocsin.storage.chunk.Recode;
@@ -15,8 +17,8 @@ import tocsin.storage.codec.CorruptDataException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.TreeSet;
 
 /// An immutable view of a head series.
@@ -45,7 +47,8 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
         if (open != null && open.maxTime() > fromExclusive && open.minTime() <= toInclusive) {
             chunks.add(open.view());
         }
-        return new SeriesContents(chunks, late == null ? null : late.copy());
+        return new SeriesContents(
+                chunks, late == null ? null : late.copy(fromExclusive, toInclusive));
     }
 
     /// Whether any chunk or out-of-order sample overlaps a range.
@@ -77,7 +80,7 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
             inOrder(fromExclusive, toInclusive, inOrder);
             var outOfOrder = new SampleBuffer();
             late.read(fromExclusive, toInclusive, outOfOrder);
-            Merging.merge(inOrder, outOfOrder, into);
+            Merging.merge(outOfOrder, inOrder, into);
         } catch (CorruptDataException e) {
             throw new SourceException("a chunk of " + labels + " does not decode", e);
         }
@@ -113,21 +116,14 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
         return Recode.chunks(all);
     }
 
-    /// Returns the chunks that overlap a range, with out-of-order samples in separate chunks.
+    /// Returns disjoint chunks that cover a range.
     List<Chunk> within(long fromExclusive, long toInclusive) {
-        var within = new ArrayList<Chunk>();
-        for (Chunk chunk : chunks) {
-            if (chunk.overlaps(fromExclusive, toInclusive)) {
-                within.add(chunk);
-            }
+        if (late == null || !late.any(fromExclusive, toInclusive)) {
+            return chunks.stream()
+                    .filter(chunk -> chunk.overlaps(fromExclusive, toInclusive))
+                    .toList();
         }
-        if (late != null) {
-            var outOfOrder = new SampleBuffer();
-            late.read(fromExclusive, toInclusive, outOfOrder);
-            within.addAll(Recode.chunks(outOfOrder));
-            within.sort(Comparator.comparingLong(Chunk::minTime));
-        }
-        return within;
+        return Recode.chunks(samples(fromExclusive, toInclusive));
     }
 
     SeriesContents without(Deletion deleted) {
@@ -135,27 +131,84 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
                 List.of(deleted.from(chunks)), late == null ? null : late.without(deleted));
     }
 
-    /// Whether the series has this float sample.
-    boolean holds(long timestamp, long bits) {
-        SampleBuffer found = at(timestamp);
-        return found.size() == 1
-                && found.histogram(0) == null
-                && Double.doubleToRawLongBits(found.value(0)) == bits;
+    /// Compares a sample with the one that the series has at its timestamp.
+    ///
+    /// @param histogram an integer or float histogram; null for a float
+    /// @return `SAME`, `DUPLICATE` for another value, or `STORED_LATE` if there is none
+    Verdict compare(long timestamp, long bits, @Nullable Object histogram) {
+        SampleBuffer found = samples(timestamp - 1, timestamp);
+        if (found.size() == 0) {
+            return Verdict.STORED_LATE;
+        }
+        switch (histogram) {
+            case IntHistogram integers -> found.add(timestamp, integers.toFloat());
+            case FloatHistogram floats -> found.add(timestamp, floats);
+            case null, default -> found.add(timestamp, Double.longBitsToDouble(bits));
+        }
+        return same(found, 0, found, 1) ? Verdict.SAME : Verdict.DUPLICATE;
     }
 
-    /// Whether the series has this histogram sample.
-    boolean holds(long timestamp, FloatHistogram histogram) {
-        SampleBuffer found = at(timestamp);
-        FloatHistogram stored = found.size() == 1 ? found.histogram(0) : null;
-        return stored != null && Histograms.same(stored, histogram);
+    /// The first and last timestamp at which a peer's chunks have a sample that this series lacks,
+    /// or another value.
+    LongSummaryStatistics differences(List<Chunk> incoming) throws CorruptDataException {
+        var differing = new LongSummaryStatistics();
+        for (Chunk chunk : incoming) {
+            if (hasUnchanged(chunk)) {
+                continue;
+            }
+            SampleBuffer ours = samples(chunk.minTime() - 1, chunk.maxTime());
+            if (ours.size() == 0) {
+                differing.accept(chunk.minTime());
+                differing.accept(chunk.maxTime());
+                continue;
+            }
+            var theirs = new SampleBuffer();
+            chunk.read(Long.MIN_VALUE, Long.MAX_VALUE, theirs);
+            int at = 0;
+            for (int i = 0; i < theirs.size(); i++) {
+                long timestamp = theirs.timestamp(i);
+                while (at < ours.size() && ours.timestamp(at) < timestamp) {
+                    at++;
+                }
+                boolean present = at < ours.size() && ours.timestamp(at) == timestamp;
+                if (!present || !same(ours, at, theirs, i)) {
+                    differing.accept(timestamp);
+                }
+            }
+        }
+        return differing;
     }
 
-    private SampleBuffer at(long timestamp) {
+    private boolean hasUnchanged(Chunk other) throws CorruptDataException {
+        if (late != null && late.any(other.minTime() - 1, other.maxTime())) {
+            return false;
+        }
+        for (Chunk chunk : chunks) {
+            if (chunk.minTime() == other.minTime()) {
+                return Arrays.equals(chunk.data(), other.data());
+            }
+        }
+        return false;
+    }
+
+    /// A stale marker is the same as a float and as a histogram.
+    private static boolean same(SampleBuffer first, int i, SampleBuffer second, int j) {
+        FloatHistogram left = first.histogram(i);
+        FloatHistogram right = second.histogram(j);
+        if (left != null && right != null) {
+            return Histograms.same(left, right);
+        }
+        long bits = Double.doubleToRawLongBits(left == null ? first.value(i) : left.sum());
+        return bits == Double.doubleToRawLongBits(right == null ? second.value(j) : right.sum())
+                && (bits == StaleMarker.BITS || (left == null && right == null));
+    }
+
+    private SampleBuffer samples(long fromExclusive, long toInclusive) {
         var found = new SampleBuffer();
         try {
-            read(Labels.EMPTY, timestamp - 1, timestamp, found);
+            read(Labels.EMPTY, fromExclusive, toInclusive, found);
         } catch (SourceException e) {
-            return new SampleBuffer();
+            throw new IllegalStateException("a chunk in memory does not decode", e);
         }
         return found;
     }

@@ -4,6 +4,7 @@ import tocsin.labels.Labels;
 import tocsin.memory.Admission;
 import tocsin.memory.MemoryPool;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Accounts for head series in the memory budget, by metric name. A series reserves its eventual
@@ -19,6 +20,8 @@ final class SeriesMemory {
     private final MemoryPool pool;
     private final LabelIndex index;
     private final AtomicLong unloadedBytes = new AtomicLong();
+
+    private final AtomicBoolean lateRefused = new AtomicBoolean();
 
     SeriesMemory(MemoryPool pool, LabelIndex index) {
         this.pool = pool;
@@ -95,15 +98,30 @@ final class SeriesMemory {
     /// Throws unless the series' metric has room for another out-of-order sample.
     void admitLate(MemSeries series) throws RefusedSeriesException {
         String metric = metric(series.labels());
-        if (!pool.fits(metric, SERIES_BYTES, Admission.NEW)) {
+        if (!hasRoomForLate(series)) {
+            lateRefused.set(true);
             pool.reject(metric);
             throw new RefusedSeriesException(
                     "out-of-order sample rejected: " + pool.explain(metric));
         }
     }
 
-    void resizeLate(MemSeries series) {
-        pool.add(metric(series.labels()), series.resizeLate());
+    boolean hasRoomForLate(MemSeries series) {
+        return pool.fits(metric(series.labels()), SERIES_BYTES, Admission.NEW);
+    }
+
+    /// Whether an out-of-order sample was refused since the last call.
+    boolean takeLateRefused() {
+        return lateRefused.getAndSet(false);
+    }
+
+    /// Returns whether the reservation grew.
+    boolean resizeLate(MemSeries series) {
+        int growth = series.resizeLate();
+        if (growth != 0) {
+            pool.add(metric(series.labels()), growth);
+        }
+        return growth > 0;
     }
 
     void remove(MemSeries series) {

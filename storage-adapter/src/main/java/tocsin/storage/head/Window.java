@@ -86,16 +86,23 @@ public final class Window {
         return this;
     }
 
-    /// Whether an out-of-order sample is merged into the chunks. Call it with the series locked.
+    /// Whether a peer's chunk may be merged into the chunks. Call it with the series locked.
     boolean merges(long timestamp) {
-        return merging && timestamp >= bounds.notBefore();
+        return merging && timestamp >= headStart();
     }
 
-    /// Whether the out-of-order window would put this sample into [LateSamples].
-    boolean keepsOutsideChunks(long timestamp, MemSeries series) {
-        return lateWindowMillis > 0
-                && !merges(timestamp)
-                && (timestamp < oldestInOrder || !series.endsBefore(timestamp + 1));
+    /// The current start of the ranges whose chunks may still change.
+    long headStart() {
+        return bounds.notBefore();
+    }
+
+    /// Whether the out-of-order window would accept this sample for a closed range, so that it
+    /// stays in [LateSamples] until the next block is written.
+    boolean keepsOutsideChunks(long timestamp) {
+        return timestamp < oldestInOrder
+                && timestamp < headStart()
+                && lateWindowMillis > 0
+                && timestamp >= oldestLate;
     }
 
     /// The smallest timestamp stored so far; `Long.MAX_VALUE` if there is none.

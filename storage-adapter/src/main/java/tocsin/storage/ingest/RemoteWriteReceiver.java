@@ -85,7 +85,9 @@ public final class RemoteWriteReceiver {
             }
             batch.commit();
             metrics.exemplars(appender.exemplars);
-            return appender.outcome();
+            return batch.retryReason()
+                    .<WriteOutcome>map(WriteOutcome.Failed::new)
+                    .orElseGet(appender::outcome);
         } catch (IOException e) {
             return new WriteOutcome.Failed(String.valueOf(e.getMessage()));
         }

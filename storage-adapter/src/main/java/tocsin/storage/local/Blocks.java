@@ -7,10 +7,12 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.labels.Labels;
 import tocsin.storage.block.Block;
 import tocsin.storage.block.BlockFolders;
 import tocsin.storage.block.Compaction;
 import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.head.HeadCut;
 import tocsin.storage.match.ValueTest;
 
 import java.io.IOException;
@@ -21,9 +23,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /// The blocks of a store, as an immutable list that one thread at a time replaces.
@@ -157,11 +161,13 @@ final class Blocks {
                 .orElse(Long.MIN_VALUE);
     }
 
-    void add(Path folderOfBlock) throws IOException {
+    Block add(Path folderOfBlock) throws IOException {
         compactions.inc();
         var blocks = new ArrayList<>(current.get());
-        blocks.add(Block.open(folderOfBlock));
+        Block added = Block.open(folderOfBlock);
+        blocks.add(added);
         put(blocks);
+        return added;
     }
 
     /// Runs a limited number of compactions, leaving the rest for the next call.
@@ -203,6 +209,27 @@ final class Blocks {
             count += block.delete(tests, from, to);
         }
         return count;
+    }
+
+    /// Deletes the samples in `[from, to)` for which the head has a newer value. Blocks that
+    /// overlap have no order, so this must precede the writing of that value to a block.
+    void deleteReplaced(HeadCut head, long from, long to) throws IOException {
+        List<Block> older = overlapping(from - 1, to - 1);
+        Map<Labels, LongPredicate> replaced =
+                older.isEmpty() ? Map.of() : head.outOfOrder(from, to);
+        if (replaced.isEmpty()) {
+            return;
+        }
+        for (Block block : older) {
+            try {
+                block.deleteSamples(replaced);
+            } catch (CorruptDataException e) {
+                // A retry would fail for ever, and the head would never be truncated.
+                LOG.atError()
+                        .addKeyValue("block", block.meta().ulid())
+                        .log("A damaged block will keep samples that were replaced", e);
+            }
+        }
     }
 
     /// Rewrites the blocks that have tombstones.

@@ -4,7 +4,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.source.SourceException;
 import tocsin.storage.block.Block;
 import tocsin.storage.block.BlockFolders;
@@ -45,6 +47,9 @@ import java.util.random.RandomGenerator;
 final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final Duration LARGEST_BLOCK = Duration.ofDays(31);
+
+    /// How far before the last evaluation a copied block still concerns the rules.
+    private static final Duration RECENT = Duration.ofHours(6);
 
     /// The block ranges that a partial head keeps readable. Older samples remain in the WAL.
     private static final int PARTIAL_HEAD_RANGES = 2;
@@ -95,6 +100,7 @@ final class Compactor {
 
     private void maintainLocked(Instant now) throws IOException {
         head.sealed().release();
+        boolean writersWait = head.foldLate();
         // Free space first, because nothing else succeeds on a full disk.
         blocks.deleteObsolete();
         long oldest = now.minus(settings.retention()).toEpochMilli();
@@ -102,6 +108,9 @@ final class Compactor {
         if (isPartial()) {
             trimPartialHead(now);
             return;
+        }
+        if (writersWait && closing.isEmpty()) {
+            closing = OptionalLong.of(head.bounds().notBefore());
         }
         writeClosed(now);
         closing = complete(now.toEpochMilli());
@@ -167,9 +176,25 @@ final class Compactor {
         requireWholeHead();
         maintenance.lock();
         try {
-            blocks.add(BlockFolders.install(downloaded, settings.folder()));
+            reportLate(blocks.add(BlockFolders.install(downloaded, settings.folder())));
         } finally {
             maintenance.unlock();
+        }
+    }
+
+    /// Reports each metric name of a recent block as late for the time that the block covers.
+    private void reportLate(Block copied) throws IOException {
+        ArrivalListener listener = head.arrivals();
+        long through = listener.evaluatedThrough();
+        long last = Math.min(through, copied.meta().maxTime() - 1);
+        if (last < copied.meta().minTime() || through - last > RECENT.toMillis()) {
+            return;
+        }
+        long first = Math.max(copied.meta().minTime(), through - RECENT.toMillis());
+        for (String name : copied.labelValues(Labels.METRIC_NAME)) {
+            Labels metric = Labels.of(Labels.METRIC_NAME, name);
+            listener.late(metric, first);
+            listener.late(metric, last);
         }
     }
 
@@ -224,11 +249,12 @@ final class Compactor {
         Path draft = Files.createDirectories(all.resolve(name + BlockWriter.DRAFT));
         maintenance.lock();
         try {
+            if (withHead) {
+                // First, because it deletes replaced samples from the blocks.
+                snapshotHead(draft, now);
+            }
             for (Block block : blocks.all()) {
                 BlockFolders.link(block.folder(), draft.resolve(block.meta().ulid()));
-            }
-            if (withHead) {
-                snapshotHead(draft, now);
             }
             Files.move(draft, all.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
@@ -245,10 +271,12 @@ final class Compactor {
     /// block's end.
     private void snapshotHead(Path into, Instant now) throws IOException {
         HeadCut all = head.cut(Long.MAX_VALUE);
+        logs.settle();
         Collection<String> symbols = all.symbols();
         long range = settings.blockRange().toMillis();
         for (long from : all.ranges(range)) {
             long to = Math.min(from + range, head.bounds().newest() + 1);
+            blocks.deleteReplaced(all, from, to);
             write(all, new BlockWriter(into, BlockNames.next(now, random), symbols), from, to);
         }
     }
@@ -302,6 +330,7 @@ final class Compactor {
             return;
         }
         long to = Math.min(from + settings.blockRange().toMillis(), all.before());
+        blocks.deleteReplaced(all, from, to);
         var writer = new BlockWriter(settings.folder(), name, symbols);
         Optional<Path> block = write(all, writer, from, to);
         if (block.isPresent()) {

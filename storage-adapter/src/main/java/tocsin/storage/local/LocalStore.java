@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.memory.MemoryBudget;
+import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleSink;
@@ -32,9 +33,11 @@ import tocsin.storage.head.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +50,9 @@ import java.util.random.RandomGenerator;
 /// An acknowledged write survives a process crash.
 public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalStore.class);
+
+    /// How old a replacement may be if its range is already closed.
+    private static final Duration REPLACEABLE = Duration.ofHours(6);
 
     private final Logs logs;
     private final Head head;
@@ -191,20 +197,54 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         return new StoreSelector(head.select(matchers), blocks, matchers);
     }
 
+    @Override
+    public void watch(ArrivalListener listener) {
+        head.watch(listener);
+    }
+
     /// The sink for rule results. They do not move the bound for clients' samples.
     public SampleSink own(InstantSource clock) {
-        return samples ->
-                append(head.ownBatch(clock.millis(), originOfRuleOutput(samples)), samples);
+        return new SampleSink() {
+            @Override
+            public List<Refused> append(List<Sample> samples) {
+                SampleOrigin origin =
+                        samples.isEmpty()
+                                ? SampleOrigin.RECORDING_RULE
+                                : origin(samples.getFirst());
+                return LocalStore.append(head.ownBatch(clock.millis(), origin), samples);
+            }
+
+            @Override
+            public List<Refused> replace(List<Sample> samples) {
+                return replaceResults(samples, clock.millis());
+            }
+        };
     }
 
     /// The sink for this member's own metrics. Like [#own], but peers receive all of it.
     public SampleSink ownMetrics(InstantSource clock) {
-        return samples -> append(head.ownBatch(clock.millis(), SampleOrigin.MEMBER), samples);
+        return samples -> append(head.metricsBatch(clock.millis()), samples);
     }
 
-    /// Each rule appends its output in a batch of its own.
-    private static SampleOrigin originOfRuleOutput(List<Sample> samples) {
-        String name = samples.isEmpty() ? "" : samples.getFirst().labels().get(Labels.METRIC_NAME);
+    private List<Refused> replaceResults(List<Sample> samples, long now) {
+        long oldest = Math.min(head.bounds().notBefore(), now - REPLACEABLE.toMillis());
+        List<Refused> refused = new ArrayList<>();
+        var byOrigin = new EnumMap<SampleOrigin, List<Sample>>(SampleOrigin.class);
+        for (Sample sample : samples) {
+            if (sample.timestampMillis() < oldest) {
+                refused.add(new Refused(sample, Reason.TOO_OLD, Verdict.TOO_OLD.message()));
+            } else {
+                byOrigin.computeIfAbsent(origin(sample), _ -> new ArrayList<>()).add(sample);
+            }
+        }
+        byOrigin.forEach((origin, some) ->
+                refused.addAll(write(head.ownBatch(now, origin), some, LocalStore::replace)));
+        return refused;
+    }
+
+    /// The origin of a rule's result. Each rule appends its results in a batch of its own.
+    private static SampleOrigin origin(Sample result) {
+        String name = result.labels().get(Labels.METRIC_NAME);
         return name.equals("ALERTS") || name.equals("ALERTS_FOR_STATE")
                 ? SampleOrigin.MEMBER
                 : SampleOrigin.RECORDING_RULE;
@@ -216,10 +256,35 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
     }
 
     private static List<Refused> append(Batch batch, List<Sample> samples) {
+        return write(batch, samples, LocalStore::add);
+    }
+
+    /// Stores a sample in the selected series of a batch.
+    private interface Operation {
+        Verdict apply(Batch batch, Sample sample) throws RefusedSeriesException, IOException;
+    }
+
+    private static Verdict add(Batch batch, Sample sample)
+            throws RefusedSeriesException, IOException {
+        var histogram = sample.histogram();
+        return histogram == null
+                ? batch.add(sample.timestampMillis(), sample.value())
+                : batch.add(sample.timestampMillis(), histogram);
+    }
+
+    private static Verdict replace(Batch batch, Sample sample)
+            throws RefusedSeriesException, IOException {
+        var histogram = sample.histogram();
+        return histogram == null
+                ? batch.replace(sample.timestampMillis(), sample.value())
+                : batch.replace(sample.timestampMillis(), histogram);
+    }
+
+    private static List<Refused> write(Batch batch, List<Sample> samples, Operation operation) {
         List<Refused> refused = new ArrayList<>();
         try {
             for (Sample sample : samples) {
-                add(batch, sample, refused);
+                write(batch, sample, operation, refused);
             }
             batch.commit();
         } catch (IOException e) {
@@ -228,14 +293,12 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         return refused;
     }
 
-    private static void add(Batch batch, Sample sample, List<Refused> refused) throws IOException {
+    private static void write(
+            Batch batch, Sample sample, Operation operation, List<Refused> refused)
+            throws IOException {
         try {
             batch.on(LabelKey.of(sample.labels()));
-            var histogram = sample.histogram();
-            Verdict verdict =
-                    histogram == null
-                            ? batch.add(sample.timestampMillis(), sample.value())
-                            : batch.add(sample.timestampMillis(), histogram);
+            Verdict verdict = operation.apply(batch, sample);
             if (!verdict.isStored()) {
                 refused.add(new Refused(sample, reason(verdict), verdict.message()));
             }

@@ -7,13 +7,16 @@ import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.ChunkedSeries;
 import tocsin.storage.chunk.Merging;
+import tocsin.storage.chunk.Recode;
 import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.head.MemSeries;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// A series whose samples are spread over blocks, oldest first, and the head.
+/// A series whose samples are spread over blocks, oldest first, and the head. The head wins over a
+/// block, because it may have a replacement.
 final class MergedSeries implements Series, ChunkedSeries {
     private final Labels labels;
     private volatile List<Series> parts = List.of();
@@ -55,7 +58,8 @@ final class MergedSeries implements Series, ChunkedSeries {
             part.read(fromExclusive, toInclusive, own);
             if (own.size() > 0) {
                 var both = new SampleBuffer();
-                Merging.merge(merged, own, both);
+                boolean wins = part instanceof MemSeries;
+                Merging.merge(wins ? own : merged, wins ? merged : own, both);
                 merged = both;
             }
         }
@@ -73,7 +77,23 @@ final class MergedSeries implements Series, ChunkedSeries {
             }
         }
         chunks.sort(Comparator.comparingLong(Chunk::minTime));
+        for (int i = 1; i < chunks.size(); i++) {
+            if (chunks.get(i).minTime() <= chunks.get(i - 1).maxTime()) {
+                return recoded(fromExclusive, toInclusive);
+            }
+        }
         return chunks;
+    }
+
+    /// A client cannot know which of two overlapping chunks wins.
+    private List<Chunk> recoded(long fromExclusive, long toInclusive) throws CorruptDataException {
+        var samples = new SampleBuffer();
+        try {
+            read(fromExclusive, toInclusive, samples);
+        } catch (SourceException e) {
+            throw new CorruptDataException(String.valueOf(e.getMessage()), e);
+        }
+        return Recode.chunks(samples);
     }
 
     @Override

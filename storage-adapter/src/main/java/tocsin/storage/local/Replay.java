@@ -9,15 +9,19 @@ import tocsin.storage.head.Deletion;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.head.Head;
 import tocsin.storage.head.MemSeries;
+import tocsin.storage.head.Verdict;
 import tocsin.storage.head.Window;
 import tocsin.storage.wal.WalVisitor;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/// Replays WAL records into the head.
+/// Replays WAL records into the head. In the out-of-order log, a sample that follows the deletion
+/// of exactly its timestamp is a replacement.
 final class Replay implements WalVisitor {
     private static final int DENSE = 1 << 26;
 
@@ -30,6 +34,15 @@ final class Replay implements WalVisitor {
 
     /// By series id, the last timestamp that the snapshot restored.
     private long[] held = {};
+
+    /// The timestamps whose next sample is a replacement.
+    private final Set<Slot> replaced = new HashSet<>();
+
+    /// The series with deletions. The out-of-order log repeats those, for the samples that are not
+    /// yet in chunks.
+    private final Set<MemSeries> deleted = new HashSet<>();
+
+    private record Slot(long ref, long timestamp) {}
 
     private long seriesRead;
     private long samplesRead;
@@ -95,8 +108,11 @@ final class Replay implements WalVisitor {
     public void sample(long ref, long timestamp, long bits) {
         MemSeries series = lacking(ref, timestamp);
         if (series != null) {
-            series.append(timestamp, bits, window);
-            head.moveMany(window);
+            stored(
+                    series,
+                    isReplacement(ref, timestamp)
+                            ? series.overwrite(timestamp, bits, window)
+                            : series.append(timestamp, bits, window));
         }
     }
 
@@ -106,8 +122,7 @@ final class Replay implements WalVisitor {
         if (series != null) {
             head.reserveHistogram(
                     series, histogram.positiveDeltas().length + histogram.negativeDeltas().length);
-            series.append(timestamp, histogram, window);
-            head.moveMany(window);
+            stored(series, series.append(timestamp, histogram, window));
         }
     }
 
@@ -118,9 +133,23 @@ final class Replay implements WalVisitor {
             head.reserveHistogram(
                     series,
                     histogram.positiveBuckets().length + histogram.negativeBuckets().length);
-            series.append(timestamp, histogram, window);
-            head.moveMany(window);
+            stored(
+                    series,
+                    isReplacement(ref, timestamp)
+                            ? series.overwrite(timestamp, histogram, window)
+                            : series.append(timestamp, histogram, window));
         }
+    }
+
+    private boolean isReplacement(long ref, long timestamp) {
+        return !replaced.isEmpty() && replaced.remove(new Slot(ref, timestamp));
+    }
+
+    private void stored(MemSeries series, Verdict verdict) {
+        if (verdict == Verdict.STORED_LATE && !deleted.contains(series)) {
+            head.storedLate(series, window);
+        }
+        head.moveMany(window);
     }
 
     @Override
@@ -136,8 +165,12 @@ final class Replay implements WalVisitor {
         var deletion = new Deletion(minTime, maxTime);
         if (window == late) {
             series.deleteLate(deletion);
+            if (minTime == maxTime) {
+                replaced.add(new Slot(ref, minTime));
+            }
         } else {
             series.delete(deletion);
+            deleted.add(series);
         }
     }
 
@@ -161,7 +194,7 @@ final class Replay implements WalVisitor {
             each.close();
             head.moveAll(each);
         }
-        head.resizeLate();
+        head.foldLate();
     }
 
     long seriesRead() {

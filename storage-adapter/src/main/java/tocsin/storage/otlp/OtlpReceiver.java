@@ -8,6 +8,7 @@ import tocsin.storage.local.LocalStore;
 
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Stores decompressed OTLP requests. Valid points are stored, and rejected ones are reported.
@@ -69,6 +70,10 @@ public final class OtlpReceiver {
             batch.commit();
         } catch (IOException e) {
             return new OtlpOutcome.Failed(String.valueOf(e.getMessage()));
+        }
+        Optional<String> retry = batch.retryReason();
+        if (retry.isPresent()) {
+            return new OtlpOutcome.Failed(retry.get());
         }
         metrics.read(reader.stored(), reader.rejected());
         return broken.isEmpty()

@@ -19,8 +19,26 @@ import java.util.List;
 final class StreamedSamples implements WalVisitor {
     private final List<Sample> samples = new ArrayList<>();
 
-    /// A float by its bits, unless `other` is a histogram or an exemplar.
+    /// A float by its bits, unless `other` is a histogram, an exemplar or a replacement.
     private record Sample(int id, long timestamp, long bits, @Nullable Object other) {}
+
+    /// The new value is the sample's float, unless there is a histogram.
+    private record Replacement(@Nullable FloatHistogram histogram) {}
+
+    @Override
+    public WalVisitor replacements() {
+        return new WalVisitor() {
+            @Override
+            public void sample(long ref, long timestamp, long bits) {
+                samples.add(new Sample((int) ref, timestamp, bits, new Replacement(null)));
+            }
+
+            @Override
+            public void histogram(long ref, long timestamp, FloatHistogram histogram) {
+                samples.add(new Sample((int) ref, timestamp, 0, new Replacement(histogram)));
+            }
+        };
+    }
 
     @Override
     public void sample(long ref, long timestamp, long bits) {
@@ -64,6 +82,13 @@ final class StreamedSamples implements WalVisitor {
             case IntHistogram histogram -> batch.add(sample.timestamp(), histogram);
             case FloatHistogram histogram -> batch.add(sample.timestamp(), histogram);
             case Exemplar exemplar -> batch.add(exemplar);
+            case Replacement(FloatHistogram histogram) -> {
+                if (histogram == null) {
+                    batch.replace(sample.timestamp(), Double.longBitsToDouble(sample.bits()));
+                } else {
+                    batch.replace(sample.timestamp(), histogram);
+                }
+            }
             case null, default ->
                     batch.add(sample.timestamp(), Double.longBitsToDouble(sample.bits()));
         }

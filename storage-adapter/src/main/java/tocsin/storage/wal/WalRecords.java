@@ -20,6 +20,9 @@ public final class WalRecords {
     private static final int CUSTOM_FLOAT_HISTOGRAMS = 10;
     private static final int SAMPLES_V2 = 11;
 
+    /// Wraps a record of samples for peers, and is never stored. Release 0.2.0 skips it.
+    private static final int REPLACING = 31;
+
     /// A higher type indicates corruption, not a newer version.
     private static final int LARGEST_TYPE = 31;
 
@@ -83,6 +86,13 @@ public final class WalRecords {
         labels.forEachLabel((name, text) -> out.text(name).text(text));
     }
 
+    /// Marks a record of floats or histograms as replacements, for a peer.
+    public static ByteOut replacing(ByteOut samples) {
+        return new ByteOut(samples.size() + 1)
+                .u8(REPLACING)
+                .raw(samples.array(), 0, samples.size());
+    }
+
     /// Reads a record's type.
     ///
     /// @throws NewerVersionException if a later release added the type
@@ -103,7 +113,12 @@ public final class WalRecords {
 
     /// Reads a record, skipping unknown types.
     public static void read(ByteIn in, WalVisitor visitor) throws CorruptDataException {
-        read(readType(in), in, visitor);
+        int type = readType(in);
+        if (type == REPLACING) {
+            read(readType(in), in, visitor.replacements());
+        } else {
+            read(type, in, visitor);
+        }
     }
 
     /// Reads the rest of a record after its type.

@@ -21,6 +21,12 @@ public interface WalVisitor {
     /// A deletion, both ends included.
     default void tombstone(long ref, long minTime, long maxTime) {}
 
+    /// The visitor for a peer's samples that replace any at their timestamps. By default they are
+    /// ignored.
+    default WalVisitor replacements() {
+        return new WalVisitor() {};
+    }
+
     /// An exemplar.
     default void exemplar(long ref, long timestamp, double value, Labels labels) {}
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryBudget;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.SampleSink;
 import tocsin.storage.Mutants;
@@ -25,9 +26,11 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 class RemoteWriteTest {
@@ -109,6 +112,37 @@ class RemoteWriteTest {
 
     static Proto sample(double value, long at) {
         return new Proto().f64(1, value).varint(2, at);
+    }
+
+    @Test
+    void aBacklogThatExceedsTheMemoryBudgetIsRetriedUntilAllIsStored() throws Exception {
+        store.close();
+        var settings = StoreSettings.of(folder).withLateWindow(Duration.ofHours(4));
+        var budget = new MemoryBudget(200_000, Map.of());
+        store = LocalStore.openChecked(settings, new PrometheusRegistry(), new Random(1), budget);
+        Instant now = Instant.ofEpochMilli(NOW);
+        receiver =
+                new RemoteWriteReceiver(
+                        store, () -> now, new IngestMetrics(new PrometheusRegistry()), metadata);
+        store.replica().flushHead(NOW, now);
+        int failures = 0;
+        for (int request = 0; request < 100; request++) {
+            Proto backlog = series("__name__", "m");
+            for (int i = 1; i <= 500; i++) {
+                backlog.message(2, sample(1, NOW - 500L * request - i));
+            }
+            byte[] message = new Proto().message(1, backlog).done();
+            WriteOutcome outcome = receiver.writeV1(message);
+            if (outcome instanceof WriteOutcome.Failed(String reason)) {
+                assertThat(reason).contains("memory budget");
+                failures++;
+                store.maintain(now);
+                outcome = receiver.writeV1(message);
+            }
+            assertThat(outcome).isEqualTo(new WriteOutcome.Written(500, 0, 0));
+        }
+        assertThat(failures).isPositive();
+        assertThat(values("m")).hasSize(50_000);
     }
 
     private List<Double> values(String name) throws Exception {

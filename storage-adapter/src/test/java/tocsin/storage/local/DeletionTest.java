@@ -281,7 +281,7 @@ class DeletionTest {
         assertThat(store.blocks()).extracting(BlockMeta::stats).noneMatch(s -> s.tombstones() > 0);
     }
 
-    private static SortedSet<String> dump(Path of) throws IOException, InterruptedException {
+    static SortedSet<String> dump(Path of) throws IOException, InterruptedException {
         var process =
                 new ProcessBuilder("promtool", "tsdb", "dump", of.toString())
                         .redirectErrorStream(true)

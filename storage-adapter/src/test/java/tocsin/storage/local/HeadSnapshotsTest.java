@@ -50,6 +50,7 @@ class HeadSnapshotsTest {
     private int generation;
     private LocalStore store;
     private long now = START;
+    private boolean reorders = true;
 
     private Path folder() {
         return root.resolve("of-" + generation);
@@ -107,7 +108,7 @@ class HeadSnapshotsTest {
                                     batch.add(now, stale ? StaleMarker.VALUE : random.nextInt(9));
                         };
                 assertThat(verdict).isEqualTo(Verdict.STORED);
-                if (s % 5 == 2 && random.nextInt(4) == 0) {
+                if (reorders && s % 5 == 2 && random.nextInt(4) == 0) {
                     batch.add(now - 1 - random.nextInt(900_000), 0.5);
                     batch.add(new Exemplar(Labels.of("trace", "t" + now), s, now));
                 }
@@ -147,9 +148,11 @@ class HeadSnapshotsTest {
         assertThat(all()).isEqualTo(before);
     }
 
-    /// A restart must not change the chunks that end up in blocks.
+    /// A restart must not change the chunks that end up in blocks. With out-of-order samples they
+    /// depend on when those are merged.
     @Test
     void openChunksContinueAfterARestart() throws Exception {
+        reorders = false;
         write(50);
         store.close();
         open();

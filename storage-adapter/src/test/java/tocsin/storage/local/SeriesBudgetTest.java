@@ -72,6 +72,7 @@ final class SeriesBudgetTest {
         try (var store =
                 LocalStore.openChecked(settings, new PrometheusRegistry(), new Random(1), budget)) {
             store.append(samples("old", 10, NOW));
+            store.replica().flushHead(NOW.toEpochMilli(), NOW);
             List<Sample> backfill =
                     IntStream.range(1, 2_000)
                             .boxed()
@@ -83,6 +84,22 @@ final class SeriesBudgetTest {
             assertThat(store.append(samples("old", 10, NOW.plusSeconds(15)))).isEmpty();
             store.replica().flushHead(NOW.plusSeconds(4_200).toEpochMilli(), NOW);
             assertThat(budget.pool(MemoryUse.SERIES).used()).isZero();
+        }
+    }
+
+    @Test
+    void aReorderedBacklogNeedsNoMemoryBeyondItsSeries() throws Exception {
+        var budget = new MemoryBudget(SMALL, Map.of());
+        var settings = StoreSettings.of(folder).withLateWindow(Duration.ofHours(1));
+        try (var store =
+                LocalStore.openChecked(settings, new PrometheusRegistry(), new Random(1), budget)) {
+            int series = 1_000 - store.append(samples("flood", 1_000, NOW)).size();
+            long full = budget.pool(MemoryUse.SERIES).used();
+            for (int age = 1; age < 40; age++) {
+                assertThat(store.append(samples("flood", series, NOW.minusSeconds(age)))).isEmpty();
+            }
+            assertThat(budget.pool(MemoryUse.SERIES).used()).isEqualTo(full);
+            assertThat(Contents.of(store).values()).allMatch(each -> each.split(" ").length == 40);
         }
     }
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryBudget;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.value.StaleMarker;
 import tocsin.storage.codec.ProtoOut;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
@@ -122,6 +124,27 @@ class OtlpReceiverTest {
             data.message(1, point);
         }
         return data;
+    }
+
+    @Test
+    void oldPointsThatExceedTheMemoryBudgetCanBeSentAgain() throws Exception {
+        store.close();
+        var settings = StoreSettings.of(folder).withLateWindow(Duration.ofHours(4));
+        var budget = new MemoryBudget(200_000, Map.of());
+        store = LocalStore.openChecked(settings, new PrometheusRegistry(), new Random(1), budget);
+        store.replica().flushHead(NOW, Instant.ofEpochMilli(NOW));
+        byte[] message;
+        long at = NOW;
+        do {
+            var points = new ProtoOut[500];
+            for (int i = 0; i < points.length; i++) {
+                points[i] = number(--at, 1);
+            }
+            message = request(metric("m", "", 5, gauge(points)));
+        } while (why(message).isEmpty() && at > NOW - 100_000);
+        assertThat(why(message)).startsWith("failed: ").contains("memory budget");
+        store.maintain(Instant.ofEpochMilli(NOW));
+        assertThat(why(message)).isEmpty();
     }
 
     private List<String> stored(String pattern) throws Exception {

@@ -1,0 +1,38 @@
+package tocsin.storage.local;
+
+import tocsin.labels.Labels;
+import tocsin.promql.source.ArrivalListener;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// Keeps what a store reports.
+public final class RecordedArrivals implements ArrivalListener {
+    public final List<Long> received = new CopyOnWriteArrayList<>();
+    public final List<Late> late = new CopyOnWriteArrayList<>();
+    private final long through;
+
+    /// One report of a late sample.
+    public record Late(Labels series, long timestamp) {}
+
+    /// Watches a store for rules that have read up to a time.
+    public RecordedArrivals(LocalStore store, long through) {
+        this.through = through;
+        store.watch(this);
+    }
+
+    @Override
+    public long evaluatedThrough() {
+        return through;
+    }
+
+    @Override
+    public void received(long oldest) {
+        received.add(oldest);
+    }
+
+    @Override
+    public void late(Labels series, long timestamp) {
+        late.add(new Late(series, timestamp));
+    }
+}
