@@ -47,7 +47,7 @@ final class StorageFlags {
     @Option(
             names = "--storage.samples.out-of-order-window",
             description = "How far behind the newest sample an out-of-order sample may be.")
-    Duration outOfOrderWindow = Duration.ZERO;
+    Duration outOfOrderWindow = Duration.ofHours(4);
 
     @Option(
             names = "--storage.exemplars",
