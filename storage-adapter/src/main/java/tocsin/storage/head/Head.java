@@ -294,7 +294,7 @@ public final class Head {
     /// Accounts for a new out-of-order sample. The series' chunks take its out-of-order samples
     /// once there are many, or when memory is short.
     public void storedLate(MemSeries series, Window window) {
-        boolean isShort = memory.resizeLate(series) && !memory.hasRoomForLate(series);
+        boolean isShort = memory.resizeLate(series) && memory.isShortForLate();
         if (series.foldLate(isShort ? 1 : FOLDED_AT_ONCE, window) == 0 || isShort) {
             memory.resizeLate(series);
         }
@@ -303,7 +303,8 @@ public final class Head {
     /// Moves the out-of-order samples of all series into their chunks, where they take less memory
     /// and are faster to read.
     ///
-    /// @return whether those that remain, for closed ranges, take memory that writers wait for
+    /// @return whether those that remain, for closed ranges, should be written to a block now,
+    ///   because memory is short
     public boolean foldLate() {
         Window window = bounds.replay();
         boolean remain = false;
@@ -313,7 +314,7 @@ public final class Head {
             moveMany(window);
         }
         moveAll(window);
-        return memory.takeLateRefused() && remain;
+        return memory.takeShortage() && remain;
     }
 
     @Nullable MemSeries byId(int id) {

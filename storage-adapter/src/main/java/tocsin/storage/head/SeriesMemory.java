@@ -17,11 +17,16 @@ final class SeriesMemory {
     private static final int HISTOGRAM_BYTES = 2048;
     private static final int BUCKET_BYTES = 32;
 
+    /// Out-of-order samples may always take one in this many bytes of the pool, so that a backlog
+    /// advances while series fill it.
+    private static final int LATE_SHARE = 64;
+
     private final MemoryPool pool;
     private final LabelIndex index;
     private final AtomicLong unloadedBytes = new AtomicLong();
 
-    private final AtomicBoolean lateRefused = new AtomicBoolean();
+    private final AtomicLong lateBytes = new AtomicLong();
+    private final AtomicBoolean wasShort = new AtomicBoolean();
 
     SeriesMemory(MemoryPool pool, LabelIndex index) {
         this.pool = pool;
@@ -95,30 +100,36 @@ final class SeriesMemory {
         pool.add(metric(series.labels()), growth);
     }
 
-    /// Throws unless the series' metric has room for another out-of-order sample.
+    /// Throws unless there is room for another out-of-order sample.
     void admitLate(MemSeries series) throws RefusedSeriesException {
-        String metric = metric(series.labels());
-        if (!hasRoomForLate(series)) {
-            lateRefused.set(true);
+        if (isShortForLate() && lateBytes.get() > pool.limit() / LATE_SHARE) {
+            String metric = metric(series.labels());
             pool.reject(metric);
             throw new RefusedSeriesException(
                     "out-of-order sample rejected: " + pool.explain(metric));
         }
     }
 
-    boolean hasRoomForLate(MemSeries series) {
-        return pool.fits(metric(series.labels()), SERIES_BYTES, Admission.NEW);
+    /// Whether out-of-order samples hold half of what series leave free. The rest is for new
+    /// series, whose senders do not retry.
+    boolean isShortForLate() {
+        boolean isShort = lateBytes.get() > pool.available();
+        if (isShort) {
+            wasShort.set(true);
+        }
+        return isShort;
     }
 
-    /// Whether an out-of-order sample was refused since the last call.
-    boolean takeLateRefused() {
-        return lateRefused.getAndSet(false);
+    /// Whether [#isShortForLate] held since the last call.
+    boolean takeShortage() {
+        return wasShort.getAndSet(false);
     }
 
     /// Returns whether the reservation grew.
     boolean resizeLate(MemSeries series) {
         int growth = series.resizeLate();
         if (growth != 0) {
+            lateBytes.addAndGet(growth);
             pool.add(metric(series.labels()), growth);
         }
         return growth > 0;

@@ -100,7 +100,7 @@ final class Compactor {
 
     private void maintainLocked(Instant now) throws IOException {
         head.sealed().release();
-        boolean writersWait = head.foldLate();
+        boolean isShortOfMemory = head.foldLate();
         // Free space first, because nothing else succeeds on a full disk.
         blocks.deleteObsolete();
         long oldest = now.minus(settings.retention()).toEpochMilli();
@@ -109,7 +109,7 @@ final class Compactor {
             trimPartialHead(now);
             return;
         }
-        if (writersWait && closing.isEmpty()) {
+        if (isShortOfMemory && closing.isEmpty()) {
             closing = OptionalLong.of(head.bounds().notBefore());
         }
         writeClosed(now);

@@ -102,13 +102,14 @@ final class ReplacementsTest {
     }
 
     private void step(Draw draw) throws IOException {
-        switch (draw.intBetween(0, 11)) {
+        switch (draw.intBetween(0, 12)) {
             case 0, 1, 2 -> advance(draw);
             case 3, 4, 5 -> replace(draw);
             case 6 -> fillGaps(draw);
             case 7, 8 -> maintain();
             case 9 -> store.saveSnapshot();
-            case 10 -> {
+            case 10 -> delete(draw);
+            case 11 -> {
                 store.close();
                 store = open(directory);
             }
@@ -147,6 +148,14 @@ final class ReplacementsTest {
                                         now - MINUTE / 2 * draw.intBetween(0, 2 * reach),
                                         draw));
         stored(samples, results().replace(samples));
+    }
+
+    private void delete(Draw draw) throws IOException {
+        Labels series = draw.oneOf(List.of(PUSHED, RESULTS.get(0), RESULTS.get(2)));
+        long from = now - MINUTE / 2 * draw.intBetween(0, 480);
+        long to = from + MINUTE * draw.oneOf(List.of(0, 30));
+        store.delete(List.of(Matcher.equal("__name__", series.get("__name__"))), from, to);
+        model.getOrDefault(series, new TreeMap<>()).subMap(from, true, to, true).clear();
     }
 
     private void fillGaps(Draw draw) {

@@ -14,6 +14,8 @@ import tocsin.labels.Labels;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.storage.head.LabelKey;
+import tocsin.storage.head.SampleOrigin;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,6 +84,7 @@ final class SeriesBudgetTest {
                     .hasSizeBetween(10_000, 19_000)
                     .allMatch(each -> each.message().contains("out-of-order sample rejected"));
             assertThat(store.append(samples("old", 10, NOW.plusSeconds(15)))).isEmpty();
+            assertThat(store.append(samples("new", 30, NOW.plusSeconds(15)))).isEmpty();
             store.replica().flushHead(NOW.plusSeconds(4_200).toEpochMilli(), NOW);
             assertThat(budget.pool(MemoryUse.SERIES).used()).isZero();
         }
@@ -98,8 +101,42 @@ final class SeriesBudgetTest {
             for (int age = 1; age < 40; age++) {
                 assertThat(store.append(samples("flood", series, NOW.minusSeconds(age)))).isEmpty();
             }
-            assertThat(budget.pool(MemoryUse.SERIES).used()).isEqualTo(full);
+            var pool = budget.pool(MemoryUse.SERIES);
+            assertThat(pool.used()).isLessThan(pool.limit());
+            store.maintain(NOW);
+            assertThat(pool.used()).isEqualTo(full);
             assertThat(Contents.of(store).values()).allMatch(each -> each.split(" ").length == 40);
+        }
+    }
+
+    @Test
+    void aBacklogAdvancesWhileSeriesFillThePool() throws Exception {
+        var settings = StoreSettings.of(folder).withLateWindow(Duration.ofHours(1));
+        var budget = new MemoryBudget(SMALL, Map.of());
+        try (var store =
+                LocalStore.openChecked(settings, new PrometheusRegistry(), new Random(1), budget)) {
+            for (String metric : List.of("a", "b", "c", "d")) {
+                assertThat(store.append(samples(metric, 1_000, NOW))).isNotEmpty();
+            }
+            store.replica().flushHead(NOW.toEpochMilli(), NOW);
+            assertThat(store.append(samples("a", 10, NOW.minusSeconds(15)))).isEmpty();
+        }
+    }
+
+    @Test
+    void oldSamplesFromAPeerAreWrittenToABlockWhenMemoryIsShort() throws Exception {
+        var budget = new MemoryBudget(SMALL, Map.of());
+        try (var store = open(budget)) {
+            store.replica().flushHead(NOW.toEpochMilli(), NOW);
+            var batch = store.replica().head().batch(SampleOrigin.CLIENT);
+            batch.on(LabelKey.of(Labels.of("__name__", "old")));
+            for (int age = 30_000; age > 0; age--) {
+                batch.add(NOW.toEpochMilli() - age, 1);
+            }
+            batch.commit();
+            store.maintain(NOW);
+            assertThat(budget.pool(MemoryUse.SERIES).used()).isZero();
+            assertThat(store.blocks().getFirst().stats().samples()).isEqualTo(30_000);
         }
     }
 
