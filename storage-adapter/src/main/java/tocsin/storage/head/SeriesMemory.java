@@ -4,6 +4,7 @@ import tocsin.labels.Labels;
 import tocsin.memory.Admission;
 import tocsin.memory.MemoryPool;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Accounts for head series in the memory budget, by metric name. A series reserves its eventual
@@ -16,9 +17,16 @@ final class SeriesMemory {
     private static final int HISTOGRAM_BYTES = 2048;
     private static final int BUCKET_BYTES = 32;
 
+    /// Out-of-order samples may always take one in this many bytes of the pool, so that a backlog
+    /// advances while series fill it.
+    private static final int LATE_SHARE = 64;
+
     private final MemoryPool pool;
     private final LabelIndex index;
     private final AtomicLong unloadedBytes = new AtomicLong();
+
+    private final AtomicLong lateBytes = new AtomicLong();
+    private final AtomicBoolean wasShort = new AtomicBoolean();
 
     SeriesMemory(MemoryPool pool, LabelIndex index) {
         this.pool = pool;
@@ -92,18 +100,39 @@ final class SeriesMemory {
         pool.add(metric(series.labels()), growth);
     }
 
-    /// Throws unless the series' metric has room for another out-of-order sample.
+    /// Throws unless there is room for another out-of-order sample.
     void admitLate(MemSeries series) throws RefusedSeriesException {
-        String metric = metric(series.labels());
-        if (!pool.fits(metric, SERIES_BYTES, Admission.NEW)) {
+        if (isShortForLate() && lateBytes.get() > pool.limit() / LATE_SHARE) {
+            String metric = metric(series.labels());
             pool.reject(metric);
             throw new RefusedSeriesException(
                     "out-of-order sample rejected: " + pool.explain(metric));
         }
     }
 
-    void resizeLate(MemSeries series) {
-        pool.add(metric(series.labels()), series.resizeLate());
+    /// Whether out-of-order samples hold half of what series leave free. The rest is for new
+    /// series, whose senders do not retry.
+    boolean isShortForLate() {
+        boolean isShort = lateBytes.get() > pool.available();
+        if (isShort) {
+            wasShort.set(true);
+        }
+        return isShort;
+    }
+
+    /// Whether [#isShortForLate] held since the last call.
+    boolean takeShortage() {
+        return wasShort.getAndSet(false);
+    }
+
+    /// Returns whether the reservation grew.
+    boolean resizeLate(MemSeries series) {
+        int growth = series.resizeLate();
+        if (growth != 0) {
+            lateBytes.addAndGet(growth);
+            pool.add(metric(series.labels()), growth);
+        }
+        return growth > 0;
     }
 
     void remove(MemSeries series) {
