@@ -24,6 +24,7 @@ public final class Alertmanagers {
     private final Executor io;
     private final Limits limits;
     private final AlertmanagersMetrics metrics;
+    private final MissedIncidents missed;
     private List<RelabelRule> relabel = List.of();
     private List<LiveSet> sets = List.of();
     private final List<LiveSet> leaving = new ArrayList<>();
@@ -79,6 +80,7 @@ public final class Alertmanagers {
         this.io = io;
         this.limits = limits;
         this.metrics = metrics;
+        this.missed = new MissedIncidents(loop, limits.queueCapacity(), metrics, this::enqueue);
         metrics.capacity(limits.queueCapacity());
     }
 
@@ -147,20 +149,31 @@ public final class Alertmanagers {
     /// @param external labels added to alerts that lack them
     /// @throws java.util.concurrent.RejectedExecutionException if the event loop is full
     public void send(List<Alert> alerts, Labels external) {
-        loop.execute(() -> {
-            if (stopping || sets.isEmpty()) {
-                return;
-            }
-            List<SentAlert> all =
-                    relabelled(
-                            alerts.stream()
-                                    .map(alert -> new SentAlert(full(alert, external), alert))
-                                    .toList(),
-                            relabel);
-            for (LiveSet set : sets) {
-                set.send(relabelled(all, set.ready().set().alertRelabel()));
-            }
-        });
+        loop.execute(() -> enqueue(missed.intercept(labelled(alerts, external))));
+    }
+
+    /// Queues incidents that have already ended. Each is sent as firing, and later as resolved.
+    /// Thread-safe.
+    ///
+    /// @param external labels added to alerts that lack them
+    public void sendMissed(List<Alert> incidents, Labels external) {
+        loop.surely(() -> enqueue(missed.add(labelled(incidents, external))));
+    }
+
+    /// Empty if there is nowhere to send to.
+    private List<SentAlert> labelled(List<Alert> alerts, Labels external) {
+        if (stopping || sets.isEmpty()) {
+            return List.of();
+        }
+        return relabelled(
+                alerts.stream().map(alert -> new SentAlert(full(alert, external), alert)).toList(),
+                relabel);
+    }
+
+    private void enqueue(List<SentAlert> alerts) {
+        if (!alerts.isEmpty()) {
+            sets.forEach(set -> set.send(relabelled(alerts, set.ready().set().alertRelabel())));
+        }
     }
 
     /// An alert's labels with the missing external labels added.
@@ -200,6 +213,7 @@ public final class Alertmanagers {
     /// Stops accepting alerts, and completes when the queues are drained or dropped. Thread-safe.
     public CompletableFuture<Void> stop() {
         loop.execute(() -> {
+            enqueue(missed.drain());
             stopping = true;
             sets.forEach(this::leave);
             sets = List.of();

@@ -9,7 +9,7 @@ import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.core.metrics.Summary;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-/// The `prometheus_notifications_*` metrics.
+/// The `prometheus_notifications_*` metrics, and those of missed incidents.
 public final class AlertmanagersMetrics {
     private static final String PREFIX = "prometheus_notifications_";
     private static final String LABEL = "alertmanager";
@@ -22,6 +22,8 @@ public final class AlertmanagersMetrics {
     private final Gauge discovered;
     private final Summary latency;
     private final Histogram latencies;
+    private final Gauge missedPending;
+    private final Counter missedUnsent;
 
     /// Registers the metrics.
     public AlertmanagersMetrics(PrometheusRegistry registry) {
@@ -53,6 +55,18 @@ public final class AlertmanagersMetrics {
                         .name(PREFIX + "latency_histogram_seconds")
                         .help("Latency of requests that send alerts.")
                         .labelNames(LABEL)
+                        .register(registry);
+        missedPending =
+                Gauge.builder()
+                        .name("tocsin_alertmanagers_missed_incidents_pending")
+                        .help("Missed incidents that Alertmanagers have yet to get as resolved.")
+                        .register(registry);
+        missedUnsent =
+                Counter.builder()
+                        .name("tocsin_alertmanagers_missed_incidents_unsent_total")
+                        .help(
+                                "Missed incidents that were coalesced or dropped, and not sent to"
+                                        + " Alertmanagers.")
                         .register(registry);
     }
 
@@ -100,6 +114,14 @@ public final class AlertmanagersMetrics {
         length.remove(shown);
         latency.remove(shown);
         latencies.remove(shown);
+    }
+
+    void missedPending(int incidents) {
+        missedPending.set(incidents);
+    }
+
+    void missedUnsent(int incidents) {
+        missedUnsent.inc(incidents);
     }
 
     void capacity(int alerts) {

@@ -29,9 +29,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Sends to external Alertmanagers in virtual time. Each test decides when requests run.
 final class AlertmanagersTest {
@@ -132,6 +134,88 @@ final class AlertmanagersTest {
                 .flatMap(snapshot -> snapshot.getDataPoints().stream())
                 .mapToDouble(GaugeSnapshot.GaugeDataPointSnapshot::getValue)
                 .sum();
+    }
+
+    private Alertmanagers senderToOne() {
+        found = List.of(group("am1:9093"));
+        Alertmanagers sender = sender(Limits.DEFAULT);
+        sender.use(rules("{action: labeldrop, regex: severity}"), List.of(ready("", "")));
+        settle();
+        return sender;
+    }
+
+    /// An incident with times in minutes since the start of the test.
+    private static Alert incident(int start, int end) {
+        return new Alert(
+                alert("Down").labels(),
+                Labels.EMPTY,
+                START.plusSeconds(60L * start),
+                START.plusSeconds(60L * end),
+                START,
+                "",
+                false);
+    }
+
+    /// What an Alertmanager has at each minute: an incident's start, and its end if it is resolved.
+    private List<String> statesByMinute(int minutes) {
+        var states = new ArrayList<String>();
+        for (int minute = 0; minute < minutes; minute++) {
+            settle();
+            Instant end = postedTime("endsAt");
+            states.add(
+                    Duration.between(START, postedTime("startsAt")).toMinutes()
+                            + (end.isAfter(loop.now())
+                                    ? ""
+                                    : " to " + Duration.between(START, end).toMinutes()));
+            loop.advance(MINUTE);
+        }
+        return states;
+    }
+
+    private Instant postedTime(String field) {
+        String body = posted.getLast();
+        int from = body.lastIndexOf(field) + field.length() + "\":\"".length();
+        return Instant.parse(body.substring(from, body.indexOf('"', from)));
+    }
+
+    @Test
+    void eachMissedIncidentFiresAndResolvesForLongEnoughToBeFlushed() {
+        Alertmanagers sender = senderToOne();
+        sender.sendMissed(List.of(incident(-9, -8), incident(-7, -6)), EXTERNAL);
+        sender.send(List.of(incident(-7, -6)), EXTERNAL);
+        assertThat(statesByMinute(24))
+                .isEqualTo(
+                        Stream.of("-9", "-9 to -8", "-7", "-7 to -6")
+                                .flatMap(state -> Collections.nCopies(6, state).stream())
+                                .toList());
+        assertThat(posted)
+                .allMatch(body -> body.contains("{\"alertname\":\"Down\",\"cluster\":\"eu\"}"));
+    }
+
+    @Test
+    void aFiringAlertWaitsAMinuteForMissedIncidents() {
+        Alertmanagers sender = senderToOne();
+        sender.sendMissed(List.of(incident(-9, -8), incident(-7, -6)), EXTERNAL);
+        sender.send(List.of(incident(-5, 4)), EXTERNAL);
+        assertThat(statesByMinute(3)).containsExactly("-9", "-5", "-5");
+    }
+
+    @Test
+    void aMissedIncidentDoesNotResolveAFiringAlert() {
+        Alertmanagers sender = senderToOne();
+        sender.send(List.of(incident(-5, 10)), EXTERNAL);
+        sender.sendMissed(List.of(incident(-9, -8)), EXTERNAL);
+        assertThat(statesByMinute(9)).containsOnly("-5");
+    }
+
+    @Test
+    void anAlertThatWaitsIsSentAtShutdown() {
+        Alertmanagers sender = senderToOne();
+        sender.sendMissed(List.of(incident(-9, -8)), EXTERNAL);
+        sender.send(List.of(incident(-5, 4)), EXTERNAL);
+        CompletableFuture<Void> stopped = sender.stop();
+        assertThat(statesByMinute(1)).containsExactly("-5");
+        assertThat(stopped).isDone();
     }
 
     @Test
