@@ -7,11 +7,14 @@ import tocsin.alert.AlertPool;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
+import tocsin.replica.Replication;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -32,6 +35,9 @@ public final class AlertStore {
     private final AlertTable known = new AlertTable();
     private final List<Listener> listeners = new ArrayList<>();
     private final DeferredExpiryWriter deferredExpiry;
+
+    /// The real versions of the alerts whose expiry is held.
+    private final Map<Tracked, Alert> held = new HashMap<>();
 
     /// Called after an alert changes. Refreshes are not reported: they are visible through
     /// [Tracked].
@@ -123,6 +129,9 @@ public final class AlertStore {
         Instant now = loop.now();
         for (Alert each : posted) {
             Tracked before = known.get(each.labels().fingerprintBits());
+            if (before != null && !held.isEmpty()) {
+                endHoldForUpdate(before);
+            }
             Alert alert = before == null ? each : AlertMerge.after(before.alert(), each, now);
             if (before == null || !refreshed(before, alert)) {
                 rejected += write(before, alert, fromRule, writes, written) ? 0 : 1;
@@ -139,6 +148,31 @@ public final class AlertStore {
         int rejectedTotal = rejected;
         return CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new))
                 .thenApply(_ -> rejectedTotal);
+    }
+
+    /// Stores a rule's alert in place of every member's version, so that it keeps its own times
+    /// even if they overlap another occurrence. Returns false if a limit rejected it.
+    public boolean replace(Alert alert) {
+        Tracked before = known.get(alert.fingerprint());
+        if (before == null) {
+            var _ = putFromRules(List.of(alert));
+            return known.get(alert.fingerprint()) != null;
+        }
+        release(alert.fingerprint());
+        Alert old = before.alert();
+        Instant earliest = old.updatedAt().plusMillis(1);
+        Alert version =
+                withinMemory(
+                        before,
+                        alert.updatedAt().isBefore(earliest) ? alert.heardAt(earliest) : alert);
+        listeners.forEach(listener -> listener.arrived(old, version));
+        ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
+        before.sources().stream()
+                .filter(source -> !source.equals(self))
+                .forEach(source -> writes.put(new AlertKey(before.bits(), source), version));
+        writes.put(new AlertKey(before.bits(), self), version);
+        var _ = trackWrite(writes.done().toCompletableFuture(), List.of(before));
+        return true;
     }
 
     /// Returns false if a limit rejected the alert.
@@ -205,7 +239,9 @@ public final class AlertStore {
 
     private void persist(List<Tracked> alerts) {
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
-        alerts.forEach(each -> writes.put(new AlertKey(each.bits(), self), each.alert()));
+        for (Tracked each : alerts) {
+            writes.put(new AlertKey(each.bits(), self), held.getOrDefault(each, each.alert()));
+        }
         var _ = trackWrite(writes.done().toCompletableFuture(), alerts);
     }
 
@@ -233,12 +269,21 @@ public final class AlertStore {
             limits.added(alert);
         }
         Instant now = loop.now();
+        Instant heldUntil = entry.alert().endsAt();
+        Alert beforeHold = held.isEmpty() ? null : held.remove(entry);
+        if (beforeHold != null) {
+            entry.alert(beforeHold);
+        }
         entry.set(key.source(), alert, now);
         Alert fromWritten = entry.merged();
         entry.alert(
                 entry.alert().updatedAt().isAfter(fromWritten.updatedAt())
                         ? AlertMerge.of(List.of(fromWritten, entry.alert()), now)
                         : fromWritten);
+        // A version that has expired too says nothing about those that are still on their way.
+        if (beforeHold != null && entry.alert().isExpired(now.plus(Replication.CLOCKS_APART))) {
+            hold(key.alert(), heldUntil);
+        }
         limits.reserve(entry);
         return entry;
     }
@@ -250,6 +295,7 @@ public final class AlertStore {
         }
         entry.remove(key.source(), loop.now());
         if (entry.isEmpty()) {
+            held.remove(entry);
             known.remove(key.alert());
             pool.forget(key.bits());
             limits.removed(entry);
@@ -271,6 +317,46 @@ public final class AlertStore {
         extended.forEach(
                 each -> writes.put(new AlertKey(each.labels().fingerprintBits(), self), each));
         var _ = writes.done();
+    }
+
+    /// Makes an alert expire at `until` on this member only, up to its next update. Returns false
+    /// if it is unknown, is held already or lasts that long anyway.
+    public boolean hold(Fingerprint id, Instant until) {
+        Tracked entry = known.get(id);
+        if (entry == null || held.containsKey(entry) || !entry.alert().endsAt().isBefore(until)) {
+            return false;
+        }
+        held.put(entry, entry.alert());
+        entry.alert(entry.alert().endingAt(until));
+        return true;
+    }
+
+    /// Gives an alert its own expiry back, if it is held.
+    public void release(Fingerprint id) {
+        Tracked entry = known.get(id);
+        if (entry != null && held.containsKey(entry)) {
+            entry.alert(held.remove(entry));
+        }
+    }
+
+    /// Gives all held alerts their own expiry back.
+    public void releaseAll() {
+        held.forEach(Tracked::alert);
+        held.clear();
+    }
+
+    /// The number of held alerts.
+    public int heldCount() {
+        return held.size();
+    }
+
+    /// The update continues the held occurrence, but must not inherit the end of the hold.
+    private void endHoldForUpdate(Tracked entry) {
+        Alert real = held.remove(entry);
+        if (real != null) {
+            Instant now = loop.now();
+            entry.alert(real.isResolved(now) ? real.endingAt(now.plusMillis(1)) : real);
+        }
     }
 
     private static Alert extendedTo(Alert alert, Instant end) {

@@ -6,6 +6,7 @@ import tocsin.alert.Alert;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /// The versions of one alert, by source. The common case of one source needs no map.
@@ -36,6 +37,14 @@ class AlertVersions {
         } else if (from.equals(source)) {
             merged = null;
         }
+    }
+
+    /// The sources that have a version.
+    final List<String> sources() {
+        if (several != null) {
+            return several.keySet().stream().sorted().toList();
+        }
+        return merged == null ? List.of() : List.of(source);
     }
 
     final boolean isEmpty() {

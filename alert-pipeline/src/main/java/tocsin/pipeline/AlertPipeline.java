@@ -38,6 +38,10 @@ import tocsin.outbox.Letters;
 import tocsin.outbox.OutboxSchema;
 import tocsin.outbox.PauseSchema;
 import tocsin.outbox.Pauses;
+import tocsin.pipeline.internal.Backlog;
+import tocsin.pipeline.internal.BacklogRouting;
+import tocsin.pipeline.internal.BacklogSchema;
+import tocsin.pipeline.internal.BacklogTable;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
 import tocsin.silence.SilenceLimits;
@@ -57,6 +61,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Alerts in, notifications out. Confined to its loop: every method is called there.
 public final class AlertPipeline {
@@ -70,6 +75,9 @@ public final class AlertPipeline {
     private final Duty duty;
     private final Notifications notifications;
     private final Dispatcher dispatcher;
+    private final BacklogTable missed;
+    private final Backlog backlog;
+    private final IsolationHold isolation;
     private final History history;
     private final Recorder recorder;
     private final InputRecorder input;
@@ -120,13 +128,23 @@ public final class AlertPipeline {
         var shifts = parts.replication().open(new DutySchema(), loop);
         this.duty = new Duty(parts.peers(), shifts, loop, config.route());
         this.notifications = openNotifications(parts, settings, registry);
+        this.missed =
+                new BacklogTable(
+                        parts.replication().open(new BacklogSchema(settings.keepResolved()), loop),
+                        settings.alerts().memory(),
+                        registry);
+        this.isolation =
+                new IsolationHold(
+                        loop, alerts, duty, this::needsResolution, this::resolveTimeout, registry);
         this.config = config;
         this.inhibitor = inhibitor(config);
         this.calendar = new Calendar(config.timeIntervals());
         this.notifications.use(rules());
         this.alerts.listen(observer());
         this.dispatcher = openDispatcher(parts, settings, registry);
+        this.backlog = openBacklog(registry);
         notifications.revive(this::revive);
+        log.listen((_, entry) -> isolation.logged(entry));
         log.listen((_, entry) -> dispatcher.saidToFire(entry.awaited()));
         this.views = new Views(loop, new Views.Parts(alerts, silences, dispatcher), this::current);
         this.metrics =
@@ -198,6 +216,28 @@ public final class AlertPipeline {
                 registry);
     }
 
+    private Backlog openBacklog(PrometheusRegistry registry) {
+        return new Backlog(
+                new Backlog.Parts(
+                        loop,
+                        duty,
+                        missed,
+                        alerts,
+                        (alert, origin) -> input.fromBacklog(origin, () -> alerts.replace(alert)),
+                        silences,
+                        dispatcher,
+                        notifications,
+                        recorder,
+                        () ->
+                                new BacklogRouting(
+                                        config.route(),
+                                        config.receivers(),
+                                        config.inhibitRules(),
+                                        List.of(calendar.activeTimes(), calendar.muteTimes()))),
+                alert -> observeSource(inhibitor, alert),
+                registry);
+    }
+
     private Views.Current current() {
         return new Views.Current(config, inhibitor, calendar);
     }
@@ -207,6 +247,7 @@ public final class AlertPipeline {
         new AlertExpiryGrace(
                         loop, alerts, this::needsResolution, duty, () -> config.resolveTimeout())
                 .begin();
+        isolation.begin();
         duty.begin();
         dispatcher.open();
         var unfinished = new HashSet<>(notifications.unfinished());
@@ -219,6 +260,7 @@ public final class AlertPipeline {
         }
         dispatcher.revive(unfinished, needsResolution);
         notifications.open();
+        backlog.open();
         escalations.open(group -> dispatcher.revive(Set.of(group), List.of()));
     }
 
@@ -240,8 +282,22 @@ public final class AlertPipeline {
     private Inhibitor inhibitor(PipelineConfig from) {
         var made = new Inhibitor(from.inhibitRules());
         Instant now = loop.now();
-        alerts.forEach(alert -> made.observe(alert, now));
+        alerts.forEach(alert -> made.observe(missed.asSource(alert), now));
+        missed.held().forEach(alert -> observeSource(made, alert));
         return made;
+    }
+
+    /// Updates an alert that is in the backlog, and possibly not in the store.
+    private void observeSource(Inhibitor target, Alert alert) {
+        Tracked stored = alerts.tracked(alert.fingerprint());
+        Tracked source =
+                missed.asSource(
+                        stored == null ? new Tracked(alert.endingAt(alert.startsAt())) : stored);
+        if (source.alert().isResolved(loop.now())) {
+            target.forget(source);
+        } else {
+            target.observe(source, loop.now());
+        }
     }
 
     private Notifications.Rules rules() {
@@ -256,11 +312,13 @@ public final class AlertPipeline {
                 .forEach(notifications::expectReceiver);
         var muting =
                 new Muting(
-                        List.of(
-                                inhibition(inhibitor),
-                                calendar.activeTimes(),
-                                calendar.muteTimes(),
-                                silencing()));
+                        Stream.of(
+                                        inhibition(inhibitor),
+                                        calendar.activeTimes(),
+                                        calendar.muteTimes(),
+                                        silencing())
+                                .map(missed::judging)
+                                .toList());
         return new Notifications.Rules(muting, receivers, config.routeLabels(), config.outbox());
     }
 
@@ -304,7 +362,7 @@ public final class AlertPipeline {
 
             @Override
             public void changed(Tracked alert, boolean here) {
-                inhibitor.observe(alert, loop.now());
+                inhibitor.observe(missed.asSource(alert), loop.now());
             }
 
             @Override
@@ -330,13 +388,28 @@ public final class AlertPipeline {
     ///
     /// @param posted with `updatedAt` set to now
     public CompletableFuture<Integer> put(List<Alert> posted) {
+        isolation.posted();
         return alerts.put(posted);
     }
 
     /// Like [#put], for alerts that Tocsin raised. Replays evaluate their rules instead of
     /// repeating them.
     public CompletableFuture<Integer> putFromRules(List<Alert> raised) {
-        return input.fromRules(() -> alerts.putFromRules(raised));
+        return store(backlog.intercept(raised));
+    }
+
+    /// Notifies incidents that rules found only after they had ended: each as firing and then as
+    /// resolved, unless it would have been muted at the time. Completes once they are durable.
+    ///
+    /// @param incidents resolved alerts with their original times. For one label set, they come
+    ///   after the resolution of the previous incident and before the alert that still fires
+    public CompletableFuture<Integer> putMissed(List<Alert> incidents) {
+        return store(backlog.addMissed(incidents));
+    }
+
+    private CompletableFuture<Integer> store(Backlog.Admitted admitted) {
+        return input.fromRules(() -> alerts.putFromRules(admitted.passed()))
+                .thenCombine(admitted.persisted(), (rejected, _) -> rejected);
     }
 
     /// Copies the silences to the history. Repeat it so that long silences outlast the history's
@@ -350,7 +423,7 @@ public final class AlertPipeline {
     public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
         var sources =
                 new Explainer.Sources(
-                        views, dispatcher, notifications, escalations, silences, current());
+                        views, dispatcher, notifications, escalations, silences, missed, current());
         return views.alert(alert)
                 .map(view -> new Explainer(sources, view, events, loop.now()).explain());
     }

@@ -22,6 +22,8 @@ import tocsin.outbox.Letter;
 import tocsin.outbox.Terms.Escalation;
 import tocsin.pipeline.DeliveryStatus.Rank;
 import tocsin.pipeline.Explanation.LastTold;
+import tocsin.pipeline.internal.BacklogEntry;
+import tocsin.pipeline.internal.BacklogTable;
 import tocsin.routing.Route;
 import tocsin.silence.Silence;
 import tocsin.silence.Silences;
@@ -44,6 +46,7 @@ final class Explainer {
             Notifications notifications,
             Escalations escalations,
             Silences silences,
+            BacklogTable backlog,
             Views.Current current) {}
 
     /// The alert's group on a route.
@@ -58,6 +61,7 @@ final class Explainer {
     private final Alert alert;
     private final List<Event> events;
     private final Instant now;
+    private final Optional<BacklogEntry> missed;
     private final List<DeliveryStatus> statuses = new ArrayList<>();
 
     /// @param events the alert's history, oldest first; the notification log has only each group's
@@ -69,6 +73,7 @@ final class Explainer {
         this.alert = view.alert();
         this.events = events;
         this.now = now;
+        this.missed = sources.backlog().missed(alert);
     }
 
     Explanation explain() {
@@ -81,7 +86,8 @@ final class Explainer {
                 view,
                 alert.isResolved(now) ? ended : "firing",
                 routes,
-                DeliveryStatus.verdict(statuses));
+                DeliveryStatus.verdict(statuses)
+                        + missed.map(incident -> " (" + incident.origin() + ")").orElse(""));
     }
 
     private Explanation.Way route(Route route) {
@@ -99,7 +105,7 @@ final class Explainer {
                         route,
                         route.groupKey(labels),
                         nextFlush.filter(_ -> isMember),
-                        muted(inactive));
+                        missed.isPresent() ? skipped(route).orElse("") : muted(inactive));
 
         var integrations = new ArrayList<>(integrations(group, route.receiver(), Optional.empty()));
         if (integrations.isEmpty()) {
@@ -131,6 +137,12 @@ final class Explainer {
                 integrations);
     }
 
+    /// Why a route would not have notified the alert, if it is a missed incident.
+    private Optional<String> skipped(Route route) {
+        return missed.map(incident -> incident.skips().get(route.id()))
+                .map(BacklogEntry.Skip::text);
+    }
+
     private String escalation(Membership group, Escalation step) {
         String primary = group.route().receiver();
         String when =
@@ -156,7 +168,10 @@ final class Explainer {
             LogKey key = integration.key(group.key(), receiver);
             Optional<LastTold> last = lastNotification(key);
             DeliveryStatus status =
-                    pending(group, key, last)
+                    skipped(group.route())
+                            .filter(_ -> condition.isEmpty())
+                            .map(DeliveryStatus::notSent)
+                            .or(() -> pending(group, key, last))
                             .or(() -> unused(condition, last))
                             .orElseGet(() ->
                                     alert.isResolved(now)

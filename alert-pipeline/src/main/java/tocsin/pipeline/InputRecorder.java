@@ -21,6 +21,7 @@ final class InputRecorder {
     private final EventLoop loop;
     private final Recorder recorder;
     private boolean fromRule;
+    private String origin = "";
 
     InputRecorder(EventLoop loop, Recorder recorder) {
         this.loop = loop;
@@ -37,6 +38,16 @@ final class InputRecorder {
         }
     }
 
+    /// Like [#fromRules], and adds a clause about their origin to their events.
+    <T> T fromBacklog(String clause, Supplier<T> put) {
+        origin = clause;
+        try {
+            return fromRules(put);
+        } finally {
+            origin = "";
+        }
+    }
+
     void arrived(@Nullable Alert known, Alert posted) {
         Instant now = loop.now();
         boolean wasFiring = known != null && !known.isResolved(now);
@@ -47,12 +58,12 @@ final class InputRecorder {
         var times = new EventData.Lifetime(posted.startsAt(), expiredAt, fromRule);
         if (posted.isResolved(now)) {
             if (known == null || wasFiring || expiredAt.isPresent()) {
+                String detail = origin.isEmpty() ? "by its sender" : origin;
                 recorder.add(
-                        Event.of(now, Event.Kind.RESOLVED, posted.labels(), "by its sender")
-                                .with(times));
+                        Event.of(now, Event.Kind.RESOLVED, posted.labels(), detail).with(times));
             }
         } else if (!wasFiring) {
-            recorder.add(Event.of(now, Event.Kind.RECEIVED, posted.labels(), "").with(times));
+            recorder.add(Event.of(now, Event.Kind.RECEIVED, posted.labels(), origin).with(times));
         } else if (known != null && !known.annotations().equals(posted.annotations())) {
             recorder.add(Event.of(now, Event.Kind.UPDATED, posted.labels(), "annotations changed"));
         }

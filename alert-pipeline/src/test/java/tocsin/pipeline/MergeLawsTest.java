@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.alert.Alert;
 import tocsin.dispatch.GroupSchema;
 import tocsin.dispatch.GroupState;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.notify.Claim;
 import tocsin.notify.ClaimSchema;
+import tocsin.notify.Muting;
+import tocsin.pipeline.internal.BacklogEntry;
+import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.replica.MapSchema;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
@@ -19,14 +24,17 @@ import tocsin.silence.RecurringSilence;
 import tocsin.silence.Schedule;
 import tocsin.timeinterval.TimeInterval;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/// The merges of leases, group timers and recurring silences are commutative, associative and
-/// idempotent. Values come from small ranges, so that ties in every field are common.
+/// The merges of leases, group timers, recurring silences and missed incidents are commutative,
+/// associative and idempotent. Values come from small ranges, so that ties in every field are
+/// common.
 final class MergeLawsTest {
     private final SplittableRandom random = new SplittableRandom(1);
 
@@ -67,6 +75,31 @@ final class MergeLawsTest {
                                 random.nextInt(2),
                                 time(),
                                 time()));
+    }
+
+    @Test
+    void missedIncidents() {
+        Instant start = Instant.EPOCH;
+        var skip = new BacklogEntry.Skip(Muting.Cause.SILENCE, List.of("id"), "silenced by id");
+        var schema = new BacklogSchema(Duration.ZERO);
+        Supplier<BacklogEntry> entries =
+                () ->
+                        new BacklogEntry(
+                                new Alert(
+                                        Labels.of("a", "b"),
+                                        Labels.EMPTY,
+                                        start,
+                                        time(),
+                                        time(),
+                                        "",
+                                        false),
+                                List.of(BacklogEntry.Phase.values()).get(random.nextInt(3)),
+                                time(),
+                                member(),
+                                Map.of(member(), skip));
+        check(schema, entries);
+        BacklogEntry entry = entries.get();
+        assertThat(schema.values().decode(schema.values().encode(entry))).isEqualTo(entry);
     }
 
     private <V> void check(MapSchema<?, V> schema, Supplier<V> values) {

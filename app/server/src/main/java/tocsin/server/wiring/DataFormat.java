@@ -15,6 +15,7 @@ import tocsin.notify.ClaimSchema;
 import tocsin.notify.DutySchema;
 import tocsin.outbox.OutboxSchema;
 import tocsin.outbox.PauseSchema;
+import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
 import tocsin.server.lifecycle.StartException;
@@ -54,6 +55,7 @@ public final class DataFormat {
                 List.of(
                         new AckSchema(Duration.ZERO),
                         new AlertSchema(Duration.ZERO),
+                        new BacklogSchema(Duration.ZERO),
                         new ClaimSchema(),
                         new DutySchema(),
                         new ElectionSchema(),

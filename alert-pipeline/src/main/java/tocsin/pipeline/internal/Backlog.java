@@ -1,0 +1,352 @@
+package tocsin.pipeline.internal;
+
+import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.alert.Alert;
+import tocsin.alerts.AlertStore;
+import tocsin.alerts.Tracked;
+import tocsin.dispatch.Dispatcher;
+import tocsin.history.Recorder;
+import tocsin.labels.Fingerprint;
+import tocsin.loop.EventLoop;
+import tocsin.notify.Notifications;
+import tocsin.notify.Peers;
+import tocsin.pipeline.internal.BacklogEntry.Key;
+import tocsin.pipeline.internal.BacklogEntry.Phase;
+import tocsin.pipeline.internal.EndedSources.Lifetime;
+import tocsin.silence.Silences;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// The entry point for missed incidents. It queues them in the [BacklogTable], together with the
+/// rule alerts that must not overtake them, and runs the [BacklogSequencer]. Every member flushes
+/// an alert's groups after each step, so that no step waits for `group_interval`. Confined to the
+/// pipeline's loop.
+public final class Backlog implements AlertStore.Listener {
+    /// The missed incidents of one alert that may wait. Further ones are coalesced.
+    private static final int MAX_PER_ALERT = 100;
+
+    /// The alerts that one task advances, so that current ones are not kept waiting.
+    private static final int MAX_PER_STEP = 1_000;
+
+    private final Parts parts;
+    private final BacklogTable table;
+    private final DeliveryProgress progress;
+    private final EndedSources endedSources = new EndedSources();
+    private final Gauge endedSourcesGauge;
+
+    /// Alerts that changed in the last step; at most one for each entry.
+    private final Set<Fingerprint> unflushed = new LinkedHashSet<>();
+
+    private @Nullable BacklogSequencer sequencer;
+    private @Nullable PastMuting pastOfStep;
+    private boolean scheduled;
+
+    /// Dependencies.
+    public record Parts(
+            EventLoop loop,
+            Peers peers,
+            BacklogTable table,
+            AlertStore alerts,
+            Writer writer,
+            Silences silences,
+            Dispatcher dispatcher,
+            Notifications notifications,
+            Recorder recorder,
+            Supplier<BacklogRouting> routing) {}
+
+    /// Writes to the alert store.
+    @FunctionalInterface
+    public interface Writer {
+        /// Replaces an alert, and returns false if a limit rejected it.
+        ///
+        /// @param origin what the history says about it
+        boolean replace(Alert alert, String origin);
+    }
+
+    /// The alerts of rules, after the backlog has taken its share.
+    ///
+    /// @param passed the alerts for the alert store
+    /// @param persisted completes once the others are durable
+    public record Admitted(List<Alert> passed, CompletableFuture<Void> persisted) {}
+
+    /// Creates a backlog that notifies nothing until it is opened.
+    ///
+    /// @param sourceChanged called when [BacklogTable#asSource] may have changed for an alert
+    public Backlog(Parts parts, Consumer<Alert> sourceChanged, PrometheusRegistry registry) {
+        this.parts = parts;
+        this.table = parts.table();
+        this.progress = new DeliveryProgress(parts.notifications(), parts.routing(), parts.loop());
+        this.endedSourcesGauge =
+                Gauge.builder()
+                        .name("tocsin_missed_incidents_ended_sources")
+                        .help(
+                                "Resolved alerts that are kept because they inhibit missed"
+                                        + " incidents.")
+                        .register(registry);
+        parts.alerts().forEach(stored -> remember(stored.alert()));
+        parts.alerts().listen(this);
+        table.watch(entry -> {
+            sourceChanged.accept(entry.alert());
+            if (isActive(entry)) {
+                flushSoon(entry.key().alert());
+            }
+        });
+    }
+
+    /// Begins to notify.
+    public void open() {
+        sequencer = new BacklogSequencer(parts, progress);
+        schedule();
+    }
+
+    /// Queues missed incidents. One that is known already counts as a repeated resolution.
+    public Admitted addMissed(List<Alert> incidents) {
+        return admit(incidents, true);
+    }
+
+    /// Takes the alerts of rules that repeat a missed incident or must wait for one.
+    public Admitted intercept(List<Alert> alerts) {
+        return admit(alerts, false);
+    }
+
+    private Admitted admit(List<Alert> alerts, boolean missed) {
+        var passed = new ArrayList<Alert>(alerts.size());
+        var writes = new ArrayList<CompletableFuture<Void>>(0);
+        Consumer<BacklogEntry> write = entry -> writes.add(table.put(entry));
+        for (Alert each : alerts) {
+            Alert alert = missed ? ended(each) : each;
+            Optional<BacklogEntry> known = table.of(alert);
+            boolean taken =
+                    known.isPresent()
+                            ? update(known.get(), alert, write)
+                            : add(alert, missed, write);
+            if (!taken) {
+                passed.add(alert);
+            }
+        }
+        return new Admitted(
+                passed, CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)));
+    }
+
+    /// Makes an incident count as ended even if the rule's clock is ahead of this loop's.
+    private Alert ended(Alert incident) {
+        Instant now = parts.loop().now();
+        return incident.heardAt(incident.isResolved(now) ? now : incident.endsAt());
+    }
+
+    /// Applies a version of a known incident, and returns whether the alert store must not get it.
+    private boolean update(BacklogEntry entry, Alert alert, Consumer<BacklogEntry> write) {
+        boolean resolved = alert.isResolved(alert.updatedAt());
+        if (entry.isMissed() && resolved) {
+            // Only a lost write leaves an incident firing after it is done.
+            return entry.phase() != Phase.DONE || !isStoredAsFiring(entry.key());
+        }
+        if (entry.phase() == Phase.WAITING) {
+            write.accept(entry.with(alert));
+            return true;
+        }
+        if (entry.isMissed()) {
+            // Later samples showed that it has not ended.
+            write.accept(entry.with(alert).in(Phase.DONE, parts.loop().now()));
+            return false;
+        }
+        return resolved && precedesStoredIncident(alert);
+    }
+
+    /// Queues an alert without an entry if need be, and returns whether the alert store must not
+    /// get it.
+    private boolean add(Alert alert, boolean missed, Consumer<BacklogEntry> write) {
+        boolean resolved = alert.isResolved(alert.updatedAt());
+        if (!missed && !mustWait(alert, resolved)) {
+            return resolved && precedesStoredIncident(alert);
+        }
+        Instant now = parts.loop().now();
+        BacklogEntry entry = BacklogEntry.waiting(alert, now, parts.peers().self());
+        if (!table.hasRoom(alert)) {
+            if (resolved) {
+                reject(entry, BacklogTable.Outcome.DROPPED, "too many incidents are queued");
+            }
+            return resolved;
+        }
+        if (resolved && table.pending(alert.fingerprint()).size() >= MAX_PER_ALERT) {
+            reject(entry, BacklogTable.Outcome.COALESCED, "the alert has too many incidents");
+            write.accept(entry.in(Phase.DONE, now));
+        } else {
+            write.accept(entry);
+        }
+        return true;
+    }
+
+    private void reject(BacklogEntry incident, BacklogTable.Outcome outcome, String reason) {
+        table.count(outcome);
+        parts.recorder().add(BacklogSequencer.withheld(incident, reason, parts.loop().now()));
+    }
+
+    private boolean mustWait(Alert alert, boolean resolved) {
+        Alert stored = parts.alerts().get(alert.fingerprint());
+        boolean updatesStored =
+                stored != null
+                        && !stored.isResolved(parts.loop().now())
+                        && table.missed(stored).isEmpty();
+        if (updatesStored) {
+            return false;
+        }
+        List<BacklogEntry> earlier = table.pending(alert.fingerprint());
+        if (!earlier.isEmpty()) {
+            return !resolved || alert.startsAt().isAfter(earlier.getFirst().alert().startsAt());
+        }
+        return !resolved && stored != null && wouldHideResolution(alert, stored);
+    }
+
+    /// Whether a backlog brought a resolution and the next incident closer together than they were.
+    /// An alert that returns in real time replaces its resolution, as in Alertmanager.
+    private boolean wouldHideResolution(Alert firing, Alert resolved) {
+        Duration original = Duration.between(resolved.endsAt(), firing.startsAt());
+        Duration onArrival = Duration.between(resolved.updatedAt(), firing.updatedAt());
+        return resolved.isResolved(resolved.updatedAt())
+                && original.isPositive()
+                && (onArrival.multipliedBy(2).compareTo(original) < 0
+                        || table.missed(resolved).isPresent())
+                && progress.awaitsResolution(resolved);
+    }
+
+    private boolean precedesStoredIncident(Alert alert) {
+        Alert stored = parts.alerts().get(alert.fingerprint());
+        return stored != null
+                && alert.startsAt().isBefore(stored.startsAt())
+                && table.missed(stored).isPresent();
+    }
+
+    private boolean isStoredAsFiring(Key key) {
+        Alert stored = parts.alerts().get(key.alert());
+        return stored != null
+                && Key.of(stored).equals(key)
+                && !stored.isResolved(parts.loop().now());
+    }
+
+    @Override
+    public void arrived(@Nullable Alert before, Alert posted) {
+        if (before != null) {
+            remember(before); // an expiry is reported in no other way
+        }
+    }
+
+    @Override
+    public void changed(Tracked tracked, boolean here) {
+        Alert alert = tracked.alert();
+        remember(alert);
+        if (!table.pending(alert.fingerprint()).isEmpty()
+                || table.of(alert).filter(this::isActive).isPresent()) {
+            flushSoon(alert.fingerprint());
+        }
+    }
+
+    @Override
+    public void forgotten(Tracked tracked) {
+        remember(tracked.alert());
+    }
+
+    private void remember(Alert alert) {
+        if (alert.isResolved(parts.loop().now())) {
+            endedSources.observe(
+                    table.missed(alert).map(BacklogEntry::alert).orElse(alert),
+                    parts.routing().get().inhibitRules(),
+                    parts.loop().now());
+            endedSourcesGauge.set(endedSources.size());
+        }
+    }
+
+    /// The last write of an entry can reach a peer before the alert that belongs to it.
+    private boolean isActive(BacklogEntry entry) {
+        Instant until = entry.since().plus(BacklogTiming.DEFAULT.failingTimeout());
+        return entry.phase() != Phase.DONE || parts.loop().now().isBefore(until);
+    }
+
+    private void flushSoon(Fingerprint alert) {
+        unflushed.add(alert);
+        schedule();
+    }
+
+    private void schedule() {
+        BacklogSequencer running = sequencer;
+        if (running != null && !scheduled && (table.hasPending() || !unflushed.isEmpty())) {
+            scheduled = true;
+            parts.loop().after(BacklogTiming.DEFAULT.step(), () -> step(running));
+        }
+    }
+
+    private void step(BacklogSequencer running) {
+        try {
+            if (parts.peers().isInformed()) {
+                table.nextPending(MAX_PER_STEP).forEach(alert -> running.step(alert, this::past));
+            }
+            flush();
+        } finally {
+            pastOfStep = null;
+            scheduled = false;
+            schedule();
+        }
+    }
+
+    private void flush() {
+        var groups = new LinkedHashSet<String>();
+        for (Fingerprint id : unflushed) {
+            Alert alert = parts.alerts().get(id);
+            if (alert != null && needsFlush(alert)) {
+                parts.routing().get().routes(alert).stream()
+                        .map(route -> BacklogRouting.groupKey(route, alert))
+                        .forEach(groups::add);
+            }
+        }
+        unflushed.clear();
+        parts.dispatcher().revive(groups, List.of());
+    }
+
+    private boolean needsFlush(Alert alert) {
+        return alert.isResolved(parts.loop().now())
+                ? progress.isOpen(alert)
+                : table.of(alert).filter(entry -> entry.phase() != Phase.WAITING).isPresent();
+    }
+
+    private PastMuting past() {
+        if (pastOfStep == null) {
+            BacklogRouting routing = parts.routing().get();
+            pastOfStep =
+                    new PastMuting(
+                            routing.inhibitRules(),
+                            routing.timeIntervals(),
+                            parts.silences().all(),
+                            parts.dispatcher(),
+                            this::forEachLifetime);
+        }
+        return pastOfStep;
+    }
+
+    private void forEachLifetime(Consumer<Lifetime> each) {
+        endedSources.forEach(each);
+        table.forEach(entry -> {
+            if (entry.isMissed() || entry.phase() == Phase.WAITING) {
+                each.accept(Lifetime.of(entry.alert()));
+            }
+        });
+        parts.alerts()
+                .forEach(stored -> {
+                    if (table.missed(stored.alert()).isEmpty()) {
+                        each.accept(Lifetime.of(stored.alert()));
+                    }
+                });
+    }
+}

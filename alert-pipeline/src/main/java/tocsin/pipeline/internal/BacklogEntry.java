@@ -1,0 +1,89 @@
+package tocsin.pipeline.internal;
+
+import tocsin.alert.Alert;
+import tocsin.labels.Fingerprint;
+import tocsin.notify.Muting;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/// A missed incident, or a firing alert that waits for the earlier incidents of its labels.
+///
+/// @param alert with its original times
+/// @param since when the phase began
+/// @param owner the member that advances it
+/// @param skips by route ID, the routes that would not have notified the incident
+public record BacklogEntry(
+        Alert alert, Phase phase, Instant since, String owner, Map<String, Skip> skips) {
+    /// Copies the map.
+    public BacklogEntry {
+        skips = Map.copyOf(skips);
+    }
+
+    /// Identifies an incident.
+    public record Key(Fingerprint alert, Instant startsAt) {
+        static Key of(Alert alert) {
+            return new Key(
+                    alert.fingerprint(), Instant.ofEpochMilli(alert.startsAt().toEpochMilli()));
+        }
+    }
+
+    /// The phases, in order. An entry never goes back.
+    public enum Phase {
+        /// It is not in the alert store yet.
+        WAITING,
+        /// The alert store has it as firing, although it has ended.
+        FIRING,
+        /// It is kept so that it is not notified again.
+        DONE
+    }
+
+    /// Why a route would not have notified an incident.
+    ///
+    /// @param by what the mute stage of `cause` reports
+    /// @param text the reason for people
+    public record Skip(Muting.Cause cause, List<String> by, String text) {
+        /// Copies the list.
+        public Skip {
+            by = List.copyOf(by);
+        }
+    }
+
+    static BacklogEntry waiting(Alert alert, Instant now, String owner) {
+        return new BacklogEntry(alert, Phase.WAITING, now, owner, Map.of());
+    }
+
+    Key key() {
+        return Key.of(alert);
+    }
+
+    /// Whether the incident has ended, as opposed to an alert that still fires.
+    boolean isMissed() {
+        return alert.isResolved(alert.updatedAt());
+    }
+
+    BacklogEntry with(Alert version) {
+        return new BacklogEntry(version, phase, since, owner, skips);
+    }
+
+    BacklogEntry in(Phase next, Instant at) {
+        return new BacklogEntry(alert, next, at, owner, skips);
+    }
+
+    BacklogEntry ownedBy(String member) {
+        return new BacklogEntry(alert, phase, since, member, skips);
+    }
+
+    BacklogEntry skipping(Map<String, Skip> routes) {
+        return new BacklogEntry(alert, phase, since, owner, routes);
+    }
+
+    /// Says where the incident came from, as a clause for the history and for explanations.
+    public String origin() {
+        return "found in a backlog, fired from "
+                + Instant.ofEpochSecond(alert.startsAt().getEpochSecond())
+                + " to "
+                + Instant.ofEpochSecond(alert.endsAt().getEpochSecond());
+    }
+}

@@ -1,0 +1,41 @@
+package tocsin.pipeline.internal;
+
+import tocsin.alert.Alert;
+import tocsin.inhibit.InhibitRule;
+import tocsin.nflog.LogKey;
+import tocsin.notify.Muting.MuteStage;
+import tocsin.notify.Receiver;
+import tocsin.routing.Route;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The part of the configuration that decides about missed incidents.
+///
+/// @param timeIntervals the mute stages of active and mute times
+public record BacklogRouting(
+        Route tree,
+        List<Receiver> receivers,
+        List<InhibitRule> inhibitRules,
+        List<MuteStage> timeIntervals) {
+    List<Route> routes(Alert alert) {
+        return tree.match(alert.labels());
+    }
+
+    static String groupKey(Route route, Alert alert) {
+        return route.groupKey(route.groupBy().of(alert.labels()));
+    }
+
+    /// The integrations that a route notifies of an alert.
+    Stream<LogKey> keys(Route route, Alert alert) {
+        String group = groupKey(route, alert);
+        return receivers.stream()
+                .filter(receiver -> receiver.name().equals(route.receiver()))
+                .flatMap(receiver -> receiver.integrations().stream())
+                .map(integration -> integration.key(group, route.receiver()));
+    }
+
+    boolean canBeInhibited(Alert alert) {
+        return inhibitRules.stream().anyMatch(rule -> rule.isTarget(alert.labels()));
+    }
+}

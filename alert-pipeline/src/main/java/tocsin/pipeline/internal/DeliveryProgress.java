@@ -1,0 +1,88 @@
+package tocsin.pipeline.internal;
+
+import tocsin.alert.Alert;
+import tocsin.labels.Fingerprint;
+import tocsin.loop.EventLoop;
+import tocsin.nflog.LogEntry;
+import tocsin.nflog.LogKey;
+import tocsin.notify.Notifications;
+import tocsin.outbox.Letter;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Reads from the notification log and the outbox how far the notifications of an alert have got.
+record DeliveryProgress(
+        Notifications notifications, Supplier<BacklogRouting> routing, EventLoop loop) {
+    /// Whether an integration has seen the alert firing and not resolved, or is about to.
+    boolean isOpen(Alert alert) {
+        return keys(alert).anyMatch(key -> isOpen(key, alert.fingerprint()));
+    }
+
+    /// Like [#isOpen(Alert)], but without the integrations that keep failing.
+    boolean awaitsResolution(Alert alert) {
+        return keys(alert).anyMatch(key -> isOpen(key, alert.fingerprint()) && !isFailing(key));
+    }
+
+    /// Whether a working integration has yet to be sent the incident as firing.
+    boolean awaitsFiring(BacklogEntry incident) {
+        return unsent(incident).anyMatch(key -> !isFailing(key));
+    }
+
+    /// Whether resolving the incident now would lose it. The outbox still sends a resolved alert as
+    /// firing, unless the log has a resolution from after its start, as it does when the previous
+    /// incident was late too.
+    boolean wouldBeLost(BacklogEntry incident) {
+        Alert alert = incident.alert();
+        return unsent(incident)
+                .filter(key -> queued(key).isPresent())
+                .flatMap(key -> notifications.log().last(key).stream())
+                .anyMatch(last ->
+                        last.resolved().contains(alert.fingerprint())
+                                && last.at().isAfter(alert.startsAt()));
+    }
+
+    private Stream<LogKey> keys(Alert alert) {
+        BacklogRouting current = routing.get();
+        return current.routes(alert).stream().flatMap(route -> current.keys(route, alert));
+    }
+
+    private Stream<LogKey> unsent(BacklogEntry incident) {
+        BacklogRouting current = routing.get();
+        Alert alert = incident.alert();
+        return current.routes(alert).stream()
+                .filter(route -> !incident.skips().containsKey(route.id()))
+                .flatMap(route -> current.keys(route, alert))
+                .filter(key ->
+                        notifications
+                                .log()
+                                .last(key)
+                                .filter(last -> last.notified().contains(alert.fingerprint()))
+                                .isEmpty());
+    }
+
+    private boolean isOpen(LogKey key, Fingerprint alert) {
+        return notifications
+                        .log()
+                        .last(key)
+                        .map(LogEntry::awaited)
+                        .filter(awaited -> awaited.contains(alert))
+                        .isPresent()
+                || queued(key).filter(entry -> entry.firing().contains(alert)).isPresent();
+    }
+
+    private Optional<Letter> queued(LogKey key) {
+        return notifications.letters().open(key).filter(each -> each.state() != Letter.State.DEAD);
+    }
+
+    private boolean isFailing(LogKey key) {
+        Instant latest = loop.now().minus(BacklogTiming.DEFAULT.failingTimeout());
+        return notifications
+                .letters()
+                .open(key)
+                .filter(entry -> entry.attempts() > 0 && entry.since().isBefore(latest))
+                .isPresent();
+    }
+}

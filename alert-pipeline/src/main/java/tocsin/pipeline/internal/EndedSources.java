@@ -1,0 +1,51 @@
+package tocsin.pipeline.internal;
+
+import tocsin.alert.Alert;
+import tocsin.inhibit.InhibitRule;
+import tocsin.labels.Labels;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+
+/// Remembers when the sources of inhibitions fired. The alert store has only the last occurrence of
+/// an alert, and forgets that too. At the limit, the oldest are forgotten, so that their targets
+/// are notified.
+final class EndedSources {
+    private static final int MAX_SOURCES = 20_000;
+    private static final Duration RETENTION = Duration.ofDays(1);
+
+    private final SequencedMap<BacklogEntry.Key, Lifetime> ended = new LinkedHashMap<>();
+
+    /// When an alert fired. The end is exclusive.
+    record Lifetime(Labels labels, Instant start, Instant end) {
+        static Lifetime of(Alert alert) {
+            return new Lifetime(alert.labels(), alert.startsAt(), alert.endsAt());
+        }
+    }
+
+    /// Remembers an alert if it has ended and is a source.
+    void observe(Alert alert, List<InhibitRule> rules, Instant now) {
+        if (!alert.isResolved(now)
+                || rules.stream().noneMatch(rule -> rule.isSource(alert.labels()))) {
+            return;
+        }
+        ended.putLast(BacklogEntry.Key.of(alert), Lifetime.of(alert));
+        Instant oldest = now.minus(RETENTION);
+        while (ended.size() > MAX_SOURCES
+                || (!ended.isEmpty() && ended.firstEntry().getValue().end().isBefore(oldest))) {
+            ended.pollFirstEntry();
+        }
+    }
+
+    void forEach(Consumer<Lifetime> each) {
+        ended.values().forEach(each);
+    }
+
+    int size() {
+        return ended.size();
+    }
+}

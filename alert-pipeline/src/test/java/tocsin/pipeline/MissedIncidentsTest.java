@@ -1,0 +1,461 @@
+package tocsin.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.alert.Alert;
+import tocsin.history.Event;
+import tocsin.inhibit.InhibitRule;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.notify.Delivery;
+import tocsin.pipeline.World.Member;
+import tocsin.routing.RouteSpec;
+import tocsin.timeinterval.Range;
+import tocsin.timeinterval.TimeInterval;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// Incidents that rules find after their end are notified in order, and muted as they would have
+/// been. Times are seconds since the start of the world.
+final class MissedIncidentsTest {
+    private static final InhibitRule SITE_INHIBITS_HOST =
+            new InhibitRule(
+                    "",
+                    List.of(Matcher.equal("alertname", "Site")),
+                    List.of(Matcher.equal("alertname", "Host")),
+                    List.of());
+
+    private final World world = new World();
+    private final List<String> received = new ArrayList<>();
+    private RouteSpec route = routeWithDefaultIntervals();
+    private boolean receiverIsDown;
+
+    MissedIncidentsTest() {
+        world.answer =
+                notification -> {
+                    if (receiverIsDown) {
+                        return new Delivery.TryLater(Duration.ZERO, Delivery.Reason.OTHER, "down");
+                    }
+                    for (Alert alert : notification.alerts()) {
+                        String to = notification.receiver().equals("pager") ? "" : "chat ";
+                        received.add(
+                                to
+                                        + alert.name()
+                                        + " "
+                                        + seconds(alert.startsAt())
+                                        + (alert.isResolved(notification.now())
+                                                ? "-" + seconds(alert.endsAt())
+                                                : ""));
+                    }
+                    return new Delivery.Delivered(Map.of(), "ok");
+                };
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void everyIncidentIsNotifiedOnceAndInOrder(int size) {
+        List<Member> members = IntStream.range(0, size).mapToObj(i -> start("m" + i)).toList();
+        send(members.getFirst(), firing("Disk", 0));
+        advanceTo(200);
+        send(members.getFirst(), firing("Disk", 0));
+        advanceTo(230);
+        Member owner = members.getLast();
+        send(owner, ended("Disk", 0, 40));
+        missed(owner, ended("Disk", 50, 90), ended("Disk", 100, 140));
+        send(owner, firing("Disk", 150));
+        world.advance(5);
+        assertThat(received)
+                .containsExactly(
+                        "Disk 0",
+                        "Disk 0-40",
+                        "Disk 50",
+                        "Disk 50-90",
+                        "Disk 100",
+                        "Disk 100-140",
+                        "Disk 150");
+        for (int minute = 0; minute < 15; minute++) {
+            world.advance(60);
+            send(owner, firing("Disk", 150));
+        }
+        assertThat(received).hasSize(7);
+        assertThat(count(owner, "notified")).isEqualTo(2);
+    }
+
+    @Test
+    void resendsNeitherCancelNorRepeatAnIncident() {
+        Member a = start("a");
+        advanceTo(300);
+        missed(a, ended("Disk", 50, 90));
+        for (int i = 0; i < 20; i++) {
+            send(a, ended("Disk", 50, 90));
+            world.loop.advance(Duration.ofMillis(100));
+        }
+        missed(a, ended("Disk", 50, 90));
+        world.advance(900);
+        assertThat(received).containsExactly("Disk 50", "Disk 50-90");
+        assertThat(verdict(a, "Disk"))
+                .startsWith("Resolved notification sent to pager")
+                .endsWith(
+                        "(found in a backlog, fired from 2026-01-01T00:00:50Z to"
+                                + " 2026-01-01T00:01:30Z)");
+    }
+
+    @Test
+    void aResolutionIsSentBeforeAnIncidentFromTheSameBacklog() {
+        Member a = start("a");
+        send(a, firing("Disk", 0));
+        advanceTo(200);
+        send(a, ended("Disk", 0, 100));
+        send(a, firing("Disk", 150));
+        world.advance(2);
+        assertThat(received).containsExactly("Disk 0", "Disk 0-100", "Disk 150");
+    }
+
+    @Test
+    void anAlertThatReturnsInRealTimeReplacesItsResolution() {
+        Member a = start("a");
+        send(a, firing("Disk", 0));
+        advanceTo(105);
+        send(a, ended("Disk", 0, 100));
+        advanceTo(120);
+        send(a, firing("Disk", 115));
+        world.advance(230);
+        assertThat(received).containsExactly("Disk 0");
+    }
+
+    @Test
+    void anAlertThatEndsWhileItWaitsIsNotifiedToo() {
+        Member a = start("a");
+        advanceTo(300);
+        missed(a, ended("Disk", 50, 90));
+        send(a, firing("Disk", 150));
+        send(a, ended("Disk", 150, 300));
+        world.advance(5);
+        assertThat(received).containsExactly("Disk 50", "Disk 50-90", "Disk 150", "Disk 150-300");
+    }
+
+    @Test
+    void aLongRunIsCoalescedSoThatTheCurrentAlertIsStored() {
+        Member a = start("a");
+        advanceTo(10_000);
+        missed(
+                a,
+                IntStream.range(0, 120)
+                        .mapToObj(i -> ended("Disk", 60 * i, 60 * i + 40))
+                        .toArray(Alert[]::new));
+        send(a, firing("Disk", 9_000));
+        world.advance(1);
+        assertThat(received).startsWith("Disk 0");
+        world.advance(31);
+        assertThat(a.pipeline.views().all()).extracting(Alert::startsAt).containsExactly(at(9_000));
+        assertThat(received.getLast()).doesNotContain("-");
+        assertThat(count(a, "coalesced")).isPositive().isEqualTo(120 - count(a, "notified"));
+    }
+
+    @Test
+    void anOlderIncidentDoesNotResolveANotifiedAlert() {
+        Member a = start("a");
+        advanceTo(200);
+        send(a, firing("Disk", 150));
+        world.advance(5);
+        missed(a, ended("Disk", 50, 90));
+        world.advance(5);
+        send(a, ended("Disk", 50, 90));
+        send(a, firing("Disk", 150));
+        world.advance(200);
+        assertThat(received).containsExactly("Disk 150");
+        assertThat(history(a, "Disk"))
+                .anyMatch(line -> line.endsWith("not notified: the alert is firing already"));
+    }
+
+    @Test
+    void anOlderIncidentGoesBeforeAnAlertThatWasNotNotifiedYet() {
+        Member a = start("a");
+        advanceTo(200);
+        send(a, firing("Disk", 200));
+        missed(a, ended("Disk", 50, 90));
+        world.advance(60);
+        assertThat(received).containsExactly("Disk 50", "Disk 50-90", "Disk 200");
+    }
+
+    @Test
+    void anIncidentThatAnEarlierOwnerSawBeginIsOnlyResolved() {
+        Member a = start("a");
+        send(a, firing("Disk", 0));
+        advanceTo(200);
+        missed(a, ended("Disk", 0, 90));
+        world.advance(600);
+        assertThat(received).containsExactly("Disk 0", "Disk 0-90");
+    }
+
+    @Test
+    void aSourceThatHasResolvedStillInhibits() {
+        Member a = start("a");
+        send(a, firing("Site", 0));
+        advanceTo(200);
+        send(a, ended("Site", 0, 200));
+        advanceTo(4 * 3600);
+        assertThat(a.pipeline.views().all()).isEmpty();
+        missed(a, ended("Host", 50, 150));
+        world.advance(600);
+        assertThat(received).containsExactly("Site 0", "Site 0-200");
+        assertThat(verdict(a, "Host"))
+                .startsWith("Not sent: at the time, it was inhibited by Site (found in a backlog");
+        assertThat(count(a, "skipped")).isEqualTo(1);
+    }
+
+    @Test
+    void aSourceMayArriveLaterOnAnotherMember() {
+        Member a = start("a");
+        Member b = start("b");
+        advanceTo(300);
+        missed(a, ended("Host", 50, 150));
+        world.advance(3);
+        missed(b, ended("Site", 40, 150));
+        world.advance(600);
+        assertThat(received).containsExactly("Site 40", "Site 40-150");
+        assertThat(verdict(b, "Host")).isEqualTo(verdict(a, "Host"));
+    }
+
+    @Test
+    void aSourceThatEndedFirstDoesNotInhibit() {
+        Member a = start("a");
+        advanceTo(300);
+        missed(a, ended("Host", 50, 150), ended("Site", 40, 120));
+        world.advance(10);
+        assertThat(received).contains("Host 50", "Host 50-150");
+    }
+
+    @Test
+    void whatCoversOnlyThePresentDoesNotMute() {
+        Member a = start("a");
+        advanceTo(300);
+        send(a, firing("Site", 290));
+        a.silence(Duration.ofHours(1), Matcher.equal("alertname", "Host"));
+        missed(a, ended("Host", 50, 150));
+        world.advance(10);
+        assertThat(received).containsExactly("Host 50", "Host 50-150");
+    }
+
+    @Test
+    void aMissedSourceDoesNotInhibitThePresent() {
+        Member a = start("a");
+        advanceTo(300);
+        receiverIsDown = true;
+        missed(a, ended("Site", 50, 150));
+        world.advance(2);
+        send(a, firing("Host", 200));
+        assertThat(inhibitedBy(a, "Host")).isZero();
+    }
+
+    @Test
+    void aSourceThatWaitsForItsBacklogInhibits() {
+        Member a = start("a");
+        advanceTo(300);
+        missed(a, ended("Site", 50, 150));
+        send(a, firing("Site", 200));
+        send(a, firing("Host", 210));
+        world.advance(200);
+        assertThat(received).containsExactly("Site 50", "Site 50-150", "Site 200");
+    }
+
+    @Test
+    void aSilenceAndATimeIntervalMuteTogether() {
+        world.timeIntervals =
+                Map.of(
+                        "backup",
+                        List.of(
+                                new TimeInterval(
+                                        Optional.of(List.of(new Range(2, 5))),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        ZoneOffset.UTC)));
+        route = routeWithDefaultIntervals(child("pager", 30, "backup"));
+        Member a = start("a");
+        advanceTo(20);
+        a.silence(Duration.ofSeconds(110), Matcher.equal("instance", "1"));
+        advanceTo(600);
+        missed(a, ended("Disk", 0, 300), ended("Load", 0, 301));
+        world.advance(10);
+        assertThat(received).containsExactly("Load 0", "Load 0-301");
+        assertThat(verdict(a, "Disk"))
+                .contains("silenced by silence-1, then muted by the time interval backup");
+    }
+
+    @Test
+    void eachRouteAppliesItsOwnGroupWait() {
+        route = routeWithDefaultIntervals(child("pager", 60), child("chat", 10));
+        Member a = start("a");
+        advanceTo(300);
+        missed(a, ended("Disk", 0, 40), ended("Load", 0, 10));
+        world.advance(600);
+        assertThat(received).containsExactly("chat Disk 0", "chat Disk 0-40");
+        assertThat(verdict(a, "Load")).startsWith("Not sent: it ended within group_wait");
+    }
+
+    @Test
+    void aShortIncidentIsNotifiedIfItsGroupWasFlushedMeanwhile() {
+        Member a = start("a");
+        Alert other = firing("Disk", 0).endingAt(at(3_600));
+        send(a, other.labelled(other.labels().with("instance", "2")));
+        advanceTo(400);
+        missed(a, ended("Disk", 100, 110), ended("Disk", 325, 335));
+        world.advance(10);
+        assertThat(received).contains("Disk 325", "Disk 325-335").doesNotContain("Disk 100");
+    }
+
+    @Test
+    void withoutSendResolvedEachIncidentIsSentAsFiring() {
+        world.sendResolved = false;
+        Member a = start("a");
+        advanceTo(300);
+        missed(a, ended("Disk", 50, 90), ended("Disk", 100, 140));
+        world.advance(5);
+        assertThat(received).containsExactly("Disk 50", "Disk 100");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300, 600, 800, 1_100, 1_300, 1_600})
+    void aRestartLosesNothing(int afterMillis) {
+        Member a = start("a");
+        advanceTo(300);
+        missed(a, ended("Disk", 50, 90), ended("Disk", 100, 140));
+        world.loop.advance(Duration.ofMillis(afterMillis));
+        a.kill();
+        world.advance(600);
+        start("a");
+        world.advance(600);
+        assertThat(received).containsExactly("Disk 50", "Disk 50-90", "Disk 100", "Disk 100-140");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 300, 600, 800, 1_100, 1_300, 1_600})
+    void aPeerContinuesForALostMember(int afterMillis) {
+        Member a = start("a");
+        start("b");
+        start("c");
+        advanceTo(300);
+        missed(a, ended("Disk", 50, 90), ended("Disk", 100, 140));
+        send(a, firing("Disk", 150));
+        world.loop.advance(Duration.ofMillis(afterMillis));
+        a.kill();
+        world.advance(30);
+        assertThat(received)
+                .containsExactly("Disk 50", "Disk 50-90", "Disk 100", "Disk 100-140", "Disk 150");
+    }
+
+    @Test
+    void anIncidentOutlastsAReceiverOutage() {
+        Member a = start("a");
+        advanceTo(300);
+        missed(a, ended("Disk", 50, 90));
+        world.advance(5);
+        receiverIsDown = true;
+        missed(a, ended("Disk", 100, 140), ended("Load", 100, 140));
+        world.advance(1_200);
+        receiverIsDown = false;
+        world.advance(600);
+        assertThat(received)
+                .containsSubsequence("Disk 50", "Disk 50-90", "Disk 100", "Disk 100-140")
+                .containsSubsequence("Load 100", "Load 100-140")
+                .hasSize(6);
+    }
+
+    private static RouteSpec routeWithDefaultIntervals(RouteSpec... children) {
+        return World.groupedByName(Optional.empty(), Optional.empty(), Optional.empty(), children);
+    }
+
+    private static RouteSpec child(String receiver, int groupWait, String... muteTimes) {
+        return new RouteSpec(
+                Optional.of(receiver),
+                List.of(),
+                true,
+                Optional.empty(),
+                Optional.of(Duration.ofSeconds(groupWait)),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(muteTimes),
+                List.of(),
+                Map.of(),
+                List.of());
+    }
+
+    private Member start(String name) {
+        return world.start(name, world.config(route, SITE_INHIBITS_HOST));
+    }
+
+    private void advanceTo(long second) {
+        world.advance(second - seconds(world.loop.now()));
+    }
+
+    private Instant at(long second) {
+        return world.start.plusSeconds(second);
+    }
+
+    private long seconds(Instant time) {
+        return Duration.between(world.start, time).toSeconds();
+    }
+
+    private static Labels labels(String name) {
+        return Labels.of("alertname", name, "instance", "1");
+    }
+
+    private Alert firing(String name, long start) {
+        Instant now = world.loop.now();
+        return new Alert(
+                labels(name), Labels.EMPTY, at(start), now.plusSeconds(240), now, "", false);
+    }
+
+    private Alert ended(String name, long start, long end) {
+        return firing(name, start).endingAt(at(end));
+    }
+
+    private static void send(Member member, Alert alert) {
+        var _ = member.pipeline.putFromRules(List.of(alert));
+    }
+
+    private static void missed(Member member, Alert... incidents) {
+        var _ = member.pipeline.putMissed(List.of(incidents));
+    }
+
+    private static String verdict(Member member, String name) {
+        return explain(member, name).verdict();
+    }
+
+    private static int inhibitedBy(Member member, String name) {
+        return explain(member, name).alert().status().inhibitedBy().size();
+    }
+
+    private static Explanation explain(Member member, String name) {
+        return member.pipeline.explain(labels(name).fingerprint(), List.of()).orElseThrow();
+    }
+
+    private static List<String> history(Member member, String name) {
+        return member.pipeline.history().of(labels(name).fingerprint(), 100).stream()
+                .map(Event::detail)
+                .toList();
+    }
+
+    private static double count(Member member, String outcome) {
+        return member.metrics.scrape("tocsin_missed_incidents"::equals).stream()
+                .flatMap(found -> found.getDataPoints().stream())
+                .filter(point -> outcome.equals(point.getLabels().get("outcome")))
+                .mapToDouble(point -> ((CounterDataPointSnapshot) point).getValue())
+                .sum();
+    }
+}
