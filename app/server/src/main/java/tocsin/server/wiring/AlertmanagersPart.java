@@ -149,6 +149,13 @@ public final class AlertmanagersPart {
         }
     }
 
+    /// Sends incidents that have ended, first as firing.
+    void sendMissed(List<Alert> incidents) {
+        if (!shadowMode) {
+            alertmanagers.sendMissed(incidents, external);
+        }
+    }
+
     /// The discovered Alertmanagers.
     public Alertmanagers.View view() throws InterruptedException {
         try {

@@ -9,6 +9,7 @@ import tocsin.rules.AlertSink;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 
 /// Sends the alerts of rules to external Alertmanagers and, unless disabled, to the local pipeline.
 public final class RuleAlertSink implements AlertSink {
@@ -21,7 +22,11 @@ public final class RuleAlertSink implements AlertSink {
     RuleAlertSink(PipelinePart pipeline, AlertmanagersPart elsewhere) {
         this.pipeline = pipeline;
         this.elsewhere = elsewhere;
-        this.queue = new RuleAlertQueue(pipeline.loop(), this::put);
+        this.queue =
+                new RuleAlertQueue(
+                        pipeline.loop(),
+                        alerts -> put(alerts, pipeline.pipeline()::putFromRules),
+                        incidents -> put(incidents, pipeline.pipeline()::putMissed));
     }
 
     @Override
@@ -29,6 +34,16 @@ public final class RuleAlertSink implements AlertSink {
         elsewhere.send(alerts);
         if (elsewhere.handsToOwnPipeline()) {
             hand(elsewhere.labelled(alerts));
+        }
+    }
+
+    /// Rules pass a missed incident only once, so a full loop must not reject it.
+    @Override
+    public void acceptMissed(List<Alert> incidents) {
+        elsewhere.sendMissed(incidents);
+        if (elsewhere.handsToOwnPipeline()) {
+            List<Alert> labelled = elsewhere.labelled(incidents);
+            pipeline.loop().surely(() -> queue.addMissed(labelled));
         }
     }
 
@@ -44,9 +59,10 @@ public final class RuleAlertSink implements AlertSink {
     }
 
     /// Runs on the pipeline's loop, which must not block, so failures are logged asynchronously.
-    private CompletableFuture<Integer> put(List<Alert> alerts) {
+    private CompletableFuture<Integer> put(
+            List<Alert> alerts, Function<List<Alert>, CompletableFuture<Integer>> store) {
         return pipeline.telemetry()
-                .ingest(alerts, () -> pipeline.pipeline().putFromRules(alerts))
+                .ingest(alerts, () -> store.apply(alerts))
                 .exceptionally(failure -> {
                     LOG.atWarn().addKeyValue("err", failure).log("Persisting rule alerts failed");
                     return 0;

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 final class RuleAlertQueueTest {
     private final SimLoop loop = new SimLoop();
     private final List<Alert> stored = new ArrayList<>();
+    private final List<Alert> missed = new ArrayList<>();
     private final List<CompletableFuture<Void>> writes = new ArrayList<>();
     private final RuleAlertQueue queue =
             new RuleAlertQueue(
@@ -26,6 +27,11 @@ final class RuleAlertQueueTest {
                         stored.addAll(batch);
                         writes.add(new CompletableFuture<>());
                         return writes.getLast();
+                    },
+                    incidents -> {
+                        stored.addAll(incidents);
+                        missed.addAll(incidents);
+                        return new CompletableFuture<>();
                     });
 
     private List<Alert> alerts(String name, int count) {
@@ -41,6 +47,54 @@ final class RuleAlertQueueTest {
                                 "",
                                 false))
                 .toList();
+    }
+
+    private static Alert incident(Alert of, int start, int end) {
+        Instant now = of.updatedAt();
+        return new Alert(
+                of.labels(),
+                Labels.EMPTY,
+                now.plusSeconds(start),
+                now.plusSeconds(end),
+                now,
+                "",
+                false);
+    }
+
+    @Test
+    void theIncidentsOfOneAlertStayInOrder() {
+        List<Alert> flood = alerts("Flood", 1_000);
+        Alert last = flood.getLast();
+        Alert resolved = incident(last, -90, -80);
+        List<Alert> incidents = List.of(incident(last, -70, -60), incident(last, -50, -40));
+        Alert resolvedAgain = incident(last, -30, -20);
+        Alert firing = incident(last, -10, 60);
+        queue.add(flood);
+        queue.add(List.of(resolved));
+        queue.addMissed(incidents);
+        queue.add(List.of(resolvedAgain));
+        queue.add(List.of(firing));
+        queue.add(List.of(firing));
+        loop.advance(RuleAlertQueue.BATCH_TIMEOUT.multipliedBy(20));
+        assertThat(missed).isEqualTo(incidents);
+        assertThat(stored)
+                .filteredOn(alert -> alert.labels().equals(last.labels()))
+                .containsExactly(
+                        resolved, incidents.get(0), incidents.get(1), resolvedAgain, firing);
+    }
+
+    @Test
+    void tooManyIncidentsGoToThePipelineAtOnce() {
+        List<Alert> flood = alerts("Flood", 1_000);
+        List<Alert> incidents =
+                IntStream.range(-RuleAlertQueue.MAX_FURTHER_INCIDENTS - 1, 0)
+                        .mapToObj(start -> incident(flood.getLast(), start, start))
+                        .toList();
+        queue.add(flood);
+        queue.addMissed(incidents);
+        assertThat(missed).hasSize(RuleAlertQueue.MAX_FURTHER_INCIDENTS);
+        loop.advance(RuleAlertQueue.BATCH_TIMEOUT.multipliedBy(20));
+        assertThat(missed).isEqualTo(incidents);
     }
 
     @Test
