@@ -52,7 +52,7 @@ public record EventLine(
     }
 
     /// Keeps the start of an attempt only if its result is unknown, and a skipped flush only if
-    /// nothing followed it.
+    /// nothing followed it. A skipped incident from a backlog has no group, and is always kept.
     private static List<EventLine> withoutRoutine(List<EventLine> lines) {
         var kept = new ArrayList<EventLine>();
         Map<Destination, EventLine> following = new HashMap<>();
@@ -65,7 +65,7 @@ public record EventLine(
                     next != null
                             && switch (line.event.kind()) {
                                 case CLAIMED -> next.event.kind() != Event.Kind.CLAIMED;
-                                case HELD -> true;
+                                case HELD -> !line.event.group().isEmpty();
                                 default -> false;
                             };
             if (!superseded) {

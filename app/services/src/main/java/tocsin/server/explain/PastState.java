@@ -71,7 +71,9 @@ final class PastState {
                                 DeliveryStats.Failure.of(event).cause()));
             }
             case HELD -> {
-                if (end.isEmpty()) {
+                if (event.group().isEmpty()) {
+                    skippedIncident(destination, event);
+                } else if (end.isEmpty()) {
                     muting.remove(route);
                     statuses.putIfAbsent(
                             destination,
@@ -82,6 +84,13 @@ final class PastState {
                 }
             }
             default -> {}
+        }
+    }
+
+    /// An incident from a backlog says nothing about a later one that is firing.
+    private void skippedIncident(Destination destination, Event event) {
+        if (end.isPresent()) {
+            statuses.put(destination, DeliveryStatus.notSent(event.detail()));
         }
     }
 
