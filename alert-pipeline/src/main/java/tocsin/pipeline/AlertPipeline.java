@@ -392,6 +392,11 @@ public final class AlertPipeline {
         return alerts.put(posted);
     }
 
+    /// Like [#put], for this member's notices, which do not show that a sender reaches it.
+    CompletableFuture<Integer> putNotices(List<Alert> notices) {
+        return alerts.put(notices);
+    }
+
     /// Like [#put], for alerts that Tocsin raised. Replays evaluate their rules instead of
     /// repeating them.
     public CompletableFuture<Integer> putFromRules(List<Alert> raised) {

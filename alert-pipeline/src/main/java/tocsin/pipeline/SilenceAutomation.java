@@ -75,7 +75,7 @@ public final class SilenceAutomation {
 
         @Override
         public CompletionStage<Integer> put(List<Alert> alerts) {
-            return pipeline.put(alerts);
+            return pipeline.putNotices(alerts);
         }
     }
 }

@@ -114,6 +114,23 @@ final class MissedIncidentsTest {
     }
 
     @Test
+    void resendsOfALaterIncidentDoNotNotifyItAgain() {
+        Member a = start("a");
+        advanceTo(200);
+        send(a, firing("Disk", 200));
+        advanceTo(300);
+        send(a, ended("Disk", 200, 300));
+        advanceTo(600);
+        missed(a, ended("Disk", 50, 90));
+        for (int i = 0; i < 20; i++) {
+            send(a, ended("Disk", 200, 300));
+            world.loop.advance(Duration.ofMillis(100));
+        }
+        world.advance(900);
+        assertThat(received).containsExactly("Disk 200", "Disk 200-300", "Disk 50", "Disk 50-90");
+    }
+
+    @Test
     void aResolutionIsSentBeforeAnIncidentFromTheSameBacklog() {
         Member a = start("a");
         send(a, firing("Disk", 0));
@@ -178,7 +195,8 @@ final class MissedIncidentsTest {
         world.advance(200);
         assertThat(received).containsExactly("Disk 150");
         assertThat(history(a, "Disk"))
-                .anyMatch(line -> line.endsWith("not notified: the alert is firing already"));
+                .anyMatch(
+                        line -> line.startsWith("the alert is firing already (found in a backlog"));
     }
 
     @Test

@@ -14,7 +14,6 @@ import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
-import tocsin.pipeline.internal.BacklogEntry.Key;
 import tocsin.pipeline.internal.BacklogEntry.Phase;
 import tocsin.pipeline.internal.EndedSources.Lifetime;
 import tocsin.silence.Silences;
@@ -163,15 +162,15 @@ public final class Backlog implements AlertStore.Listener {
             write.accept(entry.with(alert).in(Phase.DONE, parts.loop().now()));
             return false;
         }
-        return resolved && precedesStoredIncident(alert);
+        return resolved && disturbsStoredIncident(alert);
     }
 
     /// Queues an alert without an entry if need be, and returns whether the alert store must not
     /// get it.
     private boolean add(Alert alert, boolean missed, Consumer<BacklogEntry> write) {
         boolean resolved = alert.isResolved(alert.updatedAt());
-        if (!missed && !mustWait(alert, resolved)) {
-            return resolved && precedesStoredIncident(alert);
+        if (!missed && (resolved || !mustWait(alert))) {
+            return resolved && disturbsStoredIncident(alert);
         }
         Instant now = parts.loop().now();
         BacklogEntry entry = BacklogEntry.waiting(alert, now, parts.peers().self());
@@ -195,7 +194,7 @@ public final class Backlog implements AlertStore.Listener {
         parts.recorder().add(BacklogSequencer.withheld(incident, reason, parts.loop().now()));
     }
 
-    private boolean mustWait(Alert alert, boolean resolved) {
+    private boolean mustWait(Alert alert) {
         Alert stored = parts.alerts().get(alert.fingerprint());
         boolean updatesStored =
                 stored != null
@@ -204,11 +203,8 @@ public final class Backlog implements AlertStore.Listener {
         if (updatesStored) {
             return false;
         }
-        List<BacklogEntry> earlier = table.pending(alert.fingerprint());
-        if (!earlier.isEmpty()) {
-            return !resolved || alert.startsAt().isAfter(earlier.getFirst().alert().startsAt());
-        }
-        return !resolved && stored != null && wouldHideResolution(alert, stored);
+        return !table.pending(alert.fingerprint()).isEmpty()
+                || (stored != null && wouldHideResolution(alert, stored));
     }
 
     /// Whether a backlog brought a resolution and the next incident closer together than they were.
@@ -223,17 +219,19 @@ public final class Backlog implements AlertStore.Listener {
                 && progress.awaitsResolution(resolved);
     }
 
-    private boolean precedesStoredIncident(Alert alert) {
+    /// Whether a repeated resolution would replace a missed incident that is newer or under way.
+    private boolean disturbsStoredIncident(Alert alert) {
         Alert stored = parts.alerts().get(alert.fingerprint());
         return stored != null
-                && alert.startsAt().isBefore(stored.startsAt())
+                && (alert.startsAt().isBefore(stored.startsAt())
+                        || !stored.isResolved(parts.loop().now()))
                 && table.missed(stored).isPresent();
     }
 
-    private boolean isStoredAsFiring(Key key) {
+    private boolean isStoredAsFiring(BacklogEntry.Key key) {
         Alert stored = parts.alerts().get(key.alert());
         return stored != null
-                && Key.of(stored).equals(key)
+                && BacklogEntry.Key.of(stored).equals(key)
                 && !stored.isResolved(parts.loop().now());
     }
 

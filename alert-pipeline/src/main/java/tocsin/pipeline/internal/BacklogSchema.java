@@ -4,7 +4,6 @@ import tocsin.alert.Alert;
 import tocsin.alerts.AlertSchema;
 import tocsin.labels.Fingerprint;
 import tocsin.notify.Muting;
-import tocsin.pipeline.internal.BacklogEntry.Key;
 import tocsin.pipeline.internal.BacklogEntry.Phase;
 import tocsin.pipeline.internal.BacklogEntry.Skip;
 import tocsin.replica.Codec;
@@ -20,7 +19,7 @@ import java.util.HashMap;
 import java.util.TreeMap;
 
 /// The replicated map `missed-incidents`. The later phase wins, and then the newest write.
-public final class BacklogSchema implements MapSchema<Key, BacklogEntry> {
+public final class BacklogSchema implements MapSchema<BacklogEntry.Key, BacklogEntry> {
     private static final int VERSION = 1;
     private static final Codec<Alert> ALERTS = new AlertSchema(Duration.ZERO).values();
 
@@ -37,7 +36,7 @@ public final class BacklogSchema implements MapSchema<Key, BacklogEntry> {
     }
 
     @Override
-    public Codec<Key> keys() {
+    public Codec<BacklogEntry.Key> keys() {
         return new Keys();
     }
 
@@ -62,13 +61,13 @@ public final class BacklogSchema implements MapSchema<Key, BacklogEntry> {
     }
 
     @Override
-    public Instant expiresAt(Key key, BacklogEntry entry) {
+    public Instant expiresAt(BacklogEntry.Key key, BacklogEntry entry) {
         return entry.since().plus(retention);
     }
 
-    private static final class Keys implements Codec<Key> {
+    private static final class Keys implements Codec<BacklogEntry.Key> {
         @Override
-        public byte[] encode(Key key) {
+        public byte[] encode(BacklogEntry.Key key) {
             return new FieldWriter(VERSION)
                     .fixed(key.alert().bits())
                     .instant(key.startsAt())
@@ -76,9 +75,9 @@ public final class BacklogSchema implements MapSchema<Key, BacklogEntry> {
         }
 
         @Override
-        public Key decode(byte[] bytes) {
+        public BacklogEntry.Key decode(byte[] bytes) {
             var fields = new FieldReader(bytes, VERSION);
-            var key = new Key(new Fingerprint(fields.fixed()), fields.instant());
+            var key = new BacklogEntry.Key(new Fingerprint(fields.fixed()), fields.instant());
             fields.end();
             return key;
         }

@@ -4,7 +4,6 @@ import tocsin.alert.Alert;
 import tocsin.cluster.RendezvousHash;
 import tocsin.history.Event;
 import tocsin.labels.Fingerprint;
-import tocsin.pipeline.internal.BacklogEntry.Key;
 import tocsin.pipeline.internal.BacklogEntry.Phase;
 import tocsin.pipeline.internal.BacklogEntry.Skip;
 import tocsin.pipeline.internal.BacklogTable.Outcome;
@@ -42,7 +41,8 @@ final class BacklogSequencer {
     private final Instant startedAt;
 
     /// What a timeout applies to. A change starts it again.
-    private record Situation(Key key, Phase phase, String owner, boolean ownerIsLive) {}
+    private record Situation(
+            BacklogEntry.Key key, Phase phase, String owner, boolean ownerIsLive) {}
 
     private record Observation(Situation situation, long sinceNanos) {}
 
@@ -127,7 +127,8 @@ final class BacklogSequencer {
             past.skip(waiting.alert(), route).ifPresent(skip -> skips.put(route.id(), skip));
         }
         Optional<Alert> stored = stored(waiting);
-        Optional<Alert> same = stored.filter(alert -> Key.of(alert).equals(waiting.key()));
+        Optional<Alert> same =
+                stored.filter(alert -> BacklogEntry.Key.of(alert).equals(waiting.key()));
         if (same.filter(alert -> isResolvedBySender(alert) || progress.isOpen(alert)).isPresent()) {
             // An earlier owner of the rule saw it begin, so only its end can be missing. The entry
             // stays firing, so that it does not count as missed.
@@ -179,7 +180,8 @@ final class BacklogSequencer {
 
     private void fire(BacklogEntry incident, Duration waited) {
         Optional<Alert> stored = stored(incident);
-        Optional<Alert> same = stored.filter(alert -> Key.of(alert).equals(incident.key()));
+        Optional<Alert> same =
+                stored.filter(alert -> BacklogEntry.Key.of(alert).equals(incident.key()));
         boolean timedOut = waited.compareTo(TIMING.deliveryTimeout()) >= 0;
         if (same.filter(BacklogSequencer::isResolvedBySender).isPresent()) {
             finish(incident);
@@ -245,7 +247,7 @@ final class BacklogSequencer {
                 now,
                 Event.Kind.HELD,
                 incident.alert().labels(),
-                incident.origin() + "; not notified: " + reason);
+                reason + " (" + incident.origin() + ")");
     }
 
     private boolean store(BacklogEntry incident, Alert version) {
@@ -269,7 +271,7 @@ final class BacklogSequencer {
     }
 
     private static boolean isLater(Alert alert, BacklogEntry than) {
-        return Key.of(alert).startsAt().isAfter(than.key().startsAt());
+        return BacklogEntry.Key.of(alert).startsAt().isAfter(than.key().startsAt());
     }
 
     private boolean hasPassed(Instant since, Duration timeout) {

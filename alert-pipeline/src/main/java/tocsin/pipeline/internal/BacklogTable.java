@@ -12,7 +12,6 @@ import tocsin.memory.Footprint;
 import tocsin.memory.MemoryPool;
 import tocsin.notify.Muting;
 import tocsin.notify.Muting.MuteStage;
-import tocsin.pipeline.internal.BacklogEntry.Key;
 import tocsin.pipeline.internal.BacklogEntry.Phase;
 import tocsin.replica.ReplicatedMap;
 import tocsin.routing.Route;
@@ -41,7 +40,7 @@ public final class BacklogTable {
             Comparator.comparing(BacklogEntry::phase, Comparator.reverseOrder())
                     .thenComparing(entry -> entry.alert().startsAt());
 
-    private final ReplicatedMap<Key, BacklogEntry> map;
+    private final ReplicatedMap<BacklogEntry.Key, BacklogEntry> map;
     private final MemoryPool memory;
     private final SequencedMap<Fingerprint, List<BacklogEntry>> pending = new LinkedHashMap<>();
     private final Gauge pendingGauge;
@@ -65,7 +64,9 @@ public final class BacklogTable {
 
     /// A table with the entries that the map recovered.
     public BacklogTable(
-            ReplicatedMap<Key, BacklogEntry> map, MemoryPool memory, PrometheusRegistry registry) {
+            ReplicatedMap<BacklogEntry.Key, BacklogEntry> map,
+            MemoryPool memory,
+            PrometheusRegistry registry) {
         this.map = map;
         this.memory = memory;
         pendingGauge =
@@ -103,7 +104,7 @@ public final class BacklogTable {
 
     private void removed(BacklogEntry entry) {
         memory.add(entry.alert().name(), -size(entry.alert()));
-        Key key = entry.key();
+        BacklogEntry.Key key = entry.key();
         List<BacklogEntry> entries = pending.get(key.alert());
         if (entries != null && entries.removeIf(each -> each.key().equals(key))) {
             pendingGauge.dec();
@@ -148,7 +149,7 @@ public final class BacklogTable {
 
     /// The entry with the labels and the start of an alert.
     Optional<BacklogEntry> of(Alert alert) {
-        return map.size() == 0 ? Optional.empty() : map.get(Key.of(alert));
+        return map.size() == 0 ? Optional.empty() : map.get(BacklogEntry.Key.of(alert));
     }
 
     /// The missed incident of which a stored or flushed alert is a version, if it is one.
