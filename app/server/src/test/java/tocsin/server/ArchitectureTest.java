@@ -46,6 +46,10 @@ class ArchitectureTest {
     private static final List<String> MAY_MEASURE =
             List.of("tocsin.promql.eval", "tocsin.storage", "tocsin.gotemplate");
 
+    /// Exceptions to [#MAY_MEASURE], whose timeouts are part of a protocol.
+    private static final List<String> RUN_IN_VIRTUAL_TIME =
+            List.of("tocsin.storage.replication", "tocsin.storage.ha");
+
     private static final List<String> MAY_CREATE_RANDOMNESS =
             List.of("tocsin.server", "tocsin.mesh.atomix");
 
@@ -68,7 +72,7 @@ class ArchitectureTest {
     void timeIsInjected() {
         var found = new TreeSet<String>();
         for (JavaClass type : CLASSES) {
-            boolean measures = isIn(type, MAY_MEASURE);
+            boolean measures = isIn(type, MAY_MEASURE) && !isIn(type, RUN_IN_VIRTUAL_TIME);
             if (isIn(type, MAY_READ_THE_CLOCK)) {
                 continue;
             }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Answers "what is the oldest sample that this store received after that cursor?", which is where
@@ -31,7 +32,8 @@ final class ArrivalIndex {
     private final StateFile file;
     private final long storeId;
     private final long startTime;
-    private final long startNanos = System.nanoTime();
+    private final LongSupplier nanos;
+    private final long startNanos;
 
     /// Ascending in both fields.
     private final List<Entry> entries = new ArrayList<>();
@@ -47,7 +49,10 @@ final class ArrivalIndex {
     /// The oldest sample that arrived after the previous entry and up to `time`.
     private record Entry(long time, long oldest) {}
 
-    ArrivalIndex(StateFile file, Instant now, RandomGenerator random) throws IOException {
+    ArrivalIndex(StateFile file, Instant now, LongSupplier nanos, RandomGenerator random)
+            throws IOException {
+        this.nanos = nanos;
+        startNanos = nanos.getAsLong();
         this.file = file;
         ByteIn in = file.read().orElse(null);
         if (in == null) {
@@ -67,7 +72,7 @@ final class ArrivalIndex {
     }
 
     private long time() {
-        return startTime + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        return startTime + TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - startNanos);
     }
 
     Cursor cursor() {

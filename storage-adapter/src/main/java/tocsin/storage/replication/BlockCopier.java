@@ -13,12 +13,14 @@ import tocsin.storage.replication.Protocol.BlockInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -29,25 +31,34 @@ import java.util.stream.Collectors;
 ///
 /// Each member writes its own blocks, so equal samples have different block names. A peer's block
 /// is copied if it may hold samples from a gap, or if it holds clearly more samples than this
-/// member has for its range.
+/// member has for its range. If it cannot be copied or read, its range counts as missing, and the
+/// other peers' blocks for that range are copied instead.
 final class BlockCopier {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCopier.class);
+
+    /// An unreadable block rarely becomes readable, and each attempt downloads all of it.
+    private static final Duration UNREADABLE_RETRY_INTERVAL = Duration.ofHours(1);
 
     private final ReentrantLock lock = new ReentrantLock();
     private final LocalReplica local;
     private final ReplicationClient client;
+    private final ReplicationMetrics metrics;
     private final Map<String, List<BlockInfo>> offered = new HashMap<>();
 
-    /// Blocks that were copied, or found to be unusable, since the start.
-    private final Set<String> handled = ConcurrentHashMap.newKeySet();
+    /// Blocks that were copied since the start.
+    private final Set<String> copied = ConcurrentHashMap.newKeySet();
+
+    /// The offered blocks whose last copy failed, and when to try each again.
+    private final Map<String, Long> retryNanos = new ConcurrentHashMap<>();
 
     private volatile List<Wanted> wanted = List.of();
 
     private record Wanted(String peer, BlockInfo block, boolean clearlyMissing) {}
 
-    BlockCopier(LocalReplica local, ReplicationClient client) {
+    BlockCopier(LocalReplica local, ReplicationClient client, ReplicationMetrics metrics) {
         this.local = local;
         this.client = client;
+        this.metrics = metrics;
     }
 
     /// The number of time ranges to copy; several peers usually offer each.
@@ -91,14 +102,23 @@ final class BlockCopier {
             Set<String> needed = local.progress().neededSources();
             needed.removeAll(sources);
             offered.keySet().retainAll(client.peers());
+            List<BlockInfo> all = offered.values().stream().flatMap(List::stream).toList();
+            retryNanos
+                    .keySet()
+                    .retainAll(all.stream().map(BlockInfo::ulid).collect(Collectors.toSet()));
+            List<BlockInfo> failed =
+                    all.stream().filter(block -> hasFailed(block) && !isReplaced(block)).toList();
             var chosen = new ArrayList<Wanted>();
             offered.forEach((peer, blocks) -> {
                 for (BlockInfo block : blocks) {
                     boolean missing = SampleCounts.isMissing(block, blocks, own);
-                    if (handled.contains(block.ulid())
+                    if (copied.contains(block.ulid())
+                            || (!missing && hasFailed(block) && !failed.contains(block))
                             || sources.containsAll(block.sources())
                             || !isRetained(block, own)) {
                         block.sources().forEach(needed::remove);
+                    } else if (failed.stream().anyMatch(each -> overlap(each, block))) {
+                        chosen.add(new Wanted(peer, block, missing || hasFailed(block)));
                     } else if (missing || !Collections.disjoint(needed, block.sources())) {
                         chosen.add(new Wanted(peer, block, missing));
                     }
@@ -112,6 +132,24 @@ final class BlockCopier {
         } finally {
             lock.unlock();
         }
+    }
+
+    private boolean hasFailed(BlockInfo block) {
+        return retryNanos.containsKey(block.ulid());
+    }
+
+    /// Whether another peer's blocks for the whole range were copied, and hold as many samples.
+    private boolean isReplaced(BlockInfo failed) {
+        return offered.values().stream()
+                .map(blocks -> blocks.stream().filter(block -> overlap(block, failed)).toList())
+                .anyMatch(blocks ->
+                        blocks.stream().allMatch(block -> copied.contains(block.ulid()))
+                                && blocks.stream().mapToLong(BlockInfo::samples).sum()
+                                        >= failed.samples());
+    }
+
+    private static boolean overlap(BlockInfo a, BlockInfo b) {
+        return a.minTime() < b.maxTime() && b.minTime() < a.maxTime();
     }
 
     private boolean isRetained(BlockInfo block, List<BlockInfo> own) {
@@ -131,11 +169,17 @@ final class BlockCopier {
         if (local.head().isPartial()) {
             return;
         }
-        for (List<Wanted> left = wanted; !left.isEmpty(); left = wanted) {
-            Wanted next = left.getFirst();
+        if (!wanted.isEmpty()) {
+            choose(); // The peer of a block that waits for its retry may have left.
+        }
+        for (Optional<Wanted> due = next(); due.isPresent(); due = next()) {
+            Wanted next = due.get();
             try {
                 copy(next.peer(), next.block());
             } catch (IOException e) {
+                if (!(e instanceof ReplicationClient.UnreachableException)) {
+                    retryNanos.put(next.block().ulid(), local.nanos());
+                }
                 // The peer may have compacted the block.
                 review(next.peer());
                 throw e;
@@ -143,6 +187,24 @@ final class BlockCopier {
                 choose();
             }
         }
+    }
+
+    /// Blocks that have failed go last and take turns, so that none holds up the others.
+    private Optional<Wanted> next() {
+        long now = local.nanos();
+        Wanted retry = null;
+        long longestDue = -1;
+        for (Wanted each : wanted) {
+            Long due = retryNanos.get(each.block().ulid());
+            if (due == null) {
+                return Optional.of(each);
+            }
+            if (now - due > longestDue) {
+                longestDue = now - due;
+                retry = each;
+            }
+        }
+        return Optional.ofNullable(retry);
     }
 
     private void copy(String peer, BlockInfo block) throws IOException, InterruptedException {
@@ -171,10 +233,16 @@ final class BlockCopier {
                     .addKeyValue("peer", peer)
                     .addKeyValue("block", block.ulid())
                     .addKeyValue("err", e)
-                    .log("A peer's block cannot be read and will be skipped");
+                    .log(
+                            "A peer's block cannot be read; its range stays missing until a peer"
+                                    + " has a readable one");
+            metrics.unreadableBlocks.inc();
             BlockFolders.remove(directory);
+            retryNanos.put(block.ulid(), local.nanos() + UNREADABLE_RETRY_INTERVAL.toNanos());
+            return;
         }
-        handled.add(block.ulid());
+        retryNanos.remove(block.ulid());
+        copied.add(block.ulid());
         local.deletions().repeatSince(deletions);
     }
 

@@ -125,11 +125,11 @@ final class CatchUp {
 
     private void copyHead(String peer, Copy copy) throws IOException, InterruptedException {
         HeadRange range = copy.plan.head();
-        long logAt = System.nanoTime();
+        long logAt = local.nanos();
         while (copy.nextId < range.endId()) {
             pendingSeries = range.endId() - copy.nextId;
-            if (System.nanoTime() - logAt >= 0) {
-                logAt = System.nanoTime() + PROGRESS_INTERVAL.toNanos();
+            if (local.nanos() - logAt >= 0) {
+                logAt = local.nanos() + PROGRESS_INTERVAL.toNanos();
                 LOG.atLevel(level(copy))
                         .addKeyValue("peer", peer)
                         .addKeyValue("pending_series", pendingSeries)

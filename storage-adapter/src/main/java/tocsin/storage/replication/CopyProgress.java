@@ -25,11 +25,13 @@ final class CopyProgress {
     private final Map<String, Cursor> cursors = new ConcurrentHashMap<>();
     private final Set<String> neededSources = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean needsSnapshot = new AtomicBoolean();
+    private final boolean hadPeers;
 
     CopyProgress(StateFile file, LocalStore store) throws IOException {
         this.file = file;
         this.store = store;
         ByteIn in = file.read().orElse(null);
+        hadPeers = in != null;
         if (in == null) {
             return;
         }
@@ -40,6 +42,11 @@ final class CopyProgress {
             // The cursors may count copied chunks that were lost with the snapshot.
             Files.delete(file.path());
         }
+    }
+
+    /// Whether an earlier process of this member copied from a peer.
+    boolean hadPeers() {
+        return hadPeers;
     }
 
     /// This member has everything that the peer had received by the returned point.

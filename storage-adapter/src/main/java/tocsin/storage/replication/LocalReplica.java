@@ -1,5 +1,6 @@
 package tocsin.storage.replication;
 
+import tocsin.loop.BlockingScheduler;
 import tocsin.storage.head.HeadReplica;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreReplica;
@@ -17,22 +18,35 @@ record LocalReplica(
         DeletionLog deletions,
         CopyProgress progress,
         RejectedSeries rejected,
-        InstantSource clock) {
+        InstantSource clock,
+        BlockingScheduler scheduler) {
     private static final String DIRECTORY = "replication";
 
     static LocalReplica open(
-            String name, LocalStore store, InstantSource clock, RandomGenerator random)
+            String name,
+            LocalStore store,
+            InstantSource clock,
+            BlockingScheduler scheduler,
+            RandomGenerator random)
             throws IOException {
         Path directory = store.replica().settings().folder().resolve(DIRECTORY);
         return new LocalReplica(
                 name,
                 store.replica(),
                 new ArrivalIndex(
-                        new StateFile(directory.resolve("arrivals")), clock.instant(), random),
+                        new StateFile(directory.resolve("arrivals")),
+                        clock.instant(),
+                        scheduler::monotonicNanos,
+                        random),
                 new DeletionLog(new StateFile(directory.resolve("deletions")), store, clock),
                 new CopyProgress(new StateFile(directory.resolve("progress")), store),
                 new RejectedSeries(store.replica().head()),
-                clock);
+                clock,
+                scheduler);
+    }
+
+    long nanos() {
+        return scheduler.monotonicNanos();
     }
 
     HeadReplica head() {

@@ -11,6 +11,7 @@ import tocsin.storage.head.RefusedSeriesException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
@@ -26,6 +27,8 @@ final class PeerSeries {
     private final ReplicationClient client;
     private final ReplicationMetrics metrics;
     private final AtomicReference<Table> current = new AtomicReference<>(new Table(-1));
+
+    private final AtomicLong unresolved = new AtomicLong();
 
     /// The mappings made between two truncations of the head.
     static final class Table {
@@ -67,6 +70,11 @@ final class PeerSeries {
         return streamId;
     }
 
+    /// How often [#resolve] has left an id without a series, so that its samples were not stored.
+    long unresolved() {
+        return unresolved.get();
+    }
+
     /// Returns a table that maps these ids, and creates the series that are new here.
     Table resolve(IntStream ids) throws IOException, InterruptedException {
         long truncations = head.truncations();
@@ -79,7 +87,9 @@ final class PeerSeries {
         while (!missing.isEmpty()) {
             for (var series : client.series(peer, streamId, missing).entrySet()) {
                 missing.remove(series.getKey());
-                if (!series.getValue().isEmpty()) {
+                if (series.getValue().isEmpty()) {
+                    unresolved.incrementAndGet();
+                } else {
                     create(table, series.getKey(), series.getValue());
                 }
             }
@@ -93,6 +103,7 @@ final class PeerSeries {
         } catch (RefusedSeriesException e) {
             metrics.rejectedSeries.inc();
             rejected.add(labels);
+            unresolved.incrementAndGet();
         }
     }
 }

@@ -26,11 +26,15 @@ final class PeerStream {
     private final ReplicationMetrics metrics;
     private final AtomicReference<Gap> gap = new AtomicReference<>(new Gap(0, Need.REPAIR));
     private long position;
+
+    /// Every change from here to [#position] is stored.
+    private long storedFrom;
+
     private volatile @Nullable PeerSeries series;
     private volatile Cursor cursor = Cursor.NONE;
 
     /// Every change that the peer had at this time is applied.
-    private volatile long currentNanos = System.nanoTime();
+    private volatile long currentNanos;
 
     /// What must be copied from the peer, in ascending urgency.
     enum Need {
@@ -56,6 +60,7 @@ final class PeerStream {
         this.client = client;
         this.settings = settings;
         this.metrics = metrics;
+        currentNanos = local.nanos();
     }
 
     String peer() {
@@ -85,13 +90,13 @@ final class PeerStream {
     }
 
     boolean isCurrent() {
-        return System.nanoTime() - currentNanos < settings.peerTimeout().toNanos();
+        return local.nanos() - currentNanos < settings.peerTimeout().toNanos();
     }
 
     /// Fetches and applies the next changes.
     void poll(boolean withRecorded) throws IOException, InterruptedException {
         PeerSeries known = series;
-        long sentNanos = System.nanoTime();
+        long sentNanos = local.nanos();
         Changes response =
                 client.poll(
                         peer,
@@ -99,7 +104,8 @@ final class PeerStream {
                                 local.name(),
                                 known == null ? 0 : known.streamId(),
                                 position,
-                                withRecorded));
+                                withRecorded,
+                                storedFrom));
         if (response.gap()) {
             require(missedWrites(response.cursor()) ? Need.CATCH_UP : Need.REPAIR);
         }
@@ -107,7 +113,16 @@ final class PeerStream {
             known = new PeerSeries(peer, response.streamId(), local, client, metrics);
             series = known;
         }
+        long unresolved = known.unresolved();
         apply(response.changes(), known);
+        boolean skipped = known.unresolved() != unresolved;
+        if (skipped && !local.rejected().exist()) {
+            // The peer has moved the series to a block. Rejected series are copied once they fit.
+            require(Need.REPAIR);
+        }
+        if (skipped || response.gap()) {
+            storedFrom = response.next();
+        }
         position = response.next();
         cursor = response.cursor();
         currentNanos = sentNanos - TimeUnit.MILLISECONDS.toNanos(response.backlogMillis());

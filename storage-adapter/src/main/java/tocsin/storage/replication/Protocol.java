@@ -46,13 +46,22 @@ final class Protocol {
     /// @param streamId the stream that `position` belongs to; it changes with every start of the
     ///   peer
     /// @param withRecorded whether to include the output of recording rules
-    record Poll(String follower, long streamId, long position, boolean withRecorded) {
+    /// @param storedFrom the follower could not store some change before this position. Version
+    ///   0.2.0 neither sends nor reads it
+    record Poll(
+            String follower, long streamId, long position, boolean withRecorded, long storedFrom) {
         static Poll read(ByteIn in) throws CorruptDataException {
-            return new Poll(in.text(), in.u64(), in.uvarint(), in.u8() != 0);
+            return new Poll(
+                    in.text(),
+                    in.u64(),
+                    in.uvarint(),
+                    in.u8() != 0,
+                    in.hasMore() ? in.uvarint() : 0);
         }
 
         void write(ByteOut out) {
             out.text(follower).u64(streamId).uvarint(position).u8(withRecorded ? 1 : 0);
+            out.uvarint(storedFrom);
         }
     }
 

@@ -5,6 +5,7 @@ import org.roaringbitmap.RoaringBitmap;
 
 import tocsin.cluster.PeerChannel;
 import tocsin.labels.Labels;
+import tocsin.loop.BlockingScheduler;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.replication.Protocol.BlockInfo;
@@ -39,9 +40,10 @@ final class ReplicationClient {
     private final ReplicationSettings settings;
     private final ReplicationMetrics metrics;
     private final Workers workers;
+    private final BlockingScheduler scheduler;
 
     /// When the bytes copied so far are within the rate limit.
-    private final AtomicLong throttledUntil = new AtomicLong(System.nanoTime());
+    private final AtomicLong throttledUntil;
 
     /// The request or its response was lost, so the same request may succeed later.
     static final class UnreachableException extends IOException {
@@ -57,12 +59,15 @@ final class ReplicationClient {
             PeerChannel copies,
             ReplicationSettings settings,
             ReplicationMetrics metrics,
-            Workers workers) {
+            Workers workers,
+            BlockingScheduler scheduler) {
         this.streams = streams;
         this.copies = copies;
         this.settings = settings;
         this.metrics = metrics;
         this.workers = workers;
+        this.scheduler = scheduler;
+        throttledUntil = new AtomicLong(scheduler.monotonicNanos());
     }
 
     Set<String> peers() {
@@ -122,7 +127,7 @@ final class ReplicationClient {
         if (settings.copyBytesPerSecond() > 0) {
             long cost =
                     TimeUnit.SECONDS.toNanos(response.remaining()) / settings.copyBytesPerSecond();
-            long now = System.nanoTime();
+            long now = scheduler.monotonicNanos();
             workers.pause(
                     Duration.ofNanos(
                             throttledUntil.getAndUpdate(until -> Math.max(until, now) + cost)
@@ -147,17 +152,17 @@ final class ReplicationClient {
     /// Stops waiting as soon as the peer leaves the cluster or this member shuts down.
     private byte[] await(String peer, CompletableFuture<byte[]> response)
             throws IOException, InterruptedException {
-        while (true) {
+        workers.checkRunning();
+        while (!scheduler.await(response, settings.retryInterval())) {
             workers.checkRunning();
-            try {
-                return response.get(settings.retryInterval().toNanos(), TimeUnit.NANOSECONDS);
-            } catch (ExecutionException e) {
-                throw new UnreachableException(peer, e.getCause());
-            } catch (TimeoutException e) {
-                if (!peers().contains(peer)) {
-                    throw new UnreachableException(peer, e);
-                }
+            if (!peers().contains(peer)) {
+                throw new UnreachableException(peer, new TimeoutException());
             }
+        }
+        try {
+            return response.get();
+        } catch (ExecutionException e) {
+            throw new UnreachableException(peer, e.getCause());
         }
     }
 }

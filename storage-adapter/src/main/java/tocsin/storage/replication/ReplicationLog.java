@@ -1,28 +1,34 @@
 package tocsin.storage.replication;
 
+import tocsin.loop.BlockingScheduler;
 import tocsin.storage.head.SampleOrigin;
 import tocsin.storage.replication.Protocol.Changes;
 import tocsin.storage.replication.Protocol.Poll;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// This member's stream: the changes that some peer has not yet acknowledged, in memory.
 /// Thread-safe.
 final class ReplicationLog {
+    /// The first position of a write that added no change.
+    static final long NO_CHANGES = Long.MAX_VALUE;
+
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition appended = lock.newCondition();
-    private final Condition acknowledged = lock.newCondition();
+    private final Signal appended = new Signal();
+    private final Signal acknowledged = new Signal();
     private final long streamId;
     private final ArrivalIndex arrivals;
+    private final BlockingScheduler scheduler;
     private final ReplicationSettings settings;
     private final ReplicationMetrics metrics;
     private final TreeMap<Long, Entry> entries = new TreeMap<>();
@@ -30,6 +36,9 @@ final class ReplicationLog {
     private boolean closed;
     private long end;
     private long bytes;
+
+    /// Whether this member has ever had a peer. If not, nobody expects a second copy.
+    private boolean clustered;
 
     /// The position after the last change that a client waits for. Other changes wait for the next
     /// poll.
@@ -40,18 +49,42 @@ final class ReplicationLog {
 
     private record Entry(Change change, boolean urgent, long nanos) {}
 
-    /// A peer's position, and when it last made progress or had nothing to fetch.
-    private record Follower(long position, long progressNanos) {}
+    /// A peer that has stored the changes in `[storedFrom, position)`.
+    ///
+    /// @param progressNanos when it last made progress or had nothing to fetch
+    private record Follower(long storedFrom, long position, long progressNanos) {}
+
+    /// A condition of the lock that waits in the scheduler's time.
+    private final class Signal {
+        private CompletableFuture<Boolean> next = new CompletableFuture<>();
+
+        void signalAll() {
+            next.complete(true);
+            next = new CompletableFuture<>();
+        }
+
+        void await(long nanos) throws InterruptedException {
+            CompletableFuture<Boolean> event = next;
+            lock.unlock();
+            try {
+                scheduler.await(event, Duration.ofNanos(nanos));
+            } finally {
+                lock.lock();
+            }
+        }
+    }
 
     ReplicationLog(
             long streamId,
-            ArrivalIndex arrivals,
+            LocalReplica local,
             ReplicationSettings settings,
             ReplicationMetrics metrics) {
         this.streamId = streamId;
-        this.arrivals = arrivals;
+        this.arrivals = local.arrivals();
+        this.scheduler = local.scheduler();
         this.settings = settings;
         this.metrics = metrics;
+        clustered = local.progress().hadPeers();
     }
 
     long streamId() {
@@ -62,9 +95,11 @@ final class ReplicationLog {
     void retainFor(Set<String> peers) {
         lock.lock();
         try {
+            clustered |= !peers.isEmpty();
             followers.keySet().retainAll(peers);
-            peers.forEach(
-                    peer -> followers.putIfAbsent(peer, new Follower(end, System.nanoTime())));
+            peers.forEach(peer ->
+                    followers.putIfAbsent(
+                            peer, new Follower(end, end, scheduler.monotonicNanos())));
             trim();
             acknowledged.signalAll();
         } finally {
@@ -72,11 +107,13 @@ final class ReplicationLog {
         }
     }
 
-    void append(List<? extends Change> changes, boolean urgent) {
+    /// Returns the position of the first of these changes.
+    long append(List<? extends Change> changes, boolean urgent) {
         lock.lock();
         try {
+            long first = end;
             for (Change change : changes) {
-                entries.put(end++, new Entry(change, urgent, System.nanoTime()));
+                entries.put(end++, new Entry(change, urgent, scheduler.monotonicNanos()));
                 bytes += change.bytes();
             }
             urgentEnd = urgent ? end : urgentEnd;
@@ -84,6 +121,7 @@ final class ReplicationLog {
             if (urgent || bytes > Protocol.PAGE_BYTES) {
                 appended.signalAll();
             }
+            return first;
         } finally {
             lock.unlock();
         }
@@ -103,24 +141,35 @@ final class ReplicationLog {
         }
     }
 
-    /// Waits until one peer has every urgent change, for as long as any peer is making progress.
-    void awaitReplication() throws InterruptedException {
+    /// Waits until one peer has stored every urgent change from `first` on, for as long as a peer
+    /// that still can is making progress. Otherwise it counts the write as unreplicated.
+    ///
+    /// @param first where the write begins. A write with [#NO_CHANGES] waits too, because its
+    ///   samples may be those of a write that is still waiting
+    void awaitReplication(long first) throws InterruptedException {
         lock.lock();
         try {
             long position = urgentEnd;
-            while (replicatedEnd < position && !followers.isEmpty()) {
-                long now = System.nanoTime();
-                long idle =
-                        followers.values().stream()
-                                .mapToLong(follower -> now - follower.progressNanos())
-                                .min()
-                                .orElseThrow();
-                long remaining = settings.peerTimeout().toNanos() - idle;
-                if (remaining <= 0 || position <= start()) {
-                    metrics.unreplicatedWrites.inc();
+            while (true) {
+                long now = scheduler.monotonicNanos();
+                long remaining = 0;
+                for (Follower follower : followers.values()) {
+                    if (follower.storedFrom() > first) {
+                        continue;
+                    }
+                    if (follower.position() >= position) {
+                        return;
+                    }
+                    long idle = now - follower.progressNanos();
+                    remaining = Math.max(remaining, settings.peerTimeout().toNanos() - idle);
+                }
+                if (remaining == 0 || position <= start()) {
+                    if (clustered) {
+                        metrics.unreplicatedWrites.inc();
+                    }
                     return;
                 }
-                acknowledged.awaitNanos(remaining);
+                acknowledged.await(remaining);
             }
         } finally {
             lock.unlock();
@@ -137,19 +186,27 @@ final class ReplicationLog {
             }
             if (isAvailable(poll)) {
                 acknowledge(poll, follower);
-                long remaining = settings.pollInterval().toNanos();
-                while (!closed && remaining > 0 && !hasNews(poll)) {
-                    remaining = appended.awaitNanos(remaining);
-                }
+                awaitNews(poll);
             }
             if (isAvailable(poll)) {
                 return read(poll);
             }
             long position = Math.max(start(), replicatedEnd);
-            followers.replace(poll.follower(), new Follower(position, System.nanoTime()));
+            followers.replace(
+                    poll.follower(), new Follower(position, position, scheduler.monotonicNanos()));
+            acknowledged.signalAll();
             return new Changes(streamId, true, position, 0, arrivals.cursor(), List.of());
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void awaitNews(Poll poll) throws InterruptedException {
+        long remaining = settings.pollInterval().toNanos();
+        long deadline = scheduler.monotonicNanos() + remaining;
+        while (!closed && remaining > 0 && !hasNews(poll)) {
+            appended.await(remaining);
+            remaining = deadline - scheduler.monotonicNanos();
         }
     }
 
@@ -162,7 +219,7 @@ final class ReplicationLog {
     }
 
     private void acknowledge(Poll poll, Follower before) {
-        long now = System.nanoTime();
+        long now = scheduler.monotonicNanos();
         if (poll.position() > before.position()) {
             for (Entry entry : entries.subMap(before.position(), poll.position()).values()) {
                 if (entry.urgent()) {
@@ -174,7 +231,8 @@ final class ReplicationLog {
         } else if (poll.position() < end) {
             return;
         }
-        followers.put(poll.follower(), new Follower(poll.position(), now));
+        long storedFrom = Math.max(before.storedFrom(), poll.storedFrom());
+        followers.put(poll.follower(), new Follower(storedFrom, poll.position(), now));
         trim();
     }
 
@@ -185,7 +243,8 @@ final class ReplicationLog {
         int size = 0;
         for (Entry entry : entries.tailMap(next).values()) {
             if (size >= Protocol.PAGE_BYTES) {
-                backlogMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - entry.nanos());
+                backlogMillis =
+                        TimeUnit.NANOSECONDS.toMillis(scheduler.monotonicNanos() - entry.nanos());
                 break;
             }
             next++;

@@ -15,6 +15,7 @@ final class ReplicationMetrics {
     final Counter copiedBytes;
     final Counter rejectedSeries;
     final Counter failures;
+    final Counter unreadableBlocks;
     private final PrometheusRegistry registry;
 
     ReplicationMetrics(PrometheusRegistry registry) {
@@ -31,7 +32,8 @@ final class ReplicationMetrics {
         unreplicatedWrites =
                 counter(
                         "tocsin_sample_replication_unreplicated_writes_total",
-                        "Writes acknowledged without a second copy although a peer was live.");
+                        "Writes acknowledged without a second copy by a member that has, or once"
+                                + " had, a peer.");
         copiedBytes =
                 counter(
                         "tocsin_sample_replication_copied_bytes_total",
@@ -40,6 +42,10 @@ final class ReplicationMetrics {
                 counter(
                         "tocsin_sample_replication_rejected_series_total",
                         "Times that this member's limits rejected a series from a peer.");
+        unreadableBlocks =
+                counter(
+                        "tocsin_sample_replication_unreadable_blocks_total",
+                        "Blocks that were copied from a peer and could not be read.");
         failures =
                 counter(
                         "tocsin_sample_replication_failures_total",

@@ -4,6 +4,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.cluster.PeerChannel;
 import tocsin.labels.Matcher;
+import tocsin.loop.BlockingScheduler;
 import tocsin.rules.SampleCoverage;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.head.CommitListener;
@@ -26,6 +27,32 @@ import java.util.random.RandomGenerator;
 
 /// Replicates a [LocalStore] to and from all peers, and reports how complete it is. Start it before
 /// the store takes writes, and close it before the store. Thread-safe.
+///
+/// ## Algorithm
+///
+/// There is no leader. A store is a set of samples, and members converge on the union of theirs.
+///
+/// 1. **Stream.** A member appends what its own clients write to a log in memory
+///    ([ReplicationLog]). Every peer polls that log ([PeerStream]). Each poll acknowledges the
+///    previous response, and says from where on the peer has stored everything.
+/// 2. **Gap.** A stream has a gap when it starts, when the log no longer reaches back far enough,
+///    and when a third member is lost, whose last writes may have reached only one peer.
+/// 3. **Copy.** A member keeps a [Cursor] for each peer ([CopyProgress]). To fill a gap, it
+///    presents the cursor, and the peer looks up the oldest sample that has arrived since
+///    ([ArrivalIndex]). The member copies the peer's head from that time on ([CatchUp]), and then
+///    its blocks ([BlockCopier]). The stream keeps running, so nothing falls between the two.
+///
+/// ## Invariants
+///
+/// - An acknowledged write is in the WAL of two members, or it is counted as unreplicated.
+/// - A cursor passes only samples that this member has stored, or whose blocks it has noted as
+///   needed. It is saved after those samples, so a crash can only make the next copy longer.
+/// - A member that knows that it lacks a range reports it in [#completeSince], until it has the
+///   samples or no live peer offers them. A failed copy changes nothing.
+/// - Members exchange deletions before each copy ([DeletionLog]), so no copy restores a sample.
+///
+/// All waiting goes through a [BlockingScheduler], with no lock held, so that the simulation can
+/// run this code in virtual time.
 public final class SampleReplication implements SampleCoverage, AutoCloseable {
     /// The mesh capability of members that replicate samples.
     public static final String CAPABILITY = "samples";
@@ -51,7 +78,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
 
     private final Map<String, PeerStream> streams = new ConcurrentHashMap<>();
     private volatile boolean settled;
-    private volatile long incompleteNanos = System.nanoTime();
+    private volatile long incompleteNanos;
 
     /// When the last peer was lost before this member had caught up.
     private volatile long strandedAt = ALL;
@@ -71,17 +98,24 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         this.local = local;
         this.settings = settings;
         this.random = random;
+        incompleteNanos = local.nanos();
         metrics = new ReplicationMetrics(registry);
-        workers = new Workers(settings, metrics);
-        log =
-                new ReplicationLog(
-                        random.nextLong(1, Long.MAX_VALUE), local.arrivals(), settings, metrics);
-        client = new ReplicationClient(peers.streams(), peers.copies(), settings, metrics, workers);
-        blocks = new BlockCopier(local, client);
+        workers = new Workers(local.scheduler(), settings, metrics);
+        log = new ReplicationLog(random.nextLong(1, Long.MAX_VALUE), local, settings, metrics);
+        client =
+                new ReplicationClient(
+                        peers.streams(),
+                        peers.copies(),
+                        settings,
+                        metrics,
+                        workers,
+                        local.scheduler());
+        blocks = new BlockCopier(local, client, metrics);
         catchUp = new CatchUp(local, client, blocks);
     }
 
-    /// Starts replication. The store counts as incomplete at least until [#membershipSettled].
+    /// Starts replication in real time. The store counts as incomplete at least until
+    /// [#membershipSettled].
     public static SampleReplication start(
             LocalStore store,
             Peers peers,
@@ -90,9 +124,24 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
             RandomGenerator random,
             PrometheusRegistry registry)
             throws IOException {
+        // A long copy on a virtual thread would occupy a carrier that notifications need.
+        var scheduler = BlockingScheduler.onPlatformThreads("sample-replication-");
+        return start(store, peers, settings, clock, scheduler, random, registry);
+    }
+
+    /// Starts replication on a scheduler, which [#close] will close.
+    public static SampleReplication start(
+            LocalStore store,
+            Peers peers,
+            ReplicationSettings settings,
+            InstantSource clock,
+            BlockingScheduler scheduler,
+            RandomGenerator random,
+            PrometheusRegistry registry)
+            throws IOException {
         var replication =
                 new SampleReplication(
-                        LocalReplica.open(peers.self(), store, clock, random),
+                        LocalReplica.open(peers.self(), store, clock, scheduler, random),
                         peers,
                         settings,
                         random,
@@ -193,9 +242,9 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
     /// An incomplete member skips recording rules, and takes their output from its peers.
     private boolean needsRecordedSeries() {
         if (completeSince() != ALL) {
-            incompleteNanos = System.nanoTime();
+            incompleteNanos = local.nanos();
         }
-        return System.nanoTime() - incompleteNanos < RECORDED_OVERLAP.toNanos();
+        return local.nanos() - incompleteNanos < RECORDED_OVERLAP.toNanos();
     }
 
     @Override
@@ -225,14 +274,13 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         long end = Math.min(to, Math.max(local.clock().millis(), local.head().newest()));
         var request = new DeleteRequest(random.nextLong(), matchers, from, end);
         int series = local.deletions().apply(List.of(request));
-        log.append(List.of(new Change.Delete(request)), true);
-        awaitPeer();
+        awaitPeer(log.append(List.of(new Change.Delete(request)), true));
         return series;
     }
 
-    private void awaitPeer() throws InterruptedIOException {
+    private void awaitPeer(long first) throws InterruptedIOException {
         try {
-            log.awaitReplication();
+            log.awaitReplication(first);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException(
@@ -256,6 +304,11 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
 
     /// Connects the head's commits to the stream.
     private final class Publisher implements CommitListener {
+        /// Where the write that this thread is committing begins in the log.
+        @SuppressWarnings("ThreadLocalUsage") // A position belongs to one log.
+        private final ThreadLocal<Long> writeStart =
+                ThreadLocal.withInitial(() -> ReplicationLog.NO_CHANGES);
+
         @Override
         public void stored(SampleOrigin origin, long oldest) {
             local.arrivals().record(oldest, origin == SampleOrigin.CLIENT);
@@ -269,16 +322,22 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
             if (streams.isEmpty() && !client.peers().isEmpty()) {
                 followMembership();
             }
-            log.append(
-                    records.stream()
-                            .map(record -> new Change.Samples(origin, record.toBytes()))
-                            .toList(),
-                    origin == SampleOrigin.CLIENT);
+            long first =
+                    log.append(
+                            records.stream()
+                                    .map(record -> new Change.Samples(origin, record.toBytes()))
+                                    .toList(),
+                            origin == SampleOrigin.CLIENT);
+            if (origin == SampleOrigin.CLIENT) {
+                writeStart.set(Math.min(writeStart.get(), first));
+            }
         }
 
         @Override
         public void awaitReplication() throws IOException {
-            awaitPeer();
+            long first = writeStart.get();
+            writeStart.remove();
+            awaitPeer(first);
         }
 
         @Override

@@ -3,26 +3,22 @@ package tocsin.storage.replication;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.loop.BlockingScheduler;
+
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// Runs the background tasks of replication, and retries them after a failure.
 ///
-/// They use platform threads, because a long copy on a virtual thread would occupy a carrier that
-/// notifications need. They are never interrupted, because that would close the store's files.
+/// They are never interrupted, because that would close the store's files.
 final class Workers implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
-    private final ExecutorService threads =
-            Executors.newCachedThreadPool(
-                    Thread.ofPlatform().daemon().name("sample-replication-", 0).factory());
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    private final BlockingScheduler scheduler;
     private final ReplicationSettings settings;
     private final ReplicationMetrics metrics;
 
@@ -31,14 +27,15 @@ final class Workers implements Executor, AutoCloseable {
         void run() throws IOException, InterruptedException;
     }
 
-    Workers(ReplicationSettings settings, ReplicationMetrics metrics) {
+    Workers(BlockingScheduler scheduler, ReplicationSettings settings, ReplicationMetrics metrics) {
+        this.scheduler = scheduler;
         this.settings = settings;
         this.metrics = metrics;
     }
 
     @Override
     public void execute(Runnable task) {
-        threads.execute(task);
+        scheduler.execute(task);
     }
 
     /// Repeats a step, with a pause before each iteration, while `condition` holds.
@@ -59,7 +56,7 @@ final class Workers implements Executor, AutoCloseable {
     /// backed off.
     private void retry(String operation, BooleanSupplier condition, Step step)
             throws InterruptedException {
-        long warnAt = System.nanoTime() + settings.copyOverlap().toNanos();
+        long warnAt = scheduler.monotonicNanos() + settings.copyOverlap().toNanos();
         Duration backoff = settings.retryInterval();
         while (condition.getAsBoolean()) {
             try {
@@ -67,8 +64,8 @@ final class Workers implements Executor, AutoCloseable {
                 return;
             } catch (IOException | RuntimeException e) {
                 metrics.failures.inc();
-                if (System.nanoTime() - warnAt > 0) {
-                    warnAt = System.nanoTime() + WARNING_INTERVAL.toNanos();
+                if (scheduler.monotonicNanos() - warnAt > 0) {
+                    warnAt = scheduler.monotonicNanos() + WARNING_INTERVAL.toNanos();
                     backoff = settings.pollInterval();
                     LOG.atWarn()
                             .addKeyValue("operation", operation)
@@ -82,7 +79,7 @@ final class Workers implements Executor, AutoCloseable {
 
     /// Waits, or throws if replication is closed.
     void pause(Duration duration) throws InterruptedException {
-        if (closed.await(duration.toNanos(), TimeUnit.NANOSECONDS)) {
+        if (scheduler.await(closed, duration)) {
             throw new InterruptedException("sample replication is closed");
         }
     }
@@ -93,7 +90,7 @@ final class Workers implements Executor, AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
-        threads.close();
+        closed.complete(true);
+        scheduler.close();
     }
 }

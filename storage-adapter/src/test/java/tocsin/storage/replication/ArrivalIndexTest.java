@@ -17,7 +17,10 @@ final class ArrivalIndexTest {
 
     private ArrivalIndex open(Instant now) throws IOException {
         return new ArrivalIndex(
-                new StateFile(folder.resolve("arrivals")), now, new Random(now.getEpochSecond()));
+                new StateFile(folder.resolve("arrivals")),
+                now,
+                () -> 0,
+                new Random(now.getEpochSecond()));
     }
 
     @Test
