@@ -1,7 +1,6 @@
 package tocsin.storage.ha;
 
 import io.prometheus.metrics.core.metrics.Counter;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.jspecify.annotations.Nullable;
@@ -9,50 +8,44 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Labels;
-import tocsin.labels.LabelsBuilder;
 import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.rules.SampleSink;
 import tocsin.storage.head.RefusedSeriesException;
 
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /// Elects one replica of each Prometheus pair, and shares the result with the other members.
 /// Thread-safe.
 ///
 /// No write waits for agreement. Two members may briefly accept different replicas, which adds
-/// samples to the same series and so doubles nothing.
+/// samples to the same series and so doubles nothing. For the same reason, a series is stored
+/// whenever its sender is in doubt. [SenderDirectory] finds the sender, and [Elections] has the
+/// rules of failover.
 public final class HaTracker {
     private static final Logger LOG = LoggerFactory.getLogger(HaTracker.class);
     private static final List<String> COMMON_REPLICA_LABELS =
             List.of("prometheus_replica", "__replica__");
-    private static final int MAX_PAIRS = 10_000;
     private static final int MAX_LABEL_CHARACTERS = 1024;
-    private static final int HEARTBEATS_PER_TIMEOUT = 6;
+
+    /// How many of a request's first senders each later one is compared with.
+    private static final int MAX_COMPARED_SENDERS = 64;
 
     private final HaSettings settings;
-    private final ReplicatedMap<String, Election> shared;
     private final EventLoop loop;
-    private final Map<String, Observed> elections = new ConcurrentHashMap<>();
+    private final Elections elections;
+    private final SenderDirectory directory;
     private final Map<String, String> standbys = new ConcurrentHashMap<>();
     private final AtomicBoolean warned = new AtomicBoolean();
     private final StandbyStaleMarkers staleMarkers;
     private final Counter dropped;
-    private final Counter failovers;
-
-    /// An election and when this member learned of it. Timeouts count from then, so clock skew is
-    /// harmless.
-    private record Observed(Election election, long nanos) {}
 
     /// Opens the replicated map. Call this on `loop`.
     ///
@@ -67,7 +60,9 @@ public final class HaTracker {
         staleMarkers = new StandbyStaleMarkers(settings.failoverTimeout().multipliedBy(3));
         this.settings = settings;
         this.loop = loop;
-        shared = replication.open(new ElectionSchema(), loop);
+        ReplicatedMap<String, Election> shared = replication.open(new ElectionSchema(), loop);
+        elections = new Elections(settings.failoverTimeout(), shared, loop, registry);
+        directory = new SenderDirectory(loop::monotonicNanos, registry);
         dropped =
                 Counter.builder()
                         .name("tocsin_ha_deduplicated_series_total")
@@ -75,27 +70,14 @@ public final class HaTracker {
                                 "Series entries of write requests dropped because their replica is"
                                         + " not elected.")
                         .register(registry);
-        failovers =
-                Counter.builder()
-                        .name("tocsin_ha_failovers_total")
-                        .help("Failovers between Prometheus replicas that this member started.")
-                        .register(registry);
-        GaugeWithCallback.builder()
-                .name("tocsin_ha_elected_replica")
-                .help("1 for the elected replica of each Prometheus pair.")
-                .labelNames("pair", "replica")
-                .callback(callback ->
-                        elections.forEach((pair, observed) ->
-                                callback.call(1, pair, observed.election().replica())))
-                .register(registry);
-        shared.forEach(this::observe);
+        shared.forEach(elections::learn);
         shared.watch((pair, before, after) -> {
             if (after.isEmpty()) {
-                elections.remove(pair);
+                elections.forget(pair);
                 standbys.remove(pair);
                 return;
             }
-            observe(pair, after.get());
+            elections.learn(pair, after.get());
             String replica = after.get().replica();
             if (before.isPresent() && !before.get().replica().equals(replica)) {
                 store.accept(staleMarkers.of(pair, replica, loop.monotonicNanos()));
@@ -103,66 +85,21 @@ public final class HaTracker {
         });
     }
 
-    private void observe(String pair, Election election) {
-        elections.merge(
-                pair,
-                new Observed(election, loop.monotonicNanos()),
-                (known, next) -> election.compareTo(known.election()) > 0 ? next : known);
-    }
-
-    /// Returns the filter for one request.
+    /// Returns the filter for one request whose samples all count as current.
     public ReplicaFilter filter() {
-        return settings.replicaLabel().isEmpty() ? new UnconfiguredFilter() : new ElectingFilter();
+        return filter(loop.now().toEpochMilli());
     }
 
-    private boolean isElected(String pair, String replica) throws RefusedSeriesException {
-        if (pair.length() + replica.length() > MAX_LABEL_CHARACTERS) {
-            throw new RefusedSeriesException(
-                    "the HA cluster and replica labels exceed "
-                            + MAX_LABEL_CHARACTERS
-                            + " characters");
-        }
-        if (elections.size() >= MAX_PAIRS && !elections.containsKey(pair)) {
-            throw new RefusedSeriesException(
-                    "the limit of "
-                            + MAX_PAIRS
-                            + " HA pairs is reached; check --ha-tracker.cluster-label");
-        }
-        Observed before = elections.get(pair);
-        Observed after = elections.compute(pair, (_, known) -> next(pair, known, replica));
-        if (!after.equals(before)) {
-            loop.execute(() -> {
-                var _ = shared.put(pair, after.election());
-            });
-        }
-        String elected = after.election().replica();
-        if (!elected.equals(replica)) {
-            warnOfThirdReplica(pair, elected, replica);
-        }
-        return elected.equals(replica);
+    /// Returns the filter for one request, whose reader must pass each sample to
+    /// [ReplicaFilter#reconsider]. It also detects a replica that lags, and counts dropped samples.
+    public ReplicaFilter timedFilter() {
+        return filter(Elections.UNKNOWN);
     }
 
-    private Observed next(String pair, @Nullable Observed known, String replica) {
-        long now = loop.monotonicNanos();
-        if (known == null) {
-            return new Observed(new Election(1, replica, loop.now()), now);
-        }
-        Election current = known.election();
-        boolean elected = current.replica().equals(replica);
-        if (now - known.nanos()
-                < settings.failoverTimeout().toNanos() / (elected ? HEARTBEATS_PER_TIMEOUT : 1)) {
-            return known;
-        }
-        if (!elected) {
-            failovers.inc();
-            LOG.atInfo()
-                    .addKeyValue("pair", pair)
-                    .addKeyValue("from", current.replica())
-                    .addKeyValue("to", replica)
-                    .log("The elected Prometheus replica stopped sending; failing over");
-        }
-        Instant seen = Collections.max(List.of(loop.now(), current.lastSeen().plusMillis(1)));
-        return new Observed(new Election(current.epoch() + (elected ? 0 : 1), replica, seen), now);
+    private ReplicaFilter filter(long assumedTimestamp) {
+        return settings.replicaLabel().isEmpty()
+                ? new UnconfiguredFilter()
+                : new ElectingFilter(assumedTimestamp);
     }
 
     private void warnOfThirdReplica(String pair, String elected, String standby) {
@@ -181,47 +118,165 @@ public final class HaTracker {
         }
     }
 
-    /// Decides once for each sender in a request.
+    /// Whether to store the series that have one set of cluster and replica labels, in one request.
+    private final class Decision {
+        final Sender sender;
+
+        /// The real senders, if the cluster labels were scraped.
+        final List<Sender> origins;
+
+        /// The pair to which dropped samples are attributed.
+        final String pair;
+
+        boolean sawUp;
+        private long decidedFor;
+        private boolean stored;
+
+        Decision(Sender sender, List<Sender> origins, long timestamp)
+                throws RefusedSeriesException {
+            this.sender = sender;
+            this.origins = origins;
+            pair = origins.stream().map(Sender::pair).sorted().findFirst().orElse(sender.pair());
+            decide(timestamp);
+        }
+
+        boolean isStored() {
+            return stored;
+        }
+
+        void update(long timestamp) throws RefusedSeriesException {
+            if (timestamp != decidedFor) {
+                decide(timestamp);
+            }
+        }
+
+        /// A series with several possible senders is stored if any of them is elected.
+        private void decide(long timestamp) throws RefusedSeriesException {
+            decidedFor = timestamp;
+            if (!origins.isEmpty()) {
+                stored = SenderDirectory.isTruncated(origins) || anyWouldStore(origins, timestamp);
+                return;
+            }
+            stored =
+                    elections.offer(sender, timestamp)
+                            || anyWouldStore(directory.possibleOrigins(sender), timestamp);
+            if (!stored) {
+                warnOfThirdReplica(pair, elections.elected(pair), sender.replica());
+            }
+        }
+
+        private boolean anyWouldStore(List<Sender> senders, long timestamp) {
+            return senders.stream().anyMatch(each -> elections.wouldStore(each, timestamp));
+        }
+    }
+
+    /// Finds the sender of each series in a request, and applies its pair's election.
     private final class ElectingFilter implements ReplicaFilter {
-        private final Map<List<String>, Boolean> decisions = new HashMap<>();
+        private final long assumedTimestamp;
+        private final Map<List<String>, Decision> decisions = new HashMap<>();
+        private final List<Sender> senders = new ArrayList<>();
+
+        /// The decision for the current series; null if it has no replica label.
+        private @Nullable Decision current;
+
+        private boolean declined;
+
+        ElectingFilter(long assumedTimestamp) {
+            this.assumedTimestamp = assumedTimestamp;
+        }
 
         @Override
         public boolean accept(SeriesLabels labels) throws RefusedSeriesException {
+            current = null;
             String replica = labels.value(settings.replicaLabel());
             if (replica.isEmpty()) {
                 return true;
             }
-            var sender = new ArrayList<String>();
-            sender.add(replica);
-            settings.clusterLabels().forEach(name -> sender.add(labels.value(name)));
-            Boolean accepted = decisions.get(sender);
-            if (accepted == null) {
-                accepted = isElected(pair(labels::value), replica);
-                decisions.put(sender, accepted);
-            }
-            if (accepted) {
-                labels.remove(settings.replicaLabel());
-            } else {
+            Decision decision = decision(labels, replica);
+            current = decision;
+            declined = !decision.isStored();
+            if (declined) {
                 dropped.inc();
+            } else {
+                labels.remove(settings.replicaLabel());
             }
-            return accepted;
+            return !declined;
+        }
+
+        private Decision decision(SeriesLabels labels, String replica)
+                throws RefusedSeriesException {
+            var key = new ArrayList<String>();
+            key.add(replica);
+            settings.clusterLabels().forEach(name -> key.add(labels.value(name)));
+            Decision decision = decisions.get(key);
+            boolean firstUp =
+                    (decision == null || !decision.sawUp)
+                            && labels.value(Labels.METRIC_NAME).equals("up");
+            if (decision == null || firstUp) {
+                Sender sender = decision == null ? observe(labels) : decision.sender;
+                if (firstUp) {
+                    directory.observeUp(sender);
+                }
+                decision = new Decision(sender, origins(sender), assumedTimestamp);
+                decision.sawUp = firstUp;
+                decisions.put(key, decision);
+            }
+            return decision;
+        }
+
+        private Sender observe(SeriesLabels labels) throws RefusedSeriesException {
+            Sender sender = Sender.of(settings, labels::value);
+            if (sender.pair().length() + sender.replica().length() > MAX_LABEL_CHARACTERS) {
+                throw new RefusedSeriesException(
+                        "the HA cluster and replica labels exceed "
+                                + MAX_LABEL_CHARACTERS
+                                + " characters");
+            }
+            directory.observe(sender, senders);
+            if (senders.size() < MAX_COMPARED_SENDERS) {
+                senders.add(sender);
+            }
+            return sender;
+        }
+
+        /// Pairs may use the same replica names. Then only the request can say which one it is
+        /// from.
+        private List<Sender> origins(Sender sender) {
+            List<Sender> known = directory.origins(sender);
+            List<Sender> present = known.stream().filter(senders::contains).toList();
+            return present.isEmpty() ? known : present;
+        }
+
+        @Override
+        public boolean reconsider(SeriesLabels labels, long timestamp)
+                throws RefusedSeriesException {
+            Decision decision = current;
+            if (decision == null) {
+                return false;
+            }
+            decision.update(timestamp);
+            if (!declined) {
+                return false;
+            }
+            if (!decision.isStored()) {
+                elections.countDropped(decision.pair);
+                return false;
+            }
+            declined = false;
+            labels.remove(settings.replicaLabel());
+            return true;
         }
 
         @Override
         public void declinedStaleMarker(Labels series, long timestamp) {
-            String label = settings.replicaLabel();
-            staleMarkers.add(
-                    pair(series::get),
-                    series.get(label),
-                    series.toBuilder().set(label, "").build(),
-                    timestamp,
-                    loop.monotonicNanos());
-        }
-
-        private String pair(UnaryOperator<String> labelValue) {
-            var pair = new LabelsBuilder();
-            settings.clusterLabels().forEach(name -> pair.set(name, labelValue.apply(name)));
-            return pair.build().toString();
+            Sender sender = Sender.of(settings, series::get);
+            Labels stored = series.toBuilder().set(settings.replicaLabel(), "").build();
+            List<Sender> origins = origins(sender);
+            // With several possible senders, one pair's failover could end another pair's series.
+            if (origins.size() <= 1) {
+                String pair = origins.isEmpty() ? sender.pair() : origins.getFirst().pair();
+                staleMarkers.add(pair, sender.replica(), stored, timestamp, loop.monotonicNanos());
+            }
         }
     }
 

@@ -25,26 +25,30 @@ public interface ReplicaFilter {
     /// @throws RefusedSeriesException if no more pairs can be tracked
     boolean accept(SeriesLabels labels) throws RefusedSeriesException;
 
+    /// Reports each sample of the series that was last passed to [#accept], with the same `labels`.
+    /// If the series was declined, but must be stored from this sample on, it removes the replica
+    /// label and returns true.
+    ///
+    /// @throws RefusedSeriesException if no more pairs can be tracked
+    default boolean reconsider(SeriesLabels labels, long timestamp) throws RefusedSeriesException {
+        return false;
+    }
+
     /// Reports a stale marker of the series that [#accept] has just declined.
     default void declinedStaleMarker(Labels series, long timestamp) {}
 
     /// Returns the labels to store, or nothing if the series comes from a replica that is not
     /// elected.
     default Optional<Labels> apply(Labels series) throws RefusedSeriesException {
-        var labels =
-                new SeriesLabels() {
-                    private Labels current = series;
+        var labels = new DecodedLabels(series);
+        return accept(labels) ? Optional.of(labels.current()) : Optional.empty();
+    }
 
-                    @Override
-                    public String value(String name) {
-                        return current.get(name);
-                    }
-
-                    @Override
-                    public void remove(String name) {
-                        current = current.toBuilder().set(name, "").build();
-                    }
-                };
-        return accept(labels) ? Optional.of(labels.current) : Optional.empty();
+    /// Combines [#apply(Labels)] and [#reconsider] for a series with one sample.
+    default Optional<Labels> apply(Labels series, long timestamp) throws RefusedSeriesException {
+        var labels = new DecodedLabels(series);
+        boolean accepted = accept(labels);
+        boolean reconsidered = reconsider(labels, timestamp);
+        return accepted || reconsidered ? Optional.of(labels.current()) : Optional.empty();
     }
 }

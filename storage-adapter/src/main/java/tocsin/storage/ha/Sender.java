@@ -1,0 +1,34 @@
+package tocsin.storage.ha;
+
+import tocsin.labels.LabelsBuilder;
+
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/// The pair and replica that a series' labels name. [SenderDirectory] knows whether to believe
+/// them.
+///
+/// @param pair the cluster labels and the shard, formatted as a label set
+record Sender(String pair, String replica) {
+    /// The Prometheus Operator names a replica after its pod. All shards have the same other
+    /// labels, and the pods of each shard but the first end in `-shard-<shard>-<ordinal>`.
+    private static final Pattern SHARD_SUFFIX = Pattern.compile("-shard-(\\d+)-\\d+$");
+
+    static Sender of(HaSettings settings, UnaryOperator<String> labelValue) {
+        String replica = labelValue.apply(settings.replicaLabel());
+        var pair = new LabelsBuilder();
+        pair.set("__shard__", shard(replica));
+        settings.clusterLabels().forEach(name -> pair.set(name, labelValue.apply(name)));
+        return new Sender(pair.build().toString(), replica);
+    }
+
+    /// Whether another replica's name puts it in the same shard.
+    boolean sharesShardWith(String otherReplica) {
+        return shard(replica).equals(shard(otherReplica));
+    }
+
+    private static String shard(String replica) {
+        var suffix = SHARD_SUFFIX.matcher(replica);
+        return suffix.find() ? suffix.group(1) : "";
+    }
+}
