@@ -3,6 +3,7 @@ package tocsin.storage.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 
 import tocsin.cluster.PeerChannel;
 import tocsin.memory.MemoryBudget;
@@ -53,7 +54,23 @@ final class ReplicaCluster implements AutoCloseable {
 
     record Request(String from, String to, int type) {}
 
-    record Member(LocalStore store, SampleReplication replication, MemoryPool series) {}
+    record Member(
+            LocalStore store,
+            SampleReplication replication,
+            MemoryPool series,
+            PrometheusRegistry registry) {
+        /// The value of `tocsin_sample_replication_<name>_total`.
+        double count(String name) {
+            return registry.scrape().stream()
+                    .filter(metric ->
+                            metric.getMetadata()
+                                    .getName()
+                                    .equals("tocsin_sample_replication_" + name))
+                    .map(metric -> ((CounterSnapshot) metric).getDataPoints().getFirst().getValue())
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
 
     ReplicaCluster(Path folder) {
         this.folder = folder;
@@ -79,7 +96,8 @@ final class ReplicaCluster implements AutoCloseable {
                             () -> NOW,
                             random,
                             registry);
-            members.put(name, new Member(store, replication, budget.pool(MemoryUse.SERIES)));
+            members.put(
+                    name, new Member(store, replication, budget.pool(MemoryUse.SERIES), registry));
             replication.membershipSettled();
         }
     }

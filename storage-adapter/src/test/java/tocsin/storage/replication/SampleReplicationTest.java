@@ -23,6 +23,8 @@ import tocsin.promql.value.FloatHistogram.Spans;
 import tocsin.rules.SampleCoverage;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.block.BlockFolders;
+import tocsin.storage.codec.ByteIn;
+import tocsin.storage.codec.ByteOut;
 import tocsin.storage.local.Contents;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
@@ -307,6 +309,79 @@ final class SampleReplicationTest {
         assertThat(completeSince("a")).isEqualTo(SampleCoverage.ALL);
 
         small.add("other", -2 * small.limit());
+        awaitEqual();
+    }
+
+    private double unreplicated(String member) {
+        return cluster.get(member).count("unreplicated_writes");
+    }
+
+    @Test
+    void aWriteWithoutALivePeerIsCountedEvenAfterARestart() throws Exception {
+        write("a", 900, 600);
+        awaitEqual();
+        assertThat(unreplicated("a")).isZero();
+        cluster.stop("b");
+        cluster.stop("c");
+        write("a", 600, 300);
+        assertThat(unreplicated("a")).isEqualTo(1);
+        cluster.stop("a");
+        cluster.start("a");
+        write("a", 300, 0);
+        assertThat(unreplicated("a")).isEqualTo(1);
+    }
+
+    @Test
+    void aMemberThatNeverHadAPeerCountsNoWrite() throws Exception {
+        cluster.close();
+        cluster.start("alone");
+        write("alone", 300, 0);
+        assertThat(unreplicated("alone")).isZero();
+    }
+
+    @Test
+    void aPeerWithoutRoomForASeriesIsNoSecondCopy() throws Exception {
+        cluster.stop("b");
+        MemoryPool small = cluster.get("c").series();
+        small.add("other", 2 * small.limit());
+        write("a", 900, 600);
+        assertThat(unreplicated("a")).isEqualTo(1);
+
+        small.add("other", -2 * small.limit());
+        awaitEqual();
+        write("a", 600, 300);
+        assertThat(unreplicated("a")).isEqualTo(1);
+    }
+
+    @Test
+    void aPollOfTheLastReleaseAcknowledgesEverything() throws Exception {
+        var released = new ByteOut(32).text("b").u64(7).uvarint(42).u8(1);
+        assertThat(Protocol.Poll.read(new ByteIn(released.toBytes())))
+                .isEqualTo(new Protocol.Poll("b", 7, 42, true, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUnreadableBlockStaysMissingUntilAnotherPeerHasIt(boolean fileIsGone) throws Exception {
+        write("a", 9 * HOUR, 0);
+        awaitEqual();
+        cutBlocks("a", "b");
+        cluster.stop("b");
+        cluster.wipe("c");
+        var damaged = cluster.get("a").store().replica().blocks().getLast();
+        Files.delete(damaged.folder().resolve("index"));
+        if (!fileIsGone) {
+            Files.writeString(damaged.folder().resolve("index"), "damaged");
+        }
+        cluster.start("c");
+        eventually(() -> {
+            assertThat(cluster.get("c").store().blocks())
+                    .hasSize(cluster.get("a").store().blocks().size() - 1);
+            assertThat(cluster.get("c").count("unreadable_blocks")).isEqualTo(fileIsGone ? 0 : 1);
+            assertThat(completeSince("c")).isEqualTo(damaged.meta().maxTime());
+        });
+
+        cluster.start("b");
         awaitEqual();
     }
 
