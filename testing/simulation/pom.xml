@@ -20,6 +20,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>cluster-mesh</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>alert-pipeline</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId></dependency>
   </dependencies>
 </project>

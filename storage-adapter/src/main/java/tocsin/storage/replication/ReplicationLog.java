@@ -37,7 +37,8 @@ final class ReplicationLog {
     private long end;
     private long bytes;
 
-    /// Whether this member has ever had a peer. If not, nobody expects a second copy.
+    /// Whether this member should have a peer, or has had one. If not, nobody expects a second
+    /// copy.
     private boolean clustered;
 
     /// The position after the last change that a client waits for. Other changes wait for the next
@@ -77,6 +78,7 @@ final class ReplicationLog {
     ReplicationLog(
             long streamId,
             LocalReplica local,
+            boolean peersExpected,
             ReplicationSettings settings,
             ReplicationMetrics metrics) {
         this.streamId = streamId;
@@ -84,7 +86,7 @@ final class ReplicationLog {
         this.scheduler = local.scheduler();
         this.settings = settings;
         this.metrics = metrics;
-        clustered = local.progress().hadPeers();
+        clustered = peersExpected || local.progress().hadPeers();
     }
 
     long streamId() {

@@ -32,8 +32,8 @@ final class ReplicationMetrics {
         unreplicatedWrites =
                 counter(
                         "tocsin_sample_replication_unreplicated_writes_total",
-                        "Writes acknowledged without a second copy by a member that has, or once"
-                                + " had, a peer.");
+                        "Writes acknowledged without a second copy. A standalone member counts"
+                                + " none.");
         copiedBytes =
                 counter(
                         "tocsin_sample_replication_copied_bytes_total",

@@ -87,7 +87,14 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
     ///
     /// @param streams carries new samples
     /// @param copies carries stored samples, which must not delay new ones
-    public record Peers(String self, PeerChannel streams, PeerChannel copies) {}
+    /// @param expected whether the member is configured to join others. If so, a write without a
+    ///   second copy is counted even before it has met a peer
+    public record Peers(String self, PeerChannel streams, PeerChannel copies, boolean expected) {
+        /// The peers of a member that may be the only one.
+        public Peers(String self, PeerChannel streams, PeerChannel copies) {
+            this(self, streams, copies, false);
+        }
+    }
 
     private SampleReplication(
             LocalReplica local,
@@ -101,7 +108,13 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         incompleteNanos = local.nanos();
         metrics = new ReplicationMetrics(registry);
         workers = new Workers(local.scheduler(), settings, metrics);
-        log = new ReplicationLog(random.nextLong(1, Long.MAX_VALUE), local, settings, metrics);
+        log =
+                new ReplicationLog(
+                        random.nextLong(1, Long.MAX_VALUE),
+                        local,
+                        peers.expected(),
+                        settings,
+                        metrics);
         client =
                 new ReplicationClient(
                         peers.streams(),

@@ -100,7 +100,8 @@ final class SampleIngestion implements SampleCoverage {
                 new SampleReplication.Peers(
                         mesh.view().name(),
                         streams.get(),
-                        mesh.channel(SampleReplication.CAPABILITY, Lane.BULK).orElseThrow());
+                        mesh.channel(SampleReplication.CAPABILITY, Lane.BULK).orElseThrow(),
+                        !options.cluster().peers().isEmpty());
         try {
             return Optional.of(
                     SampleReplication.start(

@@ -1,0 +1,47 @@
+package tocsin.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+
+final class SampleScenarioTest {
+    private static final long SEEDS = Long.getLong("tocsin.seeds", 8);
+
+    @TempDir Path folder;
+
+    private SampleScenario.Verdict run(long seed) throws IOException {
+        return SampleScenario.run(seed, Files.createTempDirectory(folder, "seed"));
+    }
+
+    @Test
+    void noAcknowledgedSampleIsLostAndMembersConverge() throws IOException {
+        var verdicts = new ArrayList<SampleScenario.Verdict>();
+        for (long seed = 0; seed < SEEDS; seed++) {
+            verdicts.add(run(seed));
+        }
+        assertThat(verdicts.stream().filter(verdict -> !verdict.problems().isEmpty())).isEmpty();
+        assertThat(verdicts.stream().mapToLong(SampleScenario.Verdict::replicated).sum())
+                .isGreaterThan(100 * SEEDS);
+        assertThat(verdicts.stream().mapToLong(SampleScenario.Verdict::unreplicated).sum())
+                .isGreaterThan(SEEDS);
+    }
+
+    @Test
+    @Tag("soak")
+    void aFreshSeedPasses() throws IOException {
+        long seed = Long.getLong("tocsin.seed", System.nanoTime() & Long.MAX_VALUE);
+        assertThat(run(seed).problems()).as("replay with -Dtocsin.seed=%d", seed).isEmpty();
+    }
+
+    @Test
+    void aSeedIsDeterministic() throws IOException {
+        assertThat(run(7)).isEqualTo(run(7));
+    }
+}
