@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
+import tocsin.storage.replication.Protocol.Source;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.random.RandomGenerator;
 final class ArrivalIndex {
     private static final Logger LOG = LoggerFactory.getLogger(ArrivalIndex.class);
     private static final int MAX_ENTRIES = 512;
+    private static final int MAX_SOURCES = 32;
     private static final long RESOLUTION_MILLIS = 5_000;
 
     /// The margin that lets the file stay valid between saves.
@@ -37,6 +39,9 @@ final class ArrivalIndex {
 
     /// Ascending in both fields.
     private final List<Entry> entries = new ArrayList<>();
+
+    /// The last arrival from each peer's store, oldest first.
+    private final List<Source> sources = new ArrayList<>();
 
     private long activeSeconds;
     private long lastActiveSecond;
@@ -102,6 +107,30 @@ final class ArrivalIndex {
         }
         if (belowFloor) {
             save();
+        }
+    }
+
+    /// Records that samples have just arrived from a peer's store. At the limit, the store that has
+    /// been silent for longest is forgotten.
+    void recordSource(long peerStoreId) {
+        lock.lock();
+        try {
+            sources.removeIf(source -> source.storeId() == peerStoreId);
+            sources.add(new Source(peerStoreId, time()));
+            if (sources.size() > MAX_SOURCES) {
+                sources.removeFirst();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    List<Source> sources() {
+        lock.lock();
+        try {
+            return List.copyOf(sources);
+        } finally {
+            lock.unlock();
         }
     }
 

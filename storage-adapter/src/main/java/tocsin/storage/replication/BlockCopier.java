@@ -91,6 +91,15 @@ final class BlockCopier {
         }
     }
 
+    /// Looks for needed blocks that no peer offered so far. One may have copied them since.
+    void reviewIfNeeded() throws IOException, InterruptedException {
+        if (!local.progress().neededSources().isEmpty() && next().isEmpty()) {
+            for (String peer : client.peers()) {
+                review(peer);
+            }
+        }
+    }
+
     private void choose() {
         lock.lock();
         try {
@@ -107,17 +116,18 @@ final class BlockCopier {
                     .keySet()
                     .retainAll(all.stream().map(BlockInfo::ulid).collect(Collectors.toSet()));
             List<BlockInfo> failed =
-                    all.stream().filter(block -> hasFailed(block) && !isReplaced(block)).toList();
+                    all.stream()
+                            .filter(block -> hasFailed(block) && !isReplaced(block, sources))
+                            .toList();
             var chosen = new ArrayList<Wanted>();
             offered.forEach((peer, blocks) -> {
                 for (BlockInfo block : blocks) {
                     boolean missing = SampleCounts.isMissing(block, blocks, own);
-                    if (copied.contains(block.ulid())
+                    if (has(block, sources)
                             || (!missing && hasFailed(block) && !failed.contains(block))
-                            || sources.containsAll(block.sources())
                             || !isRetained(block, own)) {
                         block.sources().forEach(needed::remove);
-                    } else if (failed.stream().anyMatch(each -> overlap(each, block))) {
+                    } else if (failed.stream().anyMatch(block::overlaps)) {
                         chosen.add(new Wanted(peer, block, missing || hasFailed(block)));
                     } else if (missing || !Collections.disjoint(needed, block.sources())) {
                         chosen.add(new Wanted(peer, block, missing));
@@ -134,22 +144,22 @@ final class BlockCopier {
         }
     }
 
+    private boolean has(BlockInfo block, Set<String> ownSources) {
+        return copied.contains(block.ulid()) || ownSources.containsAll(block.sources());
+    }
+
     private boolean hasFailed(BlockInfo block) {
         return retryNanos.containsKey(block.ulid());
     }
 
-    /// Whether another peer's blocks for the whole range were copied, and hold as many samples.
-    private boolean isReplaced(BlockInfo failed) {
+    /// Whether this member has another peer's blocks for the range, and they hold as many samples.
+    private boolean isReplaced(BlockInfo failed, Set<String> ownSources) {
         return offered.values().stream()
-                .map(blocks -> blocks.stream().filter(block -> overlap(block, failed)).toList())
+                .map(blocks -> blocks.stream().filter(failed::overlaps).toList())
                 .anyMatch(blocks ->
-                        blocks.stream().allMatch(block -> copied.contains(block.ulid()))
+                        blocks.stream().allMatch(block -> has(block, ownSources))
                                 && blocks.stream().mapToLong(BlockInfo::samples).sum()
                                         >= failed.samples());
-    }
-
-    private static boolean overlap(BlockInfo a, BlockInfo b) {
-        return a.minTime() < b.maxTime() && b.minTime() < a.maxTime();
     }
 
     private boolean isRetained(BlockInfo block, List<BlockInfo> own) {
@@ -226,6 +236,7 @@ final class BlockCopier {
                     offset -> client.file(peer, block.ulid(), name, offset),
                     directory.resolve(name));
         }
+        boolean fillsGap = !Collections.disjoint(local.progress().neededSources(), block.sources());
         try {
             local.store().install(directory);
         } catch (CorruptDataException | NewerFormatException e) {
@@ -240,6 +251,11 @@ final class BlockCopier {
             BlockFolders.remove(directory);
             retryNanos.put(block.ulid(), local.nanos() + UNREADABLE_RETRY_INTERVAL.toNanos());
             return;
+        }
+        if (fillsGap) {
+            // A third member may have had the same gap, and copies from this one.
+            local.arrivals().record(block.minTime(), false);
+            local.arrivals().recordSource(local.progress().cursor(peer).storeId());
         }
         retryNanos.remove(block.ulid());
         copied.add(block.ulid());

@@ -39,9 +39,11 @@ final class CatchUp {
         final PeerSeries series;
         final PeerStream.Gap gap;
         final CopyPlan plan;
+        final long storeId;
         int nextId;
 
-        Copy(PeerSeries series, PeerStream.Gap gap, CopyPlan plan) {
+        Copy(PeerSeries series, PeerStream.Gap gap, CopyPlan plan, long storeId) {
+            this.storeId = storeId;
             this.series = series;
             this.gap = gap;
             this.plan = plan;
@@ -120,7 +122,7 @@ final class CatchUp {
         }
         local.deletions().merge(plan.deletions());
         local.alignHead(plan.head().start());
-        return new Copy(series, gap, plan);
+        return new Copy(series, gap, plan, stream.cursor().storeId());
     }
 
     private void copyHead(String peer, Copy copy) throws IOException, InterruptedException {
@@ -160,6 +162,7 @@ final class CatchUp {
             if (changed) {
                 local.progress().headChanged();
                 local.arrivals().record(Math.max(oldest, copy.plan.head().from()), false);
+                local.arrivals().recordSource(copy.storeId);
             }
         }
     }

@@ -6,6 +6,7 @@ import tocsin.storage.codec.ByteIn;
 import tocsin.storage.head.SampleOrigin;
 import tocsin.storage.replication.Protocol.Changes;
 import tocsin.storage.replication.Protocol.Poll;
+import tocsin.storage.replication.Protocol.Source;
 import tocsin.storage.wal.WalRecords;
 
 import java.io.IOException;
@@ -13,7 +14,9 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// Follows one peer's stream, and tracks the gaps that a copy must fill. One thread calls [#poll];
@@ -32,6 +35,8 @@ final class PeerStream {
 
     private volatile @Nullable PeerSeries series;
     private volatile Cursor cursor = Cursor.NONE;
+    private volatile List<Source> sources = List.of();
+    private final AtomicBoolean storeReplaced = new AtomicBoolean();
 
     /// Every change that the peer had at this time is applied.
     private volatile long currentNanos;
@@ -89,6 +94,20 @@ final class PeerStream {
         return cursor;
     }
 
+    /// Whether the peer has, past this member's cursor, received samples from a store other than
+    /// these. Only a copy brings such samples here.
+    boolean hasSourceOutside(Set<Long> storeIds) {
+        long copied = local.progress().cursor(peer).time();
+        return sources.stream()
+                .anyMatch(
+                        source -> source.time() >= copied && !storeIds.contains(source.storeId()));
+    }
+
+    /// Returns true once after the peer has come back with an empty disk.
+    boolean takeStoreReplaced() {
+        return storeReplaced.getAndSet(false);
+    }
+
     boolean isCurrent() {
         return local.nanos() - currentNanos < settings.peerTimeout().toNanos();
     }
@@ -123,7 +142,14 @@ final class PeerStream {
         if (skipped || response.gap()) {
             storedFrom = response.next();
         }
+        if (!response.changes().isEmpty()) {
+            local.arrivals().recordSource(response.cursor().storeId());
+        }
+        if (!cursor.equals(Cursor.NONE) && cursor.storeId() != response.cursor().storeId()) {
+            storeReplaced.set(true);
+        }
         position = response.next();
+        sources = response.sources();
         cursor = response.cursor();
         currentNanos = sentNanos - TimeUnit.MILLISECONDS.toNanos(response.backlogMillis());
     }

@@ -69,13 +69,16 @@ final class Protocol {
     ///
     /// @param gap whether the requested position was unavailable, so that the follower must copy
     /// @param backlogMillis the age of the oldest change that did not fit into this response
+    /// @param sources where else the member has samples from. Version 0.2.0 neither sends nor reads
+    ///   them
     record Changes(
             long streamId,
             boolean gap,
             long next,
             long backlogMillis,
             Cursor cursor,
-            List<Change> changes) {
+            List<Change> changes,
+            List<Source> sources) {
         static Changes read(ByteIn in) throws CorruptDataException {
             return new Changes(
                     in.u64(),
@@ -83,12 +86,26 @@ final class Protocol {
                     in.uvarint(),
                     in.uvarint(),
                     Cursor.read(in),
-                    Lists.read(in, Change::read));
+                    Lists.read(in, Change::read),
+                    in.hasMore() ? Lists.read(in, Source::read) : List.of());
         }
 
         void write(ByteOut out) {
             cursor.write(out.u64(streamId).u8(gap ? 1 : 0).uvarint(next).uvarint(backlogMillis));
             Lists.write(out, changes, Change::write);
+            Lists.write(out, sources, Source::write);
+        }
+    }
+
+    /// A store from which a member has received samples, and the time of its cursor when it last
+    /// did.
+    record Source(long storeId, long time) {
+        static Source read(ByteIn in) throws CorruptDataException {
+            return new Source(in.u64(), in.varint());
+        }
+
+        void write(ByteOut out) {
+            out.u64(storeId).varint(time);
         }
     }
 
@@ -110,7 +127,8 @@ final class Protocol {
     /// What to copy.
     ///
     /// @param cursors the points, by member, that the requester will have reached after the copy
-    /// @param blockSources the sources of the blocks that may hold samples newer than the cursor
+    /// @param blockSources the sources of the blocks that may hold samples newer than the cursor,
+    ///   including those that the peer has yet to copy
     record CopyPlan(
             HeadRange head,
             Map<String, Cursor> cursors,
@@ -219,6 +237,10 @@ final class Protocol {
         void write(ByteOut out) {
             out.text(ulid).varint(minTime).varint(maxTime).uvarint(samples).uvarint(bytes);
             Lists.writeTexts(out.u16(chunkFiles), sources);
+        }
+
+        boolean overlaps(BlockInfo other) {
+            return minTime < other.maxTime && other.minTime < maxTime;
         }
 
         /// The block's files. Those that a deletion rewrites come last.

@@ -197,7 +197,8 @@ final class ReplicationLog {
             followers.replace(
                     poll.follower(), new Follower(position, position, scheduler.monotonicNanos()));
             acknowledged.signalAll();
-            return new Changes(streamId, true, position, 0, arrivals.cursor(), List.of());
+            return new Changes(
+                    streamId, true, position, 0, arrivals.cursor(), List.of(), arrivals.sources());
         } finally {
             lock.unlock();
         }
@@ -258,7 +259,14 @@ final class ReplicationLog {
                 size += entry.change().bytes();
             }
         }
-        return new Changes(streamId, false, next, backlogMillis, arrivals.cursor(), changes);
+        return new Changes(
+                streamId,
+                false,
+                next,
+                backlogMillis,
+                arrivals.cursor(),
+                changes,
+                arrivals.sources());
     }
 
     /// Ends all waiting.

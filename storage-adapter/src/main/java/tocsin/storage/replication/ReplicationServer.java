@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -84,22 +85,28 @@ final class ReplicationServer {
         Map<String, Cursor> cursors =
                 local.head().isPartial() ? new HashMap<>() : local.progress().cursors();
         cursors.put(local.name(), local.arrivals().cursor());
+        // The cursors count these blocks, so whoever takes the cursors needs the blocks too.
+        var sources = new LinkedHashSet<>(local.progress().neededSources());
         long from = local.arrivals().oldestSince(request.since(), settings.copyOverlap());
         if (from < Math.max(request.headStart(), local.head().start())) {
             local.alignHead(request.headStart());
         }
         long start = Math.max(request.headStart(), local.head().start());
-        // Without a cursor, the requester chooses blocks by their sample counts alone.
-        List<String> sources =
-                blocks().stream()
-                        .filter(block -> from != Long.MIN_VALUE && block.maxTime() > from)
-                        .flatMap(block -> block.sources().stream())
-                        .toList();
+        // Without a cursor, the requester chooses blocks by their sample counts. Those say nothing
+        // about blocks that overlap.
+        List<BlockInfo> blocks = blocks();
+        for (BlockInfo block : blocks) {
+            if (from == Long.MIN_VALUE
+                    ? blocks.stream().filter(block::overlaps).count() > 1
+                    : block.maxTime() > from) {
+                sources.addAll(block.sources());
+            }
+        }
         int endId = from == Long.MAX_VALUE ? 0 : local.head().nextSeriesId();
         return new CopyPlan(
                 new HeadRange(log.streamId(), start, from, 0, endId),
                 cursors,
-                sources,
+                List.copyOf(sources),
                 local.deletions().all());
     }
 

@@ -38,6 +38,12 @@ public record ReplicationSettings(
                 bytesPerSecond);
     }
 
+    /// How often a member copies what a peer has received from a member that it cannot reach
+    /// itself, and looks for needed blocks. Each such copy reads the newest chunk of every series.
+    Duration recheckInterval() {
+        return pollInterval.multipliedBy(30);
+    }
+
     /// How far before its cursor a copy starts. Cursors keep advancing for up to `peerTimeout`
     /// after a third member has stopped responding, and that member's last batches must be
     /// included.

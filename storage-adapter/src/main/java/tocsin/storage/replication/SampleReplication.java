@@ -17,6 +17,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +37,8 @@ import java.util.random.RandomGenerator;
 ///    ([ReplicationLog]). Every peer polls that log ([PeerStream]). Each poll acknowledges the
 ///    previous response, and says from where on the peer has stored everything.
 /// 2. **Gap.** A stream has a gap when it starts, when the log no longer reaches back far enough,
-///    and when a third member is lost, whose last writes may have reached only one peer.
+///    when a third member is lost, whose last writes may have reached only one peer, and when the
+///    peer receives samples from a member that this one does not follow.
 /// 3. **Copy.** A member keeps a [Cursor] for each peer ([CopyProgress]). To fill a gap, it
 ///    presents the cursor, and the peer looks up the oldest sample that has arrived since
 ///    ([ArrivalIndex]). The member copies the peer's head from that time on ([CatchUp]), and then
@@ -77,6 +79,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
     private final ReentrantLock membership = new ReentrantLock();
 
     private final Map<String, PeerStream> streams = new ConcurrentHashMap<>();
+    private long nextIndirectCopyNanos;
     private volatile boolean settled;
     private volatile long incompleteNanos;
 
@@ -106,6 +109,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         this.settings = settings;
         this.random = random;
         incompleteNanos = local.nanos();
+        nextIndirectCopyNanos = local.nanos();
         metrics = new ReplicationMetrics(registry);
         workers = new Workers(local.scheduler(), settings, metrics);
         log =
@@ -176,6 +180,11 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
                 "follow membership", settings.retryInterval(), () -> true, this::followMembership);
         workers.repeat("copy recent samples", settings.retryInterval(), () -> true, this::fillGaps);
         workers.repeat("copy blocks", settings.pollInterval(), () -> true, blocks::copyAll);
+        workers.repeat(
+                "find needed blocks",
+                settings.recheckInterval(),
+                () -> true,
+                blocks::reviewIfNeeded);
         workers.repeat("save progress", SAVE_INTERVAL, () -> true, this::save);
     }
 
@@ -225,16 +234,42 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
     }
 
     /// A stream carries only what entered the cluster at its peer, so it takes all streams together
-    /// to show that this member has everything that one peer has.
+    /// to show that this member has everything that one peer has. Even they do not, if a peer
+    /// receives samples from a member that this one does not follow.
     private void advanceCursors() {
         // Read first: a stream reports a gap before it moves its cursor past it.
         var cursors = new HashMap<String, Cursor>();
         streams.forEach((peer, stream) -> cursors.put(peer, stream.cursor()));
-        if (!local.rejected().exist()
-                && streams.values().stream()
-                        .allMatch(stream ->
-                                stream.isCurrent() && stream.gap().need() == Need.NOTHING)) {
+        if (streams.values().stream().anyMatch(PeerStream::takeStoreReplaced)) {
+            // As when a peer is lost, its last batches may have reached only one of the others.
+            streams.values().forEach(stream -> stream.require(Need.REPAIR));
+        }
+        if (local.rejected().exist()) {
+            return;
+        }
+        var followed = new HashSet<Long>();
+        followed.add(local.arrivals().cursor().storeId());
+        cursors.values().forEach(cursor -> followed.add(cursor.storeId()));
+        List<PeerStream> ahead =
+                streams.values().stream()
+                        .filter(stream -> stream.hasSourceOutside(followed))
+                        .toList();
+        if (!ahead.isEmpty()) {
+            copyIndirectSamples(ahead);
+        } else if (streams.values().stream()
+                .allMatch(stream -> stream.isCurrent() && stream.gap().need() == Need.NOTHING)) {
             cursors.forEach(local.progress()::advance);
+        }
+    }
+
+    /// Such samples keep arriving for as long as the members' views differ, so the copies are
+    /// spaced.
+    private void copyIndirectSamples(List<PeerStream> ahead) {
+        if (local.nanos() - nextIndirectCopyNanos >= 0) {
+            nextIndirectCopyNanos = local.nanos() + settings.recheckInterval().toNanos();
+            ahead.stream()
+                    .filter(stream -> stream.gap().need() == Need.NOTHING)
+                    .forEach(stream -> stream.require(Need.REPAIR));
         }
     }
 

@@ -49,6 +49,9 @@ final class ReplicaCluster implements AutoCloseable {
     /// A member that the others consider dead, and that considers them dead.
     volatile String isolated = "";
 
+    /// Two members that consider each other dead.
+    volatile Set<String> unlinked = Set.of();
+
     /// Requests that fail although both members are live.
     volatile Predicate<Request> dropped = _ -> false;
 
@@ -168,6 +171,7 @@ final class ReplicaCluster implements AutoCloseable {
             return handlers.keySet().stream()
                     .filter(peer ->
                             !peer.equals(self) && !peer.equals(isolated) && !self.equals(isolated))
+                    .filter(peer -> !unlinked.equals(Set.of(self, peer)))
                     .collect(Collectors.toSet());
         }
 

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Compares each member with one undisturbed store that takes the same writes.
@@ -149,6 +150,17 @@ final class SampleReplicationTest {
         write("a", 600, 0);
         cluster.wipe("a");
         awaitEqual();
+    }
+
+    @Test
+    void aMemberCopiesWhatItsPeerReceivesFromAMemberThatItCannotSee() throws Exception {
+        cluster.unlinked = Set.of("a", "c");
+        write("b", 900, 600);
+        awaitEqual();
+        for (int ago = 600; ago > 0; ago -= 200) {
+            write("c", ago, ago - 200);
+            awaitEqual();
+        }
     }
 
     @Test

@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 
 final class SampleScenarioTest {
-    private static final long SEEDS = Long.getLong("tocsin.seeds", 8);
+    private static final long SEEDS = Long.getLong("tocsin.seeds", 6);
+
+    /// Seeds in which a sample had reached a peer from a third member, and was never copied.
+    private static final long[] ONCE_DIVERGED = {6, 7, 21, 24};
 
     @TempDir Path folder;
 
@@ -31,6 +34,13 @@ final class SampleScenarioTest {
                 .isGreaterThan(100 * SEEDS);
         assertThat(verdicts.stream().mapToLong(SampleScenario.Verdict::unreplicated).sum())
                 .isGreaterThan(SEEDS);
+    }
+
+    @Test
+    void seedsThatOnceFailedPass() throws IOException {
+        for (long seed : ONCE_DIVERGED) {
+            assertThat(run(seed).problems()).as("seed %d", seed).isEmpty();
+        }
     }
 
     @Test
