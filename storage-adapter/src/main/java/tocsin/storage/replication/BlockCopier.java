@@ -91,9 +91,9 @@ final class BlockCopier {
         }
     }
 
-    /// Looks for needed blocks that no peer offered so far. One may have copied them since.
+    /// Looks for blocks that are needed or have failed. Another peer may have copied them since.
     void reviewIfNeeded() throws IOException, InterruptedException {
-        if (!local.progress().neededSources().isEmpty() && next().isEmpty()) {
+        if (!local.progress().neededSources().isEmpty() || !retryNanos.isEmpty()) {
             for (String peer : client.peers()) {
                 review(peer);
             }
