@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
+import tocsin.storage.replication.Protocol.Source;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Answers "what is the oldest sample that this store received after that cursor?", which is where
@@ -21,6 +23,7 @@ import java.util.random.RandomGenerator;
 final class ArrivalIndex {
     private static final Logger LOG = LoggerFactory.getLogger(ArrivalIndex.class);
     private static final int MAX_ENTRIES = 512;
+    private static final int MAX_SOURCES = 32;
     private static final long RESOLUTION_MILLIS = 5_000;
 
     /// The margin that lets the file stay valid between saves.
@@ -31,10 +34,14 @@ final class ArrivalIndex {
     private final StateFile file;
     private final long storeId;
     private final long startTime;
-    private final long startNanos = System.nanoTime();
+    private final LongSupplier nanos;
+    private final long startNanos;
 
     /// Ascending in both fields.
     private final List<Entry> entries = new ArrayList<>();
+
+    /// The last arrival from each peer's store, oldest first.
+    private final List<Source> sources = new ArrayList<>();
 
     private long activeSeconds;
     private long lastActiveSecond;
@@ -47,7 +54,10 @@ final class ArrivalIndex {
     /// The oldest sample that arrived after the previous entry and up to `time`.
     private record Entry(long time, long oldest) {}
 
-    ArrivalIndex(StateFile file, Instant now, RandomGenerator random) throws IOException {
+    ArrivalIndex(StateFile file, Instant now, LongSupplier nanos, RandomGenerator random)
+            throws IOException {
+        this.nanos = nanos;
+        startNanos = nanos.getAsLong();
         this.file = file;
         ByteIn in = file.read().orElse(null);
         if (in == null) {
@@ -67,7 +77,7 @@ final class ArrivalIndex {
     }
 
     private long time() {
-        return startTime + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        return startTime + TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - startNanos);
     }
 
     Cursor cursor() {
@@ -97,6 +107,30 @@ final class ArrivalIndex {
         }
         if (belowFloor) {
             save();
+        }
+    }
+
+    /// Records that samples have just arrived from a peer's store. At the limit, the store that has
+    /// been silent for longest is forgotten.
+    void recordSource(long peerStoreId) {
+        lock.lock();
+        try {
+            sources.removeIf(source -> source.storeId() == peerStoreId);
+            sources.add(new Source(peerStoreId, time()));
+            if (sources.size() > MAX_SOURCES) {
+                sources.removeFirst();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    List<Source> sources() {
+        lock.lock();
+        try {
+            return List.copyOf(sources);
+        } finally {
+            lock.unlock();
         }
     }
 

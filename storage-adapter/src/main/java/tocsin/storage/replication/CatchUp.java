@@ -39,9 +39,11 @@ final class CatchUp {
         final PeerSeries series;
         final PeerStream.Gap gap;
         final CopyPlan plan;
+        final long storeId;
         int nextId;
 
-        Copy(PeerSeries series, PeerStream.Gap gap, CopyPlan plan) {
+        Copy(PeerSeries series, PeerStream.Gap gap, CopyPlan plan, long storeId) {
+            this.storeId = storeId;
             this.series = series;
             this.gap = gap;
             this.plan = plan;
@@ -120,16 +122,16 @@ final class CatchUp {
         }
         local.deletions().merge(plan.deletions());
         local.alignHead(plan.head().start());
-        return new Copy(series, gap, plan);
+        return new Copy(series, gap, plan, stream.cursor().storeId());
     }
 
     private void copyHead(String peer, Copy copy) throws IOException, InterruptedException {
         HeadRange range = copy.plan.head();
-        long logAt = System.nanoTime();
+        long logAt = local.nanos();
         while (copy.nextId < range.endId()) {
             pendingSeries = range.endId() - copy.nextId;
-            if (System.nanoTime() - logAt >= 0) {
-                logAt = System.nanoTime() + PROGRESS_INTERVAL.toNanos();
+            if (local.nanos() - logAt >= 0) {
+                logAt = local.nanos() + PROGRESS_INTERVAL.toNanos();
                 LOG.atLevel(level(copy))
                         .addKeyValue("peer", peer)
                         .addKeyValue("pending_series", pendingSeries)
@@ -160,6 +162,7 @@ final class CatchUp {
             if (changed) {
                 local.progress().headChanged();
                 local.arrivals().record(Math.max(oldest, copy.plan.head().from()), false);
+                local.arrivals().recordSource(copy.storeId);
             }
         }
     }

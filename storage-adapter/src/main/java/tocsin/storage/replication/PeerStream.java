@@ -6,6 +6,7 @@ import tocsin.storage.codec.ByteIn;
 import tocsin.storage.head.SampleOrigin;
 import tocsin.storage.replication.Protocol.Changes;
 import tocsin.storage.replication.Protocol.Poll;
+import tocsin.storage.replication.Protocol.Source;
 import tocsin.storage.wal.WalRecords;
 
 import java.io.IOException;
@@ -13,7 +14,9 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// Follows one peer's stream, and tracks the gaps that a copy must fill. One thread calls [#poll];
@@ -26,11 +29,17 @@ final class PeerStream {
     private final ReplicationMetrics metrics;
     private final AtomicReference<Gap> gap = new AtomicReference<>(new Gap(0, Need.REPAIR));
     private long position;
+
+    /// Every change from here to [#position] is stored.
+    private long storedFrom;
+
     private volatile @Nullable PeerSeries series;
     private volatile Cursor cursor = Cursor.NONE;
+    private volatile List<Source> sources = List.of();
+    private final AtomicBoolean storeReplaced = new AtomicBoolean();
 
     /// Every change that the peer had at this time is applied.
-    private volatile long currentNanos = System.nanoTime();
+    private volatile long currentNanos;
 
     /// What must be copied from the peer, in ascending urgency.
     enum Need {
@@ -56,6 +65,7 @@ final class PeerStream {
         this.client = client;
         this.settings = settings;
         this.metrics = metrics;
+        currentNanos = local.nanos();
     }
 
     String peer() {
@@ -84,14 +94,28 @@ final class PeerStream {
         return cursor;
     }
 
+    /// Whether the peer has, past this member's cursor, received samples from a store other than
+    /// these. Only a copy brings such samples here.
+    boolean hasSourceOutside(Set<Long> storeIds) {
+        long copied = local.progress().cursor(peer).time();
+        return sources.stream()
+                .anyMatch(
+                        source -> source.time() >= copied && !storeIds.contains(source.storeId()));
+    }
+
+    /// Returns true once after the peer has come back with an empty disk.
+    boolean takeStoreReplaced() {
+        return storeReplaced.getAndSet(false);
+    }
+
     boolean isCurrent() {
-        return System.nanoTime() - currentNanos < settings.peerTimeout().toNanos();
+        return local.nanos() - currentNanos < settings.peerTimeout().toNanos();
     }
 
     /// Fetches and applies the next changes.
     void poll(boolean withRecorded) throws IOException, InterruptedException {
         PeerSeries known = series;
-        long sentNanos = System.nanoTime();
+        long sentNanos = local.nanos();
         Changes response =
                 client.poll(
                         peer,
@@ -99,7 +123,8 @@ final class PeerStream {
                                 local.name(),
                                 known == null ? 0 : known.streamId(),
                                 position,
-                                withRecorded));
+                                withRecorded,
+                                storedFrom));
         if (response.gap()) {
             require(missedWrites(response.cursor()) ? Need.CATCH_UP : Need.REPAIR);
         }
@@ -107,8 +132,24 @@ final class PeerStream {
             known = new PeerSeries(peer, response.streamId(), local, client, metrics);
             series = known;
         }
+        long unresolved = known.unresolved();
         apply(response.changes(), known);
+        boolean skipped = known.unresolved() != unresolved;
+        if (skipped && !local.rejected().exist()) {
+            // The peer has moved the series to a block. Rejected series are copied once they fit.
+            require(Need.REPAIR);
+        }
+        if (skipped || response.gap()) {
+            storedFrom = response.next();
+        }
+        if (!response.changes().isEmpty()) {
+            local.arrivals().recordSource(response.cursor().storeId());
+        }
+        if (!cursor.equals(Cursor.NONE) && cursor.storeId() != response.cursor().storeId()) {
+            storeReplaced.set(true);
+        }
         position = response.next();
+        sources = response.sources();
         cursor = response.cursor();
         currentNanos = sentNanos - TimeUnit.MILLISECONDS.toNanos(response.backlogMillis());
     }
