@@ -7,14 +7,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 
 /// Network namespaces on one bridge: a host each, with an address of its own, on this machine.
-/// Everything is named by this process's id and removed at the end. Needs root and `ip`.
+/// Everything is named by this process's id and a letter, and removed at the end. Needs root and
+/// `ip`.
 public final class Namespaces implements AutoCloseable {
     private static final Path CONFIGURATION = Path.of("/etc/netns");
+    private static final AtomicInteger CREATED = new AtomicInteger();
 
-    private final String tag = "tj" + ProcessHandle.current().pid();
-    private final String net = "10.232." + (16 + ProcessHandle.current().pid() % 200);
+    private final int instance = CREATED.getAndIncrement() % 26;
+    private final String tag = "tj" + ProcessHandle.current().pid() + (char) ('a' + instance);
+    private final String net = freeSubnet(ProcessHandle.current().pid() + 37L * instance);
     private final List<Host> hosts = new ArrayList<>();
 
     /// Makes this many hosts.
@@ -27,6 +32,16 @@ public final class Namespaces implements AutoCloseable {
         for (int i = 1; i <= count; i++) {
             add(i);
         }
+    }
+
+    /// Runs that start together begin their search at different subnets.
+    private static String freeSubnet(long first) {
+        String used = Commands.run(List.of("ip", "-o", "-4", "addr")).required();
+        return LongStream.range(first, first + 200)
+                .mapToObj(number -> "10.232." + (16 + number % 200))
+                .filter(subnet -> !used.contains(subnet + "."))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void forward(String how) {
