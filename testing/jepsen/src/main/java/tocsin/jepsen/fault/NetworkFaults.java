@@ -13,18 +13,19 @@ import java.util.List;
 
 /// Injects network faults with routes, iptables and packet queues inside the members' namespaces.
 /// Except for the bandwidth limit, they affect only traffic between members.
-final class NetworkFaults {
+public final class NetworkFaults {
     private static final String QUEUE = "7";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Cluster cluster;
     private final List<Daemon> delayers = new ArrayList<>();
 
-    NetworkFaults(Cluster cluster) {
+    public NetworkFaults(Cluster cluster) {
         this.cluster = cluster;
     }
 
-    void cut(List<Member> left, List<Member> right) {
+    /// Partitions the two sides from each other.
+    public void cut(List<Member> left, List<Member> right) {
         for (Member here : left) {
             for (Member there : right) {
                 silence(here, there);
@@ -116,7 +117,7 @@ final class NetworkFaults {
 
     /// Removes all faults. Fails if a delaying process exited early, because its fault was then not
     /// injected.
-    void heal() {
+    public void heal() {
         for (Member member : cluster.members()) {
             inside(member, "ip", "route", "flush", "type", "blackhole");
             inside(member, "tc", "qdisc", "del", "dev", "eth0", "root");

@@ -1,5 +1,7 @@
 package tocsin.jepsen.oracle;
 
+import static tocsin.jepsen.oracle.Script.during;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
@@ -7,33 +9,31 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.util.random.RandomGenerator;
+import java.util.HashMap;
+import java.util.Map;
 
-/// A scrape target for services that fail and recover at random.
+/// The scraped workloads. Each job has its own target, at the path of its name.
 final class Exporter implements AutoCloseable {
-    static final int SERVICES = 9;
+    /// The job of the HA pair. It is steady, because a failover leaves a gap in its samples.
+    static final String PAIR = "pair";
 
-    /// Long enough that no fault can hide a whole phase.
-    private static final int MIN_PHASE_SECONDS = 45;
+    /// Far enough from zero that every version of Prometheus extrapolates a new counter alike.
+    static final long COUNTER_START = 1_000_000;
+
+    /// An incident recurs only after the tolerance, so that one cannot stand in for the next.
+    private static final int PERIOD = 32;
 
     private final HttpServer server;
-    private final RandomGenerator random;
+    private final Script script;
     private final int fillerSeries;
-    private final boolean[] failing = new boolean[SERVICES];
-    private final int[] secondsLeft = new int[SERVICES];
-    private final long[] errors = new long[SERVICES];
-    private volatile boolean changing;
-    private long second = Instant.now().getEpochSecond();
+    private final long created = System.currentTimeMillis();
+    private final Map<String, Long> errors = new HashMap<>();
 
-    Exporter(RandomGenerator random, int fillerSeries) throws IOException {
-        this.random = random;
+    Exporter(Script script, int fillerSeries) throws IOException {
+        this.script = script;
         this.fillerSeries = fillerSeries;
-        for (int i = 0; i < SERVICES; i++) {
-            secondsLeft[i] = random.nextInt(MIN_PHASE_SECONDS / 2);
-        }
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/metrics", this::scrape);
+        server.createContext("/", this::scrape);
         server.start();
     }
 
@@ -41,42 +41,59 @@ final class Exporter implements AutoCloseable {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /// Starts or stops the failures and recoveries.
-    void setChanging(boolean value) {
-        changing = value;
-    }
-
     private void scrape(HttpExchange exchange) throws IOException {
-        for (; second < Instant.now().getEpochSecond(); second++) {
-            tick();
-        }
-        var text = new StringBuilder();
-        for (int i = 0; i < SERVICES; i++) {
-            text.append("service_up{service=\"%d\"} %d\n".formatted(i, failing[i] ? 0 : 1));
-            text.append("errors_total{service=\"%d\"} %d\n".formatted(i, errors[i]));
-            text.append("requests_total{service=\"%d\"} %d\n".formatted(i, second));
-            if (!failing[i]) {
-                text.append("heartbeat{service=\"%d\"} 1\n".formatted(i));
-            }
-        }
-        for (int i = 0; i < fillerSeries; i++) {
-            text.append("filler{n=\"").append(i).append("\"} ").append(second).append('\n');
-        }
+        String job = exchange.getRequestURI().getPath().substring(1);
+        long now = System.currentTimeMillis();
+        long requests = COUNTER_START + (now - created) / 10;
+        String text =
+                job.equals(PAIR)
+                        ? line("pair_requests_total", job, requests)
+                        : service(job, now, requests);
         try (exchange) {
             exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
             exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(text.toString().getBytes(StandardCharsets.UTF_8));
+            exchange.getResponseBody().write(text.getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    private void tick() {
-        for (int i = 0; i < SERVICES; i++) {
-            if (changing && secondsLeft[i]-- == 0) {
-                failing[i] = !failing[i];
-                secondsLeft[i] = MIN_PHASE_SECONDS + random.nextInt(MIN_PHASE_SECONDS);
-            }
-            errors[i] += failing[i] ? 1 : 0;
+    /// The filler puts two equal counters into different remote write requests.
+    private String service(String job, long now, long requests) {
+        long step = script.stepAt(now) - script.delay(job);
+        var text = new StringBuilder(line("accepted_total", job, requests));
+        text.append(line("started", job, step >= 0 ? 1 : 0));
+        text.append(line("requests_total", job, requests));
+        long failed = errors.merge(job, during(step, 3, 6, PERIOD) ? 100L : 0L, Long::sum);
+        text.append(line("errors_total", job, COUNTER_START + failed));
+        text.append("service_info{instance=\"%s\",team=\"shop\"} 1\n".formatted(job));
+        text.append(line("flapping", job, during(step, 0, 4, 8) ? 1 : 0));
+        if (!during(step, 10, 6, PERIOD)) {
+            text.append(line("heartbeat", job, 1));
         }
+        // A series with its own timestamps, as cAdvisor's have, ends without a stale marker.
+        text.append(
+                "container_cpu_total{instance=\"%s\",pod=\"%d\"} %d %d\n"
+                        .formatted(job, Script.occurrences(step, 5, 16), requests, now));
+        appendIncidents(text, job, step);
+        for (int i = 0; i < fillerSeries; i++) {
+            text.append("filler{n=\"").append(i).append("\"} ").append(requests).append('\n');
+        }
+        return text.append(line("finished_total", job, requests)).toString();
+    }
+
+    /// A short incident begins every four steps, so that every backlog holds whole ones. Every
+    /// other host fails while its site is down, which inhibits its alert.
+    private static void appendIncidents(StringBuilder text, String job, long step) {
+        for (int i = 0; i < PERIOD / 4; i++) {
+            String instance = job + "-" + i;
+            boolean siteDown = i % 2 == 0 && during(step, 4 * i, 8, PERIOD);
+            text.append(line("queue_length", instance, during(step, 4 * i, 4, PERIOD) ? 200 : 1));
+            text.append(line("site_down", instance, siteDown ? 1 : 0));
+            text.append(line("host_down", instance, during(step, 4 * i + 2, 4, PERIOD) ? 1 : 0));
+        }
+    }
+
+    private static String line(String metric, String instance, long value) {
+        return metric + "{instance=\"" + instance + "\"} " + value + "\n";
     }
 
     @Override

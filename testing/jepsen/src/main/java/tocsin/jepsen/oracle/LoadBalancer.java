@@ -13,73 +13,139 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/// Spreads one sender's remote write requests over the members, in order and with an adjustable
-/// delay.
+/// Spreads the senders' requests over the members, and copies their samples to the [Reference].
+/// While no member accepts a request, it gets no response, so a backlog builds up in its sender.
 final class LoadBalancer implements AutoCloseable {
+    private static final int UNAVAILABLE = 503;
+    private static final List<String> FORWARDED_HEADERS =
+            List.of(
+                    "Content-Type",
+                    "Content-Encoding",
+                    "User-Agent",
+                    "X-Prometheus-Remote-Write-Version",
+                    "X-VictoriaMetrics-Remote-Write-Version");
+
     private final HttpServer server;
     private final List<Member> members;
-    private final BlockingQueue<Request> queue = new LinkedBlockingQueue<>();
-    private volatile Duration lag = Duration.ZERO;
+    private final Phases phases;
+    private final Reference reference;
+    private final AtomicInteger next = new AtomicInteger();
+    private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
     private volatile Set<Member> excluded = Set.of();
     private volatile boolean closed;
-    private int next;
 
-    private record Request(Instant received, byte[] body) {}
+    record Request(
+            String sender,
+            String path,
+            Map<String, String> headers,
+            byte[] body,
+            List<Sample> samples) {}
 
-    LoadBalancer(List<Member> members) throws IOException {
+    /// A request with samples, and the member's response.
+    record Write(
+            Instant at,
+            String sender,
+            String member,
+            int samples,
+            Instant oldest,
+            Http.Answer answer) {}
+
+    LoadBalancer(List<Member> members, Phases phases, Reference reference) throws IOException {
         this.members = members;
+        this.phases = phases;
+        this.reference = reference;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", this::receive);
         server.start();
-        Thread.ofPlatform().daemon().start(this::forward);
     }
 
-    String url() {
-        return "http://127.0.0.1:" + server.getAddress().getPort() + "/api/v1/write";
-    }
-
-    void delayBy(Duration value) {
-        lag = value;
+    /// The remote write URL of a sender.
+    String url(String sender) {
+        return "http://127.0.0.1:" + server.getAddress().getPort() + "/" + sender;
     }
 
     void exclude(Set<Member> value) {
         excluded = value;
     }
 
+    List<Write> writes() {
+        return List.copyOf(writes);
+    }
+
     private void receive(HttpExchange exchange) throws IOException {
         try (exchange) {
-            queue.add(new Request(Instant.now(), exchange.getRequestBody().readAllBytes()));
-            exchange.sendResponseHeaders(204, -1);
-        }
-    }
-
-    private void forward() {
-        while (!closed) {
-            Request request = queue.peek();
-            if (request != null
-                    && request.received().plus(lag).isBefore(Instant.now())
-                    && send(request)) {
-                queue.remove();
-            } else {
-                Waiting.pause(Duration.ofMillis(20));
+            var headers = new HashMap<String, String>();
+            for (String name : FORWARDED_HEADERS) {
+                Optional.ofNullable(exchange.getRequestHeaders().getFirst(name))
+                        .ifPresent(value -> headers.put(name, value));
             }
+            byte[] body = exchange.getRequestBody().readAllBytes();
+            // vmagent first tries its own protocol, which a member refuses.
+            List<Sample> sent =
+                    "snappy".equals(headers.get("Content-Encoding"))
+                            ? RemoteWrite.decode(body)
+                            : List.of();
+            List<Sample> samples = sent.stream().map(this::avoidEdges).toList();
+            var request =
+                    new Request(
+                            exchange.getRequestURI().getPath().substring(1),
+                            "/api/v1/write",
+                            headers,
+                            samples.equals(sent) ? body : RemoteWrite.encode(samples),
+                            samples);
+            exchange.sendResponseHeaders(deliver(request), -1);
         }
     }
 
-    /// Like Prometheus, retries everything but a client error.
-    private boolean send(Request request) {
-        Member member = members.get(next++ % members.size());
-        try {
-            return !excluded.contains(member)
-                    && Http.postSamples(member.uri("/api/v1/write"), request.body()).status() < 500;
-        } catch (UncheckedIOException e) {
-            return false;
+    private Sample avoidEdges(Sample sample) {
+        return sample.movedBy(phases.avoid(sample.timestamp()) - sample.timestamp());
+    }
+
+    /// Tries the members in turn until one accepts or refuses the request. Returns its status.
+    int deliver(Request request) {
+        reference.add(request.samples());
+        while (!closed) {
+            Member member = members.get(next.getAndIncrement() % members.size());
+            int status = excluded.contains(member) ? UNAVAILABLE : send(request, member);
+            if (status < 500 && status != 429) {
+                return status;
+            }
+            Waiting.pause(Duration.ofMillis(20));
         }
+        return UNAVAILABLE;
+    }
+
+    private int send(Request request, Member member) {
+        Http.Answer answer;
+        try {
+            answer = Http.post(member.uri(request.path()), request.headers(), request.body());
+        } catch (UncheckedIOException e) {
+            return UNAVAILABLE;
+        }
+        request.samples().stream()
+                .mapToLong(Sample::timestamp)
+                .min()
+                .ifPresent(oldest ->
+                        writes.add(
+                                new Write(
+                                        Instant.now(),
+                                        request.sender(),
+                                        member.name(),
+                                        request.samples().size(),
+                                        Instant.ofEpochMilli(oldest),
+                                        answer)));
+        return answer.status();
     }
 
     @Override

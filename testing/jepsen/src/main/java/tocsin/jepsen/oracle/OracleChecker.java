@@ -1,119 +1,130 @@
 package tocsin.jepsen.oracle;
 
 import tocsin.jepsen.check.Verdict;
-import tocsin.jepsen.history.Event;
-import tocsin.jepsen.history.History;
+import tocsin.jepsen.oracle.Evidence.Incident;
+import tocsin.jepsen.oracle.Evidence.Notification;
+import tocsin.jepsen.oracle.Evidence.Series;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/// Checks that Tocsin notified of the same state changes as the oracle saw, in the same order, that
-/// no `for` timer was reset, and that all members ended with the same samples.
+/// Checks that the cluster notified the oracle's incidents, that no `for` timer was reset, and that
+/// every member ended with the oracle's samples, recorded series and `ALERTS`.
 final class OracleChecker {
-    static final String EXPECTED = "oracle";
-    static final String NOTIFIED = "notifications";
-    static final String TIMERS = "timers";
-    static final String COPIES = "copies";
+    /// Fewer notified incidents prove nothing.
+    static final int ENOUGH = 20;
 
-    /// The oracle scrapes and evaluates at other moments, and a failover leaves a gap in ranges.
-    private static final Duration MAX_LEAD = Duration.ofSeconds(10);
-
-    /// A fault may delay a notification for as long as it lasts, but not into the alert's next
-    /// phase.
-    private static final Duration MAX_DELAY = Duration.ofSeconds(35);
+    /// The programs may add up floats in different orders.
+    private static final double ROUNDING = 1e-9;
 
     private OracleChecker() {}
 
-    static Verdict check(History history) {
-        Map<String, List<Event>> expected = changes(history.of(EXPECTED));
-        Map<String, List<Event>> notified = changes(history.of(NOTIFIED));
-        var alerts = new TreeSet<>(expected.keySet());
-        alerts.addAll(notified.keySet());
-        var findings = new ArrayList<String>();
-        var delays = new ArrayList<Long>();
-        for (String alert : alerts) {
-            compare(
-                    expected.getOrDefault(alert, List.of()),
-                    notified.getOrDefault(alert, List.of()),
-                    findings,
-                    delays);
+    static Verdict check(Evidence evidence) {
+        var tally = new IncidentChecker.Tally();
+        var disturbances = new Disturbances(evidence.disturbances(), evidence.timing());
+        Stream.concat(
+                        evidence.incidents().stream().map(Incident::alert),
+                        evidence.notifications().stream().map(Notification::alert))
+                .distinct()
+                .forEach(
+                        alert -> new IncidentChecker(evidence, disturbances, alert, tally).check());
+        var findings = new ArrayList<>(evidence.errors());
+        findings.addAll(tally.findings);
+        evidence.timers()
+                .forEach((alert, starts) -> {
+                    if (Set.copyOf(starts).size() > 1) {
+                        findings.add("timer reset: " + alert + " " + new TreeSet<>(starts));
+                    }
+                });
+        evidence.settle().values().stream()
+                .max(Duration::compareTo)
+                .filter(settle -> settle.compareTo(Timing.MAX_SETTLE) > 0)
+                .ifPresent(settle -> findings.add("settle above its limit: " + settle));
+        evidence.stored()
+                .forEach(
+                        (member, series) -> compare(evidence.expected(), member, series, findings));
+        var measures = measures(evidence, tally);
+        if (!evidence.errors().isEmpty()) {
+            return new Verdict("oracle", Verdict.Result.UNKNOWN, findings, measures);
         }
-        findings.addAll(disagreements(history.of(TIMERS), "had its timer reset"));
-        findings.addAll(disagreements(history.of(COPIES), "differs between members"));
-        Collections.sort(delays);
+        long seen =
+                evidence.expected().values().isEmpty() || evidence.timers().isEmpty()
+                        ? 0
+                        : tally.calmDelays.size() + tally.disturbedDelays.size();
+        return Verdict.of("oracle", seen, ENOUGH, findings, measures);
+    }
+
+    private static void compare(Series expected, String member, Series stored, List<String> into) {
+        var names = new TreeSet<>(expected.values().keySet());
+        names.addAll(stored.values().keySet());
+        for (String name : names) {
+            SortedMap<Instant, Double> want =
+                    expected.values().getOrDefault(name, Collections.emptySortedMap());
+            SortedMap<Instant, Double> got =
+                    stored.values().getOrDefault(name, Collections.emptySortedMap());
+            var times = new TreeSet<>(want.keySet());
+            times.addAll(got.keySet());
+            times.removeIf(time ->
+                    want.containsKey(time)
+                            && got.containsKey(time)
+                            && isClose(want.get(time), got.get(time)));
+            if (!times.isEmpty()) {
+                Instant first = times.first();
+                into.add(
+                        "differs: %s on %s, %d times from %s (%s instead of %s) to %s"
+                                .formatted(
+                                        name,
+                                        member,
+                                        times.size(),
+                                        first,
+                                        got.containsKey(first) ? got.get(first) : "nothing",
+                                        want.containsKey(first) ? want.get(first) : "nothing",
+                                        times.last()));
+            }
+        }
+    }
+
+    private static boolean isClose(double want, double got) {
+        return Double.compare(want, got) == 0 || Math.abs(want - got) <= ROUNDING * Math.abs(want);
+    }
+
+    private static SequencedMap<String, Long> measures(
+            Evidence evidence, IncidentChecker.Tally tally) {
         var measures = new LinkedHashMap<String, Long>();
-        measures.put("faults", history.of("faults").size() / 2L);
-        measures.put("state changes", (long) history.of(EXPECTED).size());
-        measures.put("matched", (long) delays.size());
+        measures.put("faults and lags", (long) evidence.disturbances().size());
+        measures.put("incidents", (long) evidence.incidents().size());
+        measures.put("notified", (long) tally.calmDelays.size() + tally.disturbedDelays.size());
+        measures.put("continued an open incident", tally.merged);
+        measures.put("inhibited", tally.inhibited);
+        measures.put("fired on missing samples", tally.withdrawn);
+        measures.put("repeated by a crash or partition", tally.repeated);
         measures.put(
-                "duplicates",
-                history.of(NOTIFIED).size()
-                        - notified.values().stream().mapToLong(List::size).sum());
-        if (!delays.isEmpty()) {
-            measures.put("median delay ms", delays.get(delays.size() / 2));
-            measures.put("longest delay ms", delays.getLast());
+                "values compared on each member",
+                evidence.expected().values().values().stream().mapToLong(Map::size).sum());
+        summarize(measures, "settle", evidence.settle().values());
+        summarize(measures, "page delay", tally.calmDelays);
+        summarize(measures, "page delay beyond settle", tally.delaysBeyondSettle);
+        summarize(measures, "resolution delay", tally.calmResolutionDelays);
+        summarize(measures, "page delay under faults", tally.disturbedDelays);
+        return measures;
+    }
+
+    private static void summarize(Map<String, Long> into, String name, Collection<Duration> all) {
+        List<Duration> sorted = all.stream().sorted().toList();
+        if (!sorted.isEmpty()) {
+            into.put("median " + name + " ms", sorted.get(sorted.size() / 2).toMillis());
+            into.put("longest " + name + " ms", sorted.getLast().toMillis());
         }
-        return Verdict.of(
-                "oracle",
-                Math.min(delays.size(), history.of(TIMERS).size()),
-                Exporter.SERVICES,
-                findings,
-                measures);
-    }
-
-    /// The events of each alert, without repeats of the same state.
-    private static Map<String, List<Event>> changes(List<Event> events) {
-        var byAlert = new HashMap<String, List<Event>>();
-        for (Event event : events) {
-            List<Event> changes = byAlert.computeIfAbsent(event.key(), _ -> new ArrayList<>());
-            if (changes.isEmpty() || !changes.getLast().kind().equals(event.kind())) {
-                changes.add(event);
-            }
-        }
-        return byAlert;
-    }
-
-    private static void compare(
-            List<Event> expected, List<Event> notified, List<String> findings, List<Long> delays) {
-        var unmatched = new ArrayList<>(notified);
-        for (Event change : expected) {
-            Optional<Event> match =
-                    unmatched.stream()
-                            .filter(event ->
-                                    event.kind().equals(change.kind())
-                                            && event.at().isAfter(change.at().minus(MAX_LEAD))
-                                            && event.at().isBefore(change.at().plus(MAX_DELAY)))
-                            .findFirst();
-            if (match.isPresent()) {
-                unmatched.remove(match.get());
-                delays.add(Duration.between(change.at(), match.get().at()).toMillis());
-            } else {
-                findings.add("missed: " + describe(change));
-            }
-        }
-        unmatched.forEach(event -> findings.add("false: " + describe(event)));
-    }
-
-    private static String describe(Event event) {
-        return event.key() + " " + event.kind() + " at " + event.at();
-    }
-
-    private static List<String> disagreements(List<Event> events, String problem) {
-        var values = new TreeMap<String, Set<String>>();
-        events.forEach(event ->
-                values.computeIfAbsent(event.key(), _ -> new TreeSet<>()).add(event.detail()));
-        return values.entrySet().stream()
-                .filter(each -> each.getValue().size() > 1)
-                .map(each -> each.getKey() + " " + problem + ": " + each.getValue())
-                .toList();
     }
 }

@@ -1,162 +1,182 @@
 package tocsin.jepsen.oracle;
 
 import tocsin.jepsen.check.Verdict;
-import tocsin.jepsen.history.Event;
-import tocsin.jepsen.history.Event.Outcome;
-import tocsin.jepsen.history.History;
-import tocsin.jepsen.process.Cleanup;
-import tocsin.jepsen.process.Cluster;
-import tocsin.jepsen.process.Host;
-import tocsin.jepsen.process.Http;
+import tocsin.jepsen.oracle.Evidence.Alert;
+import tocsin.jepsen.oracle.Evidence.Disturbance;
+import tocsin.jepsen.oracle.Evidence.Notification;
+import tocsin.jepsen.oracle.Evidence.Series;
 import tocsin.jepsen.process.Member;
-import tocsin.jepsen.process.Product;
 import tocsin.jepsen.process.Waiting;
 import tocsin.jepsen.process.WebhookSink;
 
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
-import java.util.function.Function;
+import java.util.TreeMap;
 
-/// One run: an HA pair of Prometheus servers writes through load balancers to three members, which
-/// suffer faults. A third Prometheus evaluates the same rules undisturbed.
+/// One run: plays the workloads on a [Testbed], injects faults, and checks the evidence.
 ///
-/// @param length the faults repeat in random order until it has passed, and each occurs at least
-///   once
-/// @param series how many series are written in addition to those that the rules read
+/// @param length how long the workloads are compared. Each fault occurs once, in the given order,
+///   even if that takes longer. They then repeat in random order.
+/// @param series how many series a target has in addition to those of its workloads
 /// @param flags additional flags for the members
 record OracleRun(
         Path folder,
         long seed,
+        Timing timing,
         Duration length,
         List<SampleFault> faults,
         int series,
         List<String> flags) {
-    private static final Duration FAULT = Duration.ofSeconds(20);
-    private static final Duration CALM = Duration.ofSeconds(6);
-    private static final Duration REST = Duration.ofSeconds(20);
+    /// How long members may take to start, and senders to catch up.
+    private static final Duration RESTART = Duration.ofSeconds(45);
 
     Verdict run() throws IOException {
-        var history = new History();
-        var observations = new Observations(history);
-        Path rules = Files.writeString(folder.resolve("rules.yml"), "groups: []\n");
-        try (var sink = new WebhookSink("127.0.0.1");
-                var exporter = new Exporter(new Random(seed), series);
-                var cluster = cluster(sink, rules);
-                var _ = new Cleanup(cluster::close);
-                var first = new LoadBalancer(cluster.members());
-                var second = new LoadBalancer(cluster.members());
-                var oracle = Scraper.oracle(folder, exporter, rules);
-                var replica0 = Scraper.replica(folder, "replica-0", exporter, first);
-                var replica1 = Scraper.replica(folder, "replica-1", exporter, second);
-                var _ =
-                        new Cleanup(() ->
-                                List.of(oracle, replica0, replica1).forEach(Scraper::close))) {
-            cluster.start();
-            loadRules(rules, cluster, oracle);
-            exporter.setChanging(true);
-            injectFaults(
-                    new SampleFaults(
-                            cluster,
-                            List.of(first, second),
-                            List.of(replica0, replica1),
-                            new Random(seed + 1)),
-                    observations);
-            exporter.setChanging(false);
-            Instant healed = Instant.now();
-            Waiting.pause(REST);
-            for (Member member : cluster.members()) {
-                observations.readTimers(member);
-                observations.readSamples(member, healed);
-            }
-            observations.readOracle(oracle);
-            observations.readNotifications(sink);
-        } finally {
-            history.write(folder.resolve("history.jsonl"));
+        var files = new EvidenceFiles(folder);
+        Evidence evidence;
+        try (var testbed = new Testbed()) {
+            var script = new Script(timing.step(), seed);
+            Testbed.Parts parts = testbed.start(this, script, oracleDelay());
+            // Ranges over recorded series need two results from both programs.
+            Instant start = nextStep(Instant.now().plus(timing.step()));
+            script.startAt(start);
+            List<Disturbance> injected = injectFaults(parts, start);
+            Instant end = end(start, injected);
+            pauseUntil(end.plus(parts.reference().delay()).plusSeconds(2));
+            files.write(parts.balancer().writes());
+            evidence = collect(parts, start, end, injected);
         }
-        return OracleChecker.check(history);
+        files.write(evidence);
+        Verdict verdict = OracleChecker.check(evidence);
+        files.write(verdict);
+        return verdict;
     }
 
-    private Cluster cluster(WebhookSink sink, Path rules) throws IOException {
-        Path routes =
-                Files.writeString(
-                        folder.resolve("alertmanager.yml"),
-                        """
-                        route: {receiver: sink, group_by: [alertname], group_wait: 0s, group_interval: 1s, repeat_interval: 1d}
-                        receivers: [{name: sink, webhook_configs: [{url: '%s'}]}]
-                        """
-                                .formatted(sink.url()));
-        var product =
-                new Product.Tocsin(
-                        List.of(
-                                "--rules=" + rules,
-                                "--ha-tracker.replica-label=prometheus_replica",
-                                "--ha-tracker.failover-timeout=4s"));
-        return Cluster.on(
-                Collections.nCopies(3, Host.LOOPBACK), product.with(flags), folder, routes);
-    }
-
-    /// Waits for samples first, because `absent()` rightly fires without them.
-    private static void loadRules(Path rules, Cluster cluster, Scraper oracle) throws IOException {
-        var servers = new ArrayList<Function<String, URI>>();
-        servers.add(oracle::uri);
-        cluster.members().forEach(member -> servers.add(member::uri));
-        for (var server : servers) {
-            Waiting.until(
-                    "samples arrive",
-                    Duration.ofMinutes(2),
-                    () ->
-                            !Observations.query(
-                                            server,
-                                            "count_over_time(service_up[8s]) > 4",
-                                            Instant.now())
-                                    .isEmpty());
+    /// Longer than any sample can wait in its sender, in whole steps.
+    private Duration oracleDelay() {
+        Duration backlog = Duration.ZERO;
+        if (faults.contains(SampleFault.DOWNTIME)) {
+            backlog = SampleFault.DOWNTIME.length(timing).plus(RESTART);
+        } else if (faults.contains(SampleFault.SENDER_LAG)) {
+            backlog = SampleFault.SENDER_LAG.length(timing);
         }
-        Files.writeString(rules, OracleRules.text());
-        servers.forEach(server -> Http.post(server.apply("/-/reload"), "").required());
+        return timing.steps((int) backlog.plus(Timing.MAX_SETTLE).dividedBy(timing.step()) + 2);
     }
 
-    private void injectFaults(SampleFaults injector, Observations observations) throws IOException {
-        Instant end = Instant.now().plus(length);
+    private Instant nextStep(Instant time) {
+        long step = timing.step().toMillis();
+        return Instant.ofEpochMilli(Math.ceilDiv(time.toEpochMilli(), step) * step);
+    }
+
+    private Instant end(Instant start, List<Disturbance> injected) {
+        var ends = new ArrayList<>(List.of(start.plus(length), Instant.now()));
+        injected.stream()
+                .filter(each -> each.fault().delays())
+                .forEach(each -> ends.add(each.to().plus(timing.recovery())));
+        return nextStep(Collections.max(ends));
+    }
+
+    private List<Disturbance> injectFaults(Testbed.Parts parts, Instant start) throws IOException {
+        var random = new Random(seed + 1);
+        var injector =
+                new SampleFaults(parts.cluster(), parts.balancer(), parts.replicas(), random);
+        var injected = new ArrayList<Disturbance>();
         var round = new ArrayList<>(faults);
-        for (int i = 0; i < round.size() || Instant.now().isBefore(end); i++) {
-            if (i % round.size() == 0) {
-                Collections.shuffle(round, injector.random());
+        Instant lastHeal = start.plus(length).minus(timing.recovery());
+        pauseUntil(start.plus(timing.steps(4)));
+        while (!round.isEmpty()) {
+            for (SampleFault fault : round) {
+                if (injected.size() < faults.size() || fits(fault, lastHeal)) {
+                    injected.add(inject(fault, injector, parts.monitor()));
+                }
             }
-            SampleFault fault = round.get(i % round.size());
-            Waiting.pause(CALM);
-            injector.cluster().members().forEach(observations::readTimers);
-            observations
-                    .history()
-                    .add(
-                            new Event(
-                                    Instant.now(),
-                                    "faults",
-                                    fault.toString(),
-                                    Outcome.INVOKED,
-                                    injector.inject(fault),
-                                    "",
-                                    ""));
-            Waiting.pause(FAULT);
-            injector.heal();
-            observations
-                    .history()
-                    .add(
-                            new Event(
-                                    Instant.now(),
-                                    "faults",
-                                    fault.toString(),
-                                    Outcome.OK,
-                                    "",
-                                    "",
-                                    ""));
+            round.removeIf(fault -> !fits(fault, lastHeal));
+            Collections.shuffle(round, random);
         }
+        return injected;
+    }
+
+    private boolean fits(SampleFault fault, Instant lastHeal) {
+        return Instant.now().plus(timing.steps(2)).plus(fault.length(timing)).isBefore(lastHeal);
+    }
+
+    private Disturbance inject(SampleFault fault, SampleFaults injector, Monitor monitor)
+            throws IOException {
+        Waiting.pause(timing.steps(2));
+        monitor.readTimers();
+        Instant from = Instant.now();
+        String victim = injector.inject(fault);
+        pauseUntil(from.plus(fault.length(timing)));
+        injector.heal();
+        return new Disturbance(fault, victim, from, Instant.now());
+    }
+
+    private static void pauseUntil(Instant time) {
+        Waiting.pause(Duration.between(Instant.now(), time));
+    }
+
+    private Evidence collect(
+            Testbed.Parts parts, Instant start, Instant end, List<Disturbance> injected) {
+        parts.monitor().readTimers();
+        var stored = new TreeMap<String, Series>();
+        for (Member member : parts.cluster().members()) {
+            var queries = new Queries(member::uri, Duration.ZERO);
+            stored.put(member.name(), queries.series(start, end, timing.step()));
+        }
+        var oracle = new Queries(parts.reference()::uri, parts.reference().delay());
+        var errors = new ArrayList<>(parts.reference().errors());
+        oracle.irregularGroups(start, end, new Phases(timing.step()))
+                .forEach(problem -> errors.add("the oracle's " + problem));
+        var disturbances = new ArrayList<>(injected);
+        disturbances.addAll(lags(parts.balancer().writes()));
+        return new Evidence(
+                timing,
+                end,
+                oracle.incidents(start, end, timing.step()),
+                notifications(parts.sink()),
+                disturbances,
+                parts.monitor().settle(),
+                parts.monitor().timers(),
+                oracle.series(start, end, timing.step()),
+                stored,
+                errors);
+    }
+
+    /// The periods in which accepted samples were older than `settle` can be.
+    private static List<Disturbance> lags(List<LoadBalancer.Write> writes) {
+        var lags = new ArrayList<Disturbance>();
+        for (LoadBalancer.Write write : writes) {
+            Instant from = write.oldest();
+            if (write.answer().status() / 100 == 2
+                    && from.plus(Timing.MAX_SETTLE).isBefore(write.at())) {
+                if (!lags.isEmpty() && lags.getLast().to().isAfter(from)) {
+                    from = Collections.min(List.of(from, lags.removeLast().from()));
+                }
+                lags.add(new Disturbance(SampleFault.SENDER_LAG, "late writes", from, write.at()));
+            }
+        }
+        return lags;
+    }
+
+    private static List<Notification> notifications(WebhookSink sink) {
+        var notifications = new ArrayList<Notification>();
+        for (WebhookSink.Page page : sink.pages()) {
+            for (WebhookSink.NotifiedAlert alert : page.alerts()) {
+                notifications.add(
+                        new Notification(
+                                new Alert(alert.name(), alert.instance()),
+                                page.at(),
+                                alert.status().equals("firing"),
+                                Instant.parse(alert.startsAt())));
+            }
+        }
+        notifications.sort(Comparator.comparing(Notification::at));
+        return notifications;
     }
 }

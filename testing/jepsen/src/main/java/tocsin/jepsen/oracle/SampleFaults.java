@@ -1,5 +1,6 @@
 package tocsin.jepsen.oracle;
 
+import tocsin.jepsen.fault.NetworkFaults;
 import tocsin.jepsen.process.Cluster;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
@@ -7,19 +8,13 @@ import tocsin.jepsen.process.Member;
 import tocsin.storage.block.BlockFolders;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// Injects and heals the faults of the oracle workload.
 record SampleFaults(
-        Cluster cluster,
-        List<LoadBalancer> balancers,
-        List<Scraper> replicas,
-        RandomGenerator random) {
-    private static final Duration LAG = Duration.ofSeconds(15);
-
+        Cluster cluster, LoadBalancer balancer, List<Daemon> replicas, RandomGenerator random) {
     /// Returns the name of the process affected.
     String inject(SampleFault fault) throws IOException {
         Member victim = cluster.anyone(random);
@@ -27,7 +22,7 @@ record SampleFaults(
             case KILL -> victim.daemon().killHard();
             case RESTART -> victim.daemon().terminate();
             case PAUSE -> {
-                exclude(Set.of(victim));
+                balancer.exclude(Set.of(victim));
                 victim.daemon().pause();
             }
             case DISK_WIPE -> {
@@ -35,10 +30,19 @@ record SampleFaults(
                 BlockFolders.remove(victim.folder());
                 victim.start();
             }
-            case UNFED_MEMBER -> exclude(Set.of(victim));
+            case UNFED_MEMBER -> balancer.exclude(Set.of(victim));
             case SENDER_LAG -> {
-                balancers.forEach(balancer -> balancer.delayBy(LAG));
-                return "both replicas";
+                balancer.exclude(Set.copyOf(cluster.members()));
+                return "all senders";
+            }
+            case CUT_OFF -> {
+                balancer.exclude(Set.of(victim));
+                isolate(victim);
+            }
+            case PARTITION -> isolate(victim);
+            case DOWNTIME -> {
+                cluster.members().forEach(member -> member.daemon().killHard());
+                return "all members";
             }
             case REPLICA_FAILOVER -> {
                 Daemon elected = electedReplica(victim);
@@ -49,32 +53,30 @@ record SampleFaults(
         return victim.name();
     }
 
-    private void exclude(Set<Member> members) {
-        balancers.forEach(balancer -> balancer.exclude(members));
+    private void isolate(Member victim) {
+        List<Member> others =
+                cluster.members().stream().filter(member -> !member.equals(victim)).toList();
+        new NetworkFaults(cluster).cut(List.of(victim), others);
     }
 
     private Daemon electedReplica(Member member) {
         String metrics = Http.get(member.uri("/metrics")).required().body();
         return replicas.stream()
-                .map(Scraper::daemon)
                 .filter(daemon -> metrics.contains("replica=\"" + daemon.name() + "\""))
                 .findFirst()
                 .orElseThrow();
     }
 
     void heal() {
+        new NetworkFaults(cluster).heal();
         for (Member member : cluster.members()) {
             member.daemon().resume();
             if (!member.daemon().isAlive()) {
                 member.start();
             }
         }
-        replicas.stream()
-                .map(Scraper::daemon)
-                .filter(daemon -> !daemon.isAlive())
-                .forEach(Daemon::start);
-        exclude(Set.of());
-        balancers.forEach(balancer -> balancer.delayBy(Duration.ZERO));
+        replicas.stream().filter(daemon -> !daemon.isAlive()).forEach(Daemon::start);
+        balancer.exclude(Set.of());
         cluster.awaitWhole();
     }
 }

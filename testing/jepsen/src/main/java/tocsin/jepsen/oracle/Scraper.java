@@ -1,73 +1,76 @@
 package tocsin.jepsen.oracle;
 
+import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
-import tocsin.jepsen.process.Prometheus;
 import tocsin.ports.FreePort;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
-/// A real Prometheus that scrapes the [Exporter] every second.
-record Scraper(Daemon daemon, int port) implements AutoCloseable {
-    /// Starts one that evaluates the rules itself.
-    static Scraper oracle(Path folder, Exporter target, Path rules) throws IOException {
-        return start(folder, "oracle", target, "rule_files: ['" + rules + "']");
+/// Makes the real senders that scrape the [Exporter] and write to the [LoadBalancer].
+record Scraper(Path folder, Duration step, Exporter target, LoadBalancer balancer) {
+    static final String REPLICA_LABEL = "prometheus_replica";
+
+    /// A Prometheus with the default remote write settings.
+    Daemon prometheus() throws IOException {
+        String name = "prometheus";
+        return prometheus(name, scrapeConfig(name, "{}") + remoteWrite(name, "{}"));
     }
 
-    /// Starts one replica of the HA pair that writes to the cluster.
-    static Scraper replica(Path folder, String name, Exporter target, LoadBalancer balancer)
-            throws IOException {
-        return start(
-                folder,
+    /// One replica of the HA pair. It sends at once, so that the failover timeout can be short.
+    Daemon replica(String name) throws IOException {
+        return prometheus(
                 name,
-                target,
-                "remote_write: [{url: '"
-                        + balancer.url()
-                        + "', queue_config: {batch_send_deadline: 200ms, max_shards: 1}}]");
+                scrapeConfig(Exporter.PAIR, "{" + REPLICA_LABEL + ": " + name + "}")
+                        + remoteWrite(name, "{batch_send_deadline: 200ms}"));
     }
 
-    private static Scraper start(Path folder, String name, Exporter target, String section)
-            throws IOException {
-        Path config =
-                Files.writeString(
-                        folder.resolve(name + ".yml"),
-                        """
-                        global:
-                          scrape_interval: 1s
-                          external_labels: {prometheus_replica: %s}
-                        scrape_configs:
-                          - job_name: services
-                            static_configs: [{targets: ['%s']}]
-                        %s
-                        """
-                                .formatted(name, target.address(), section));
-        Path program =
-                Prometheus.installed()
-                        .orElseThrow(() -> new IOException("prometheus is not installed"));
-        int port = FreePort.find();
-        var daemon =
-                new Daemon(
-                        name,
-                        folder.resolve(name + ".log"),
-                        List.of(
-                                program.toString(),
-                                "--config.file=" + config,
-                                "--storage.tsdb.path=" + folder.resolve(name),
-                                "--web.enable-lifecycle",
-                                "--web.listen-address=127.0.0.1:" + port));
-        daemon.start();
-        return new Scraper(daemon, port);
+    /// A vmagent with the default remote write settings.
+    Daemon vmagent() throws IOException {
+        String name = "vmagent";
+        return daemon(
+                name,
+                Commands.require(name).toString(),
+                "-promscrape.config=" + write(name, scrapeConfig(name, "{}")),
+                "-remoteWrite.url=" + balancer.url(name),
+                "-remoteWrite.tmpDataPath=" + folder.resolve(name),
+                "-httpListenAddr=127.0.0.1:" + FreePort.find());
     }
 
-    URI uri(String path) {
-        return URI.create("http://127.0.0.1:" + port + path);
+    private Daemon prometheus(String name, String config) throws IOException {
+        return daemon(
+                name,
+                Commands.require("prometheus").toString(),
+                "--config.file=" + write(name, config),
+                "--storage.tsdb.path=" + folder.resolve(name),
+                "--web.listen-address=127.0.0.1:" + FreePort.find());
     }
 
-    @Override
-    public void close() {
-        daemon.close();
+    private String scrapeConfig(String job, String externalLabels) {
+        return """
+        global: {scrape_interval: %dms, external_labels: %s}
+        scrape_configs:
+          - job_name: %s
+            metrics_path: /%s
+            honor_labels: true
+            static_configs: [{targets: ['%s']}]
+        """
+                .formatted(step.toMillis(), externalLabels, job, job, target.address());
+    }
+
+    private String remoteWrite(String name, String queue) {
+        return "remote_write: [{url: '%s', queue_config: %s}]\n"
+                .formatted(balancer.url(name), queue);
+    }
+
+    private Path write(String name, String config) throws IOException {
+        return Files.writeString(folder.resolve(name + ".yml"), config);
+    }
+
+    private Daemon daemon(String name, String... command) {
+        return new Daemon(name, folder.resolve(name + ".log"), List.of(command));
     }
 }

@@ -5,50 +5,241 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 import tocsin.jepsen.check.Verdict;
-import tocsin.jepsen.history.Event;
-import tocsin.jepsen.history.Event.Outcome;
-import tocsin.jepsen.history.History;
+import tocsin.jepsen.oracle.Evidence.Alert;
+import tocsin.jepsen.oracle.Evidence.Disturbance;
+import tocsin.jepsen.oracle.Evidence.Incident;
+import tocsin.jepsen.oracle.Evidence.Notification;
+import tocsin.jepsen.oracle.Evidence.Series;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
+/// Plants differences in a run with a settle of 5 s, a tolerance of 300 s and a recovery of 60 s.
 final class OracleCheckerTest {
-    private final History history = new History();
+    private static final String THRESHOLD = "QueueLong";
+    private static final String ABSENCE = "BatchAbsent";
+    private static final Series RECORDED = series(Map.of(0, 1.0, 15, 2.0));
 
-    private void add(int second, String workload, String kind, String key, String detail) {
-        history.add(
-                new Event(
-                        Instant.ofEpochSecond(second),
-                        workload,
-                        kind,
-                        Outcome.OK,
-                        "",
-                        key,
-                        detail));
+    private final List<Incident> incidents = new ArrayList<>();
+    private final List<Notification> notifications = new ArrayList<>();
+    private final List<Disturbance> disturbances = new ArrayList<>();
+    private final List<String> timers = new ArrayList<>(List.of("03:00", "03:00"));
+    private final List<String> errors = new ArrayList<>();
+    private Duration settle = Duration.ofSeconds(5);
+    private Series secondMember = RECORDED;
+
+    private static Instant at(int second) {
+        return Instant.ofEpochSecond(second);
+    }
+
+    private static Series series(Map<Integer, Double> values) {
+        var samples = new TreeMap<Instant, Double>();
+        values.forEach((second, value) -> samples.put(at(second), value));
+        return new Series(new TreeMap<>(Map.of("job:rate", samples)));
+    }
+
+    private void incident(String name, int start, int end) {
+        incidents.add(new Incident(new Alert(name, "a"), at(start), Optional.of(at(end))));
+    }
+
+    private void send(String name, boolean firing, int startsAt, int second) {
+        notifications.add(new Notification(new Alert(name, "a"), at(second), firing, at(startsAt)));
+    }
+
+    private void notified(String name, int startsAt, int fired, int resolved) {
+        send(name, true, startsAt, fired);
+        send(name, false, startsAt, resolved);
+    }
+
+    private void fault(SampleFault fault, int from, int to) {
+        disturbances.add(new Disturbance(fault, "b", at(from), at(to)));
+    }
+
+    private Verdict verdict() {
+        notifications.sort(Comparator.comparing(Notification::at));
+        return OracleChecker.check(
+                new Evidence(
+                        Timing.of(Duration.ofSeconds(15), Duration.ofSeconds(1)),
+                        at(10_000),
+                        incidents,
+                        notifications,
+                        disturbances,
+                        new TreeMap<>(Map.of(at(0), settle)),
+                        Map.of(new Alert(OracleRules.PENDING, "a"), timers),
+                        RECORDED,
+                        new TreeMap<>(Map.of("a", RECORDED, "b", secondMember)),
+                        errors));
+    }
+
+    private List<String> problems() {
+        return verdict().findings().stream().map(each -> each.split(":", 2)[0]).toList();
     }
 
     @Test
-    void findsEachKindOfViolation() {
-        add(0, OracleChecker.EXPECTED, "firing", "Flaps", "");
-        add(1, OracleChecker.NOTIFIED, "firing", "Flaps", "");
-        add(2, OracleChecker.NOTIFIED, "resolved", "Flaps", "");
-        add(3, OracleChecker.NOTIFIED, "firing", "Flaps", "");
-        add(4, OracleChecker.EXPECTED, "firing", "Lost", "");
-        for (String value : List.of("1", "2")) {
-            add(5, OracleChecker.TIMERS, "read", "Pending", value);
-            add(5, OracleChecker.COPIES, "read", "up", value);
+    void enoughMatchingIncidentsAreValid() {
+        for (int i = 0; i < OracleChecker.ENOUGH; i++) {
+            assertThat(verdict().result()).isEqualTo(Verdict.Result.UNKNOWN);
+            incident("Alert" + i, 100, 200);
+            notified("Alert" + i, 100, 106, 206);
         }
-        assertThat(OracleChecker.check(history).findings())
-                .containsExactly(
-                        "false: Flaps resolved at 1970-01-01T00:00:02Z",
-                        "false: Flaps firing at 1970-01-01T00:00:03Z",
-                        "missed: Lost firing at 1970-01-01T00:00:04Z",
-                        "Pending had its timer reset: [1, 2]",
-                        "up differs between members: [1, 2]");
+        assertThat(verdict().result()).isEqualTo(Verdict.Result.VALID);
+        assertThat(verdict().measures())
+                .containsEntry("longest page delay ms", 6000L)
+                .containsEntry("longest page delay beyond settle ms", 1000L);
+        errors.add("the oracle got a sample too late");
+        assertThat(verdict().result()).isEqualTo(Verdict.Result.UNKNOWN);
     }
 
     @Test
-    void anEmptyHistoryIsNoSuccess() {
-        assertThat(OracleChecker.check(history).result()).isEqualTo(Verdict.Result.UNKNOWN);
+    void aPageMayTakeOnlySettleAndTheSlack() {
+        incident(THRESHOLD, 100, 200);
+        notified(THRESHOLD, 100, 107, 206);
+        fault(SampleFault.UNFED_MEMBER, 90, 150);
+        assertThat(problems()).containsExactly("late");
+        fault(SampleFault.KILL, 90, 150);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aResolutionMayTakeOnlyTheTolerance() {
+        incident("Held", 100, 200);
+        notified("Held", 100, 105, 507);
+        assertThat(problems()).isEmpty();
+        incident(THRESHOLD, 100, 200);
+        notified(THRESHOLD, 100, 105, 508);
+        assertThat(problems()).containsExactly("not resolved");
+    }
+
+    @Test
+    void noFaultExcusesAnEarlyResolution() {
+        fault(SampleFault.CUT_OFF, 110, 500);
+        incident(THRESHOLD, 100, 200);
+        notified(THRESHOLD, 100, 105, 199);
+        assertThat(problems()).containsExactly("resolved early");
+    }
+
+    @Test
+    void anAlertStaysOneIncidentOnlyIfItReturnsWithinTheTolerance() {
+        incident(THRESHOLD, 100, 200);
+        incident(THRESHOLD, 500, 600);
+        notified(THRESHOLD, 100, 105, 605);
+        assertThat(problems()).isEmpty();
+        incident("Other", 100, 200);
+        incident("Other", 515, 600);
+        notified("Other", 100, 105, 605);
+        assertThat(problems()).containsExactly("missed", "not resolved");
+    }
+
+    @Test
+    void anIncidentInABacklogMustBeNotifiedWithItsStart() {
+        fault(SampleFault.SENDER_LAG, 50, 300);
+        incident(THRESHOLD, 100, 200);
+        assertThat(problems()).containsExactly("missed");
+        notified(THRESHOLD, 115, 310, 311);
+        assertThat(problems()).containsExactly("wrong start");
+        notifications.clear();
+        notified(THRESHOLD, 100, 361, 362);
+        assertThat(problems()).containsExactly("late");
+        notifications.clear();
+        notified(THRESHOLD, 100, 310, 311);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void theIncidentsOfABacklogMustComeInOrder() {
+        fault(SampleFault.SENDER_LAG, 50, 300);
+        incident(THRESHOLD, 100, 130);
+        incident(THRESHOLD, 200, 230);
+        notified(THRESHOLD, 200, 310, 311);
+        notified(THRESHOLD, 100, 312, 313);
+        assertThat(problems()).containsExactly("out of order");
+    }
+
+    @Test
+    void onlyACrashOrAPartitionExcusesARepeat() {
+        fault(SampleFault.SENDER_LAG, 110, 300);
+        fault(SampleFault.KILL, 120, 180);
+        incident(THRESHOLD, 100, 200);
+        send(THRESHOLD, true, 100, 105);
+        notified(THRESHOLD, 100, 310, 311);
+        assertThat(problems()).containsExactly("repeated");
+        fault(SampleFault.KILL, 106, 110);
+        assertThat(problems()).isEmpty();
+        disturbances.removeLast();
+        fault(SampleFault.PARTITION, 90, 110);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void anInhibitedIncidentMustNotBeNotified() {
+        fault(SampleFault.SENDER_LAG, 50, 300);
+        incident(OracleRules.INHIBITOR, 100, 250);
+        notified(OracleRules.INHIBITOR, 100, 310, 311);
+        incident(OracleRules.INHIBITED, 130, 200);
+        assertThat(problems()).isEmpty();
+        notified(OracleRules.INHIBITED, 130, 310, 311);
+        assertThat(problems()).containsExactly("not inhibited");
+    }
+
+    @Test
+    void absenceMayFireOnlyWhileSamplesAreMissingAndMustBeResolved() {
+        send(ABSENCE, true, 120, 125);
+        fault(SampleFault.KILL, 50, 300);
+        assertThat(problems()).containsExactly("false");
+        fault(SampleFault.SENDER_LAG, 50, 300);
+        assertThat(problems()).containsExactly("not resolved");
+        send(ABSENCE, false, 120, 320);
+        assertThat(problems()).isEmpty();
+        notified(THRESHOLD, 120, 125, 320);
+        assertThat(problems()).containsExactly("false");
+    }
+
+    @Test
+    void anAlertOnMissingSamplesMayContinueAsARealIncident() {
+        fault(SampleFault.SENDER_LAG, 50, 300);
+        incident(ABSENCE, 250, 900);
+        notified(ABSENCE, 120, 125, 905);
+        assertThat(problems()).isEmpty();
+        notifications.clear();
+        notified(ABSENCE, 120, 125, 320);
+        assertThat(problems()).containsExactly("resolved early");
+    }
+
+    @Test
+    void incidentsAfterTheOraclesLastEvaluationAreNotJudged() {
+        incidents.add(new Incident(new Alert(THRESHOLD, "a"), at(9_990), Optional.empty()));
+        notified(THRESHOLD, 9_990, 9_995, 10_020);
+        notified(THRESHOLD, 10_050, 10_055, 10_080);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void everyMemberMustHaveTheOraclesValues() {
+        secondMember = series(Map.of(0, 1.0 + 1e-12, 15, 2.0));
+        assertThat(problems()).isEmpty();
+        for (var wrong :
+                List.of(
+                        Map.of(0, 1.0, 15, 2.001),
+                        Map.of(0, 1.0),
+                        Map.of(0, 1.0, 15, 2.0, 30, 2.0))) {
+            secondMember = series(wrong);
+            assertThat(verdict().findings())
+                    .singleElement()
+                    .asString()
+                    .startsWith("differs: job:rate on b, 1 times");
+        }
+    }
+
+    @Test
+    void findsAResetTimerAndTooLongASettle() {
+        timers.add("03:10");
+        settle = Duration.ofSeconds(16);
+        assertThat(problems()).containsExactly("timer reset", "settle above its limit");
     }
 }

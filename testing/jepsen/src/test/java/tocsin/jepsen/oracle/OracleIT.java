@@ -16,19 +16,26 @@ import java.time.Duration;
 import java.util.List;
 
 @Tag("peers")
+@Tag("namespaces")
 @Order(2)
 final class OracleIT {
     @Test
-    void theSameAlertsFireAndResolveAsInPrometheus(
+    void notificationsAndRuleResultsAreThoseOfPrometheus(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
+        // Other tests share the machine, so notifications get more than the usual second.
+        var timing =
+                new Timing(Duration.ofSeconds(2), Duration.ofSeconds(30), Duration.ofSeconds(5));
+        // The first and last faults excuse no delay, so they add to the time without faults.
         var faults =
                 List.of(
+                        SampleFault.REPLICA_FAILOVER,
                         SampleFault.KILL,
                         SampleFault.DISK_WIPE,
-                        SampleFault.UNFED_MEMBER,
                         SampleFault.SENDER_LAG,
-                        SampleFault.REPLICA_FAILOVER);
-        Verdict verdict = new OracleRun(folder, 1, Duration.ZERO, faults, 100, List.of()).run();
+                        SampleFault.CUT_OFF,
+                        SampleFault.UNFED_MEMBER);
+        Verdict verdict =
+                new OracleRun(folder, 1, timing, Duration.ZERO, faults, 2100, List.of()).run();
         assertThat(verdict.result())
                 .as("%s in %s", verdict, folder)
                 .isEqualTo(Verdict.Result.VALID);
