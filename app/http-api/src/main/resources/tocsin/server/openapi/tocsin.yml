@@ -796,7 +796,16 @@ components:
               health: {type: string}
               matchedNothing: {type: boolean}
               lastFired: {type: string, format: date-time}
+              lateAlerts: {type: array, items: {$ref: "#/components/schemas/LateAlert"}}
               evaluations: {type: array, items: {$ref: "#/components/schemas/Evaluation"}}
+    LateAlert:
+      type: object
+      description: An alert that is held because samples are overdue, or that a recent backlog started or ended
+      required: [labels, effect, since]
+      properties:
+        labels: {type: object, additionalProperties: {type: string}}
+        effect: {type: string, enum: [held, from_backlog, withdrawn]}
+        since: {type: string, format: date-time, description: "When the alert left the rule's result, or when the backlog was evaluated"}
     Iteration:
       type: object
       required: [due, member, how, lateness, took, failedRules]

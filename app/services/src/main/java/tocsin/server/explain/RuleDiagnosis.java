@@ -9,7 +9,10 @@ import tocsin.pipeline.DeliveryStatus;
 import tocsin.promql.eval.QueryException;
 import tocsin.rules.AlertState;
 import tocsin.rules.LateData;
+import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleGroupView.LateAlert;
+import tocsin.rules.RuleGroupView.LateAlert.Effect;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.server.explain.RuleReport.State;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Explains one alerting rule. The present comes from replicated rule state, and the past from
 /// stored samples.
@@ -47,14 +51,20 @@ record RuleDiagnosis(
                 if (rule.spec() instanceof RuleSpec.Alerting spec
                         && (named
                                 ? ConditionAnalysis.mayMatch(matchers, staticLabels(spec))
-                                : rule.alerts().stream()
-                                        .anyMatch(
-                                                alert -> Matcher.all(matchers, alert.labels())))) {
+                                : hasAlert(rule, matchers))) {
                     selected.add(new RuleDiagnosis(source, group, rule, spec, matchers));
                 }
             }
         }
         return selected;
+    }
+
+    /// An alert that a backlog started or ended counts, although it may no longer be active.
+    private static boolean hasAlert(RuleView rule, List<Matcher> matchers) {
+        return Stream.concat(
+                        rule.alerts().stream().map(RuleAlert::labels),
+                        rule.lateAlerts().stream().map(LateAlert::labels))
+                .anyMatch(labels -> Matcher.all(matchers, labels));
     }
 
     private static Labels staticLabels(RuleSpec rule) {
@@ -99,7 +109,7 @@ record RuleDiagnosis(
                                         ? firing(firing.firedAt())
                                         : pending(state.activeAt()))
                         .orElseGet(() -> inactive(now));
-        return rule.lateData().map(late -> late(late, outcome)).orElse(outcome);
+        return withLateSamples(outcome);
     }
 
     private Outcome past(Instant at) {
@@ -170,14 +180,58 @@ record RuleDiagnosis(
         return new Outcome(State.FAILED, "Rule evaluation failed: " + error);
     }
 
-    private static Outcome late(LateData late, Outcome soFar) {
-        return new Outcome(
-                State.LATE,
-                "Data is late by up to %s for %d series%s; %s"
-                        .formatted(
-                                DurationText.format(late.lag().truncatedTo(ChronoUnit.SECONDS)),
-                                late.series(),
-                                late.deferred() ? ", and the rule is waiting for it" : "",
-                                DeliveryStatus.asClause(soFar.verdict())));
+    private Outcome withLateSamples(Outcome outcome) {
+        String verdict =
+                outcome.verdict()
+                        + note(
+                                        Effect.FROM_BACKLOG,
+                                        "the last incident was",
+                                        "the last incidents of %d alerts were")
+                                .map(note ->
+                                        "; %s found in a backlog at %s and sent late"
+                                                .formatted(note.subject(), note.since()))
+                                .orElse("")
+                        + note(Effect.WITHDRAWN, "the alert", "%d alerts")
+                                .map(note ->
+                                        "; %s fired while samples were missing, until they arrived at %s"
+                                                .formatted(note.subject(), note.since()))
+                                .orElse("");
+        String cause = rule.lateData().map(RuleDiagnosis::overdue).orElse("samples are overdue");
+        return note(Effect.HELD, "The alert is", "%d alerts are")
+                .map(note ->
+                        new Outcome(
+                                State.LATE,
+                                "%s held since %s, because %s; %s"
+                                        .formatted(
+                                                note.subject(),
+                                                note.since(),
+                                                cause,
+                                                DeliveryStatus.asClause(verdict))))
+                .orElseGet(() -> new Outcome(outcome.state(), verdict));
+    }
+
+    /// The matching alerts that late samples affected in one way, and the earliest time.
+    private record Note(String subject, String since) {}
+
+    private Optional<Note> note(Effect effect, String one, String several) {
+        List<Instant> times =
+                rule.lateAlerts().stream()
+                        .filter(alert ->
+                                alert.effect() == effect
+                                        && ConditionAnalysis.mayMatch(matchers, alert.labels()))
+                        .map(LateAlert::since)
+                        .toList();
+        String subject = times.size() == 1 ? one : several.formatted(times.size());
+        return times.stream()
+                .min(Comparator.naturalOrder())
+                .map(since -> new Note(subject, time(since)));
+    }
+
+    private static String overdue(LateData late) {
+        return "%d series %s overdue by up to %s"
+                .formatted(
+                        late.series(),
+                        late.series() == 1 ? "is" : "are",
+                        DurationText.format(late.lag().truncatedTo(ChronoUnit.SECONDS)));
     }
 }

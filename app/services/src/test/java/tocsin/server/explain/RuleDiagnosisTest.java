@@ -18,6 +18,8 @@ import tocsin.promql.eval.Result;
 import tocsin.rules.LateData;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleGroupView.LateAlert;
+import tocsin.rules.RuleGroupView.LateAlert.Effect;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
 import tocsin.rules.memory.MemorySeries;
@@ -41,6 +43,7 @@ class RuleDiagnosisTest implements RuleSource {
                     new EngineMetrics(new PrometheusRegistry()));
     private List<RuleGroupView> groups = List.of();
     private Optional<LateData> late = Optional.empty();
+    private List<LateAlert> lateAlerts = List.of();
 
     @BeforeEach
     void addSamples() {
@@ -94,7 +97,8 @@ class RuleDiagnosisTest implements RuleSource {
                         Duration.ZERO,
                         List.of(),
                         RuleGroupView.History.NONE,
-                        late);
+                        late,
+                        lateAlerts);
         groups =
                 List.of(
                         new RuleGroupView(
@@ -156,8 +160,40 @@ class RuleDiagnosisTest implements RuleSource {
     }
 
     @Test
-    void lateDataComesFirst() throws Exception {
-        late = Optional.of(new LateData(2, Duration.ofMinutes(3), true));
-        assertThat(verdict("used > 90", false)).startsWith("Data is late by up to 3m for 2 series");
+    void aHeldAlertComesFirst() throws Exception {
+        late = Optional.of(new LateData(2, Duration.ofMinutes(3), false));
+        lateAlerts = List.of(lateAlert("a", Effect.HELD));
+        assertThat(verdict("used > 90", false))
+                .startsWith(
+                        "The alert is held since 2026-01-05T03:00:00Z, because 2 series are overdue"
+                                + " by up to 3m; ");
+        assertThat(verdict("used > 90", false, Matcher.equal("host", "b"))).doesNotContain("held");
+    }
+
+    @Test
+    void saysWhatABacklogDid() throws Exception {
+        lateAlerts = List.of(lateAlert("a", Effect.FROM_BACKLOG), lateAlert("b", Effect.WITHDRAWN));
+        assertThat(verdict("used > 90", false, Matcher.equal("host", "a")))
+                .startsWith("Not firing")
+                .endsWith(
+                        "; the last incident was found in a backlog at 2026-01-05T03:00:00Z and"
+                                + " sent late");
+        assertThat(verdict("used > 90", false, Matcher.equal("host", "b")))
+                .endsWith(
+                        "; the alert fired while samples were missing, until they arrived at"
+                                + " 2026-01-05T03:00:00Z");
+    }
+
+    @Test
+    void aWithdrawnAlertIsFoundWithoutItsName() throws Exception {
+        lateAlerts = List.of(lateAlert("a", Effect.WITHDRAWN), lateAlert("b", Effect.WITHDRAWN));
+        assertThat(verdict("used > 90", false))
+                .contains("2 alerts fired while samples were missing");
+        assertThat(RuleDiagnosis.select(this, List.of(Matcher.equal("host", "a")))).hasSize(1);
+        assertThat(RuleDiagnosis.select(this, List.of(Matcher.equal("host", "c")))).isEmpty();
+    }
+
+    private static LateAlert lateAlert(String host, Effect effect) {
+        return new LateAlert(Labels.of("alertname", "Full", "host", host), effect, NOW);
     }
 }

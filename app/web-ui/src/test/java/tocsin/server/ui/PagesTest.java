@@ -14,6 +14,7 @@ import tocsin.rules.AlertState;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleSpec;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
 import tocsin.server.api.alertmanager.Alerting.Status;
@@ -294,7 +295,7 @@ class PagesTest {
         assertThat(page).contains("Matches 1 of 2 alerts", "db-1").doesNotContain("web-1");
     }
 
-    private static RuleGroupView group(RuleSpec spec, RuleAlert alert) {
+    private static RuleGroupView group(RuleSpec spec, RuleAlert alert, LateAlert... late) {
         var rule =
                 new RuleGroupView.RuleView(
                         spec,
@@ -305,7 +306,9 @@ class PagesTest {
                         Optional.of(NOW),
                         Duration.ofMillis(2),
                         List.of(alert),
-                        RuleGroupView.History.NONE);
+                        RuleGroupView.History.NONE,
+                        Optional.empty(),
+                        List.of(late));
         return new RuleGroupView(
                 new RuleGroupSpec(
                         "web.yml", "web", Optional.empty(), Optional.empty(), 0, List.of(spec)),
@@ -336,13 +339,23 @@ class PagesTest {
                         Optional.of(new AlertState.Pending(NOW.minusSeconds(30))),
                         Optional.empty(),
                         NOW);
-        rules.add(group(spec, alert));
+        rules.add(
+                group(
+                        spec,
+                        alert,
+                        new LateAlert(alert.labels(), LateAlert.Effect.HELD, NOW),
+                        new LateAlert(
+                                Labels.of("instance", "web-2"), LateAlert.Effect.FROM_BACKLOG, NOW),
+                        new LateAlert(
+                                Labels.of("instance", "web-3"), LateAlert.Effect.WITHDRAWN, NOW)));
 
         String page = get("/rules").body();
 
         assertThat(page)
                 .contains("latency &gt; 1", "web.yml", "too many samples", "<i>for </i>5m")
-                .contains("graph?g0.expr=latency+%3E+1", "value 1.5", "30s ago");
+                .contains("graph?g0.expr=latency+%3E+1", "value 1.5", "30s ago")
+                .containsSubsequence(
+                        ">held<", "web-1", ">from backlog<", "web-2", ">withdrawn<", "web-3");
         assertThat(get("/rules?state=firing").body()).contains("Nothing matches");
     }
 

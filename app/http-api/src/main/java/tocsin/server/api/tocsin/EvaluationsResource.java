@@ -10,6 +10,7 @@ import jakarta.ws.rs.core.Response;
 import tocsin.rules.RuleGroupMark.Tick;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.EvaluationView;
+import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.server.http.JsonAnswer;
@@ -111,6 +112,7 @@ public final class EvaluationsResource {
         if (rule.history().lastFired().isPresent()) {
             json.writeStringField("lastFired", rule.history().lastFired().get().toString());
         }
+        JsonFields.objects(json, "lateAlerts", rule.lateAlerts(), alert -> write(json, alert));
         json.writeArrayFieldStart("evaluations");
         for (EvaluationView each : rule.history().evaluations()) {
             json.writeStartObject();
@@ -132,6 +134,12 @@ public final class EvaluationsResource {
         }
         json.writeEndArray();
         json.writeEndObject();
+    }
+
+    private static void write(JsonGenerator json, LateAlert alert) throws IOException {
+        JsonFields.labels(json, "labels", alert.labels());
+        json.writeStringField("effect", alert.effect().name().toLowerCase(Locale.ROOT));
+        json.writeStringField("since", alert.since().toString());
     }
 
     private static String type(RuleView rule) {

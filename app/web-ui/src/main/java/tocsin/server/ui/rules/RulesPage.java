@@ -13,6 +13,7 @@ import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.server.api.tocsin.RuleStatusService;
@@ -31,6 +32,7 @@ import tocsin.server.ui.page.Rendering.Page;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -65,6 +67,9 @@ public final class RulesPage {
             List<AlertRow.Chip> chips,
             List<AlertRow.Note> notes) {}
 
+    /// An alert that late samples affected.
+    record Late(String effect, String explanation, Ago since, List<AlertRow.Chip> chips) {}
+
     /// A rule.
     ///
     /// @param kind its state, or `recording`
@@ -87,7 +92,9 @@ public final class RulesPage {
             List<Active> alerts,
             boolean any,
             int count,
-            String more) {}
+            String more,
+            List<Late> late,
+            String moreLate) {}
 
     record Group(
             String id,
@@ -230,7 +237,6 @@ public final class RulesPage {
                 spec instanceof RuleSpec.Alerting found
                         ? Optional.of(found)
                         : Optional.<RuleSpec.Alerting>empty();
-        int hidden = Math.max(0, view.alerts().size() - ALERTS);
         return new Rule(
                 "r"
                         + Integer.toHexString(
@@ -253,7 +259,34 @@ public final class RulesPage {
                 view.alerts().stream().limit(ALERTS).map(alert -> active(alert, now)).toList(),
                 !view.alerts().isEmpty(),
                 view.alerts().size(),
-                hidden == 0 ? "" : "" + hidden);
+                more(view.alerts()),
+                view.lateAlerts().stream()
+                        .sorted(Comparator.comparing(LateAlert::effect))
+                        .limit(ALERTS)
+                        .map(alert -> late(alert, now))
+                        .toList(),
+                more(view.lateAlerts()));
+    }
+
+    private static String more(List<?> alerts) {
+        return alerts.size() > ALERTS ? Integer.toString(alerts.size() - ALERTS) : "";
+    }
+
+    private static Late late(LateAlert alert, Instant now) {
+        Ago since = Ago.of(alert.since(), now);
+        List<AlertRow.Chip> chips = AlertRow.chips(alert.labels(), AlertQuery.ALL);
+        return switch (alert.effect()) {
+            case HELD ->
+                    new Late("held", "Keeps its state while samples are overdue", since, chips);
+            case FROM_BACKLOG ->
+                    new Late("from backlog", "Sent late, with its original times", since, chips);
+            case WITHDRAWN ->
+                    new Late(
+                            "withdrawn",
+                            "Fired on missing samples; resolved when they arrived",
+                            since,
+                            chips);
+        };
     }
 
     private static Active active(RuleAlert alert, Instant now) {
