@@ -62,6 +62,25 @@ final class Server {
         }
     }
 
+    void reload() throws IOException, InterruptedException {
+        send(
+                HttpRequest.newBuilder(URI.create(address + "/-/reload"))
+                        .POST(HttpRequest.BodyPublishers.noBody()));
+    }
+
+    String get(String path) throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create(address + path)));
+    }
+
+    private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        var response = client.send(request.build(), BodyHandlers.ofString());
+        if (response.statusCode() != 200) {
+            throw new IOException(
+                    response.uri() + ": " + response.statusCode() + " " + response.body());
+        }
+        return response.body();
+    }
+
     /// Returns the size of the response, or throws if the request fails.
     long ask(String path, Map<String, String> parameters) throws IOException, InterruptedException {
         String form =
