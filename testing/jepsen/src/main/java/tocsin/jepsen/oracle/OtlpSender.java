@@ -78,6 +78,6 @@ final class OtlpSender implements AutoCloseable {
     public void close() {
         exports.cancel(false);
         timer.close();
-        queue.shutdownNow();
+        queue.shutdown();
     }
 }
