@@ -1,13 +1,16 @@
 package tocsin.server.ui.rules;
 
+import tocsin.rules.RuleGroupMark.Kind;
 import tocsin.rules.RuleGroupMark.Tick;
 import tocsin.rules.RuleGroupView.EvaluationView;
 import tocsin.server.ui.page.Ago;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// A bar chart of evaluations, oldest first. Height shows the duration and colour the outcome.
 ///
@@ -17,8 +20,11 @@ record EvaluationChart(int width, List<Bar> bars, String description) {
     private static final int HEIGHT = 22;
     private static final int MIN_HEIGHT = 3;
 
-    /// An evaluation is late if its delay exceeds the interval divided by this.
+    /// An evaluation is late if its delay exceeds the usual one by the interval divided by this.
     private static final int LATE_SHARE = 10;
+
+    /// Evaluations wait for whole scrapes, by default for at most this long.
+    private static final Duration MAX_USUAL_DELAY = Duration.ofSeconds(15);
 
     /// A bar.
     ///
@@ -28,13 +34,14 @@ record EvaluationChart(int width, List<Bar> bars, String description) {
     /// The evaluations of a rule.
     static EvaluationChart of(List<EvaluationView> newestFirst, Duration interval) {
         double longest = longest(newestFirst.stream().map(EvaluationView::took).toList());
+        Duration allowed = allowedDelay(newestFirst, interval);
         var bars = new ArrayList<Bar>();
         for (EvaluationView each : newestFirst.reversed()) {
             bars.add(
                     bar(
                             bars.size(),
                             each.took().toNanos() / longest,
-                            kind(each, interval),
+                            kind(each, allowed),
                             title(each)));
         }
         return of(bars);
@@ -43,13 +50,19 @@ record EvaluationChart(int width, List<Bar> bars, String description) {
     /// The evaluations of a group.
     static EvaluationChart ofSlots(List<Tick> newestFirst, Duration interval) {
         double longest = longest(newestFirst.stream().map(Tick::took).toList());
+        Duration allowed =
+                allowedDelay(
+                        newestFirst.stream()
+                                .filter(each -> each.kind() == Kind.IN_TIME)
+                                .map(Tick::lateness),
+                        interval);
         var bars = new ArrayList<Bar>();
         for (Tick each : newestFirst.reversed()) {
             bars.add(
                     bar(
                             bars.size(),
                             each.took().toNanos() / longest,
-                            kind(each, interval),
+                            kind(each, allowed),
                             title(each)));
         }
         return of(bars);
@@ -79,29 +92,41 @@ record EvaluationChart(int width, List<Bar> bars, String description) {
         return new Bar(place * STEP, HEIGHT - height, height, kind, title);
     }
 
-    static String kind(EvaluationView each, Duration interval) {
+    static String kind(EvaluationView each, Duration allowed) {
         if (!each.skipped().isEmpty()) {
             return "skipped";
         }
         if (!each.error().isEmpty()) {
             return "failed";
         }
-        return isLate(each.lateness(), interval) ? "late" : "ok";
+        return each.lateness().compareTo(allowed) > 0 ? "late" : "ok";
     }
 
-    private static String kind(Tick each, Duration interval) {
+    private static String kind(Tick each, Duration allowed) {
         return switch (each.kind()) {
             case TOO_SLOW, LET_GO -> "skipped";
             case CAUGHT_UP -> "late";
             case IN_TIME -> {
-                String onTime = isLate(each.lateness(), interval) ? "late" : "ok";
+                String onTime = each.lateness().compareTo(allowed) > 0 ? "late" : "ok";
                 yield each.failed() > 0 ? "failed" : onTime;
             }
         };
     }
 
-    private static boolean isLate(Duration lateness, Duration interval) {
-        return lateness.compareTo(interval.dividedBy(LATE_SHARE)) > 0;
+    /// The longest delay that is not late.
+    static Duration allowedDelay(List<EvaluationView> evaluations, Duration interval) {
+        return allowedDelay(
+                evaluations.stream()
+                        .filter(each -> each.skipped().isEmpty())
+                        .map(EvaluationView::lateness),
+                interval);
+    }
+
+    private static Duration allowedDelay(Stream<Duration> delays, Duration interval) {
+        List<Duration> sorted = delays.sorted().toList();
+        Duration usual = sorted.isEmpty() ? Duration.ZERO : sorted.get((sorted.size() - 1) / 2);
+        return Collections.min(List.of(usual, MAX_USUAL_DELAY))
+                .plus(interval.dividedBy(LATE_SHARE));
     }
 
     private static String title(EvaluationView each) {

@@ -264,6 +264,7 @@ public final class EvaluationsPage {
         Optional<EvaluationView> last =
                 all.stream().filter(each -> each.skipped().isEmpty()).findFirst();
         boolean alerting = spec instanceof RuleSpec.Alerting;
+        Duration allowed = EvaluationChart.allowedDelay(all, group.interval());
         return new Row(
                 "l"
                         + Integer.toHexString((group.spec().key() + spec.identity()).hashCode())
@@ -289,20 +290,18 @@ public final class EvaluationsPage {
                 alerting,
                 view.lastError(),
                 detailed && !all.isEmpty(),
-                detailed
-                        ? all.stream().map(each -> line(each, group.interval())).toList()
-                        : List.of());
+                detailed ? all.stream().map(each -> line(each, allowed)).toList() : List.of());
     }
 
     private static String in(EvaluationView each) {
         return each.samplesIn().isPresent() ? "" + each.samplesIn().getAsLong() : "";
     }
 
-    private static Line line(EvaluationView each, Duration interval) {
+    private static Line line(EvaluationView each, Duration allowed) {
         boolean ran = each.skipped().isEmpty();
         return new Line(
                 each.due().toString(),
-                EvaluationChart.kind(each, interval),
+                EvaluationChart.kind(each, allowed),
                 EvaluationChart.millis(each.lateness()),
                 ran ? EvaluationChart.millis(each.took()) : "",
                 in(each),

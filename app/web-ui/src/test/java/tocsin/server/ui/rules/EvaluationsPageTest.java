@@ -263,4 +263,13 @@ class EvaluationsPageTest {
                 .contains("101–200 of 250 rules", "<b>A100</b>", "rules/ledger?page=3")
                 .doesNotContain("<b>A99</b>", "<b>A200</b>", "each evaluation");
     }
+
+    @Test
+    void theUsualWaitForWholeScrapesIsNotLate() {
+        var interval = Duration.ofSeconds(30);
+        var settled = List.of(ran(0, 5_500, 1, ""), ran(30, 5_400, 1, ""), ran(60, 9_000, 1, ""));
+        assertThat(EvaluationChart.of(settled, interval).description()).endsWith("2 ok, 1 late");
+        var slow = List.of(ran(0, 20_000, 1, ""), ran(30, 20_000, 1, ""));
+        assertThat(EvaluationChart.of(slow, interval).description()).endsWith(": 2 late");
+    }
 }
