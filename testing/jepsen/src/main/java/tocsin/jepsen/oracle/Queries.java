@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,7 +50,7 @@ record Queries(Function<String, URI> server, Duration delay) {
         get(range, RESULTS).forEach(each -> all.put("latest " + name(each), values(each, start)));
         String filler = "sum by (job) (count_over_time(filler[" + step.toMillis() + "ms]))";
         get(range, filler).forEach(each -> all.put("filler " + name(each), values(each, start)));
-        all.values().removeIf(SortedMap::isEmpty);
+        all.values().removeIf(Map::isEmpty);
         return new Series(all);
     }
 
