@@ -359,6 +359,7 @@ public final class Batch {
         if (!reportsLate) {
             return;
         }
+        head.arrived(oldest);
         ArrivalListener listener = head.arrivals();
         if (origin == SampleOrigin.CLIENT && oldest != Long.MAX_VALUE) {
             listener.received(oldest);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// The newest samples of all series, in memory. Thread-safe.
@@ -52,6 +53,7 @@ public final class Head {
     private final AtomicInteger count = new AtomicInteger();
     private volatile CommitListener listener = CommitListener.NONE;
     private volatile ArrivalListener arrivals = ArrivalListener.NONE;
+    private final AtomicLong oldestUnwatched = new AtomicLong(Long.MAX_VALUE);
 
     /// Held while replacements are logged, so that the last record has the current value.
     final ReentrantLock loggingReplacements = new ReentrantLock();
@@ -170,6 +172,18 @@ public final class Head {
     /// Sets the listener for the arrival of samples.
     public void watch(ArrivalListener newListener) {
         arrivals = newListener;
+    }
+
+    /// Notes samples that arrive before a listener is set.
+    void arrived(long oldest) {
+        if (arrivals.equals(ArrivalListener.NONE)) {
+            oldestUnwatched.accumulateAndGet(oldest, Math::min);
+        }
+    }
+
+    /// The oldest timestamp that arrived before a listener was set, or [Long#MAX_VALUE].
+    public long oldestUnwatched() {
+        return oldestUnwatched.get();
     }
 
     /// The listener for the arrival of samples.

@@ -127,6 +127,7 @@ public final class HeadReplica {
         } finally {
             window.close();
             head.moveAll(window);
+            differing.values().forEach(times -> head.arrived(times.getMin()));
             ArrivalListener listener = head.arrivals();
             var report = new LateReport(head, listener, listener.evaluatedThrough());
             differing.forEach((id, times) -> report.add(id, times.getMin(), times.getMax()));

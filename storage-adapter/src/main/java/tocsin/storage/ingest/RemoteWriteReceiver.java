@@ -51,7 +51,7 @@ public final class RemoteWriteReceiver {
     /// Returns a receiver that deduplicates HA pairs.
     public RemoteWriteReceiver withHaTracker(HaTracker tracker) {
         return new RemoteWriteReceiver(
-                store, clock, metrics, metadata, zerosAtStarts, tracker::filter);
+                store, clock, metrics, metadata, zerosAtStarts, tracker::timedFilter);
     }
 
     /// Stores a `prometheus.WriteRequest`, and blocks until it is committed.

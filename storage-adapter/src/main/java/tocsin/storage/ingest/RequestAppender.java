@@ -88,6 +88,9 @@ final class RequestAppender {
     /// Appends a sample; `start` is the counter's start timestamp, or 0.
     private void sample(RawLabels labels, long start, long timestamp, double value)
             throws IOException {
+        if (!reconsider(labels, timestamp)) {
+            return;
+        }
         if (standby) {
             samples++;
             keepIfStale(labels, timestamp, value);
@@ -113,6 +116,9 @@ final class RequestAppender {
     }
 
     private void histogram(RawLabels labels, HistogramIn histogram) throws IOException {
+        if (!reconsider(labels, histogram.timestamp())) {
+            return;
+        }
         if (standby) {
             histograms++;
             keepIfStale(labels, histogram.timestamp(), histogram.sum());
@@ -139,6 +145,21 @@ final class RequestAppender {
             }
         } catch (RefusedSeriesException e) {
             reasons.add(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Selects a standby's series if the elected replica is too far behind this sample. Returns
+    /// false if the sample is rejected.
+    private boolean reconsider(RawLabels labels, long timestamp) throws IOException {
+        try {
+            if (replicas.reconsider(labels, timestamp)) {
+                batch.on(labels);
+                standby = false;
+            }
+            return true;
+        } catch (RefusedSeriesException e) {
+            reasons.add(String.valueOf(e.getMessage()));
+            return false;
         }
     }
 

@@ -202,6 +202,11 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         head.watch(listener);
     }
 
+    @Override
+    public long oldestUnwatched() {
+        return head.oldestUnwatched();
+    }
+
     /// The sink for rule results. They do not move the bound for clients' samples.
     public SampleSink own(InstantSource clock) {
         return new SampleSink() {

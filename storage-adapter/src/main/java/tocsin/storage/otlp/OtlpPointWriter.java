@@ -150,8 +150,7 @@ final class OtlpPointWriter {
     }
 
     /// Selects a series in the batch, unless it comes from a standby replica.
-    private boolean select(Labels series) throws RefusedSeriesException, IOException {
-        Optional<Labels> stored = replicas.apply(series);
+    private boolean select(Optional<Labels> stored) throws RefusedSeriesException, IOException {
         if (stored.isPresent()) {
             batch.on(LabelKey.of(stored.get()));
         }
@@ -161,7 +160,7 @@ final class OtlpPointWriter {
     /// Stores a float, and notes the first problem.
     private void put(Labels series, long at, double value) throws IOException {
         try {
-            if (!select(series)) {
+            if (!select(replicas.apply(series, at))) {
                 if (StaleMarker.is(value)) {
                     replicas.declinedStaleMarker(series, at);
                 }
@@ -181,7 +180,7 @@ final class OtlpPointWriter {
             return;
         }
         try {
-            if (!select(series)) {
+            if (!select(replicas.apply(series, at))) {
                 return;
             }
             note(batch.add(at, histogram), series);
@@ -197,7 +196,7 @@ final class OtlpPointWriter {
             return;
         }
         try {
-            if (!select(series)) {
+            if (!select(replicas.apply(series))) {
                 return;
             }
             for (Exemplar each : exemplars) {

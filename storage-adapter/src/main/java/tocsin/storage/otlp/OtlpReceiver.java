@@ -51,7 +51,7 @@ public final class OtlpReceiver {
 
     /// Returns a receiver that deduplicates HA pairs.
     public OtlpReceiver withHaTracker(HaTracker tracker) {
-        return new OtlpReceiver(store, clock, rules, metrics, metadata, tracker::filter);
+        return new OtlpReceiver(store, clock, rules, metrics, metadata, tracker::timedFilter);
     }
 
     /// Stores an `ExportMetricsServiceRequest`, and blocks until it is committed.

@@ -133,6 +133,27 @@ final class HaTrackerTest {
     }
 
     @Test
+    void remoteWriteStoresAStandbyFromWhereItIsFarAhead(@TempDir Path folder) throws Exception {
+        var registry = new PrometheusRegistry();
+        try (var store = LocalStore.open(StoreSettings.of(folder), registry, new Random(1))) {
+            var receiver =
+                    new RemoteWriteReceiver(
+                                    store, loop::now, new IngestMetrics(registry), new Metadata())
+                            .withHaTracker(a);
+            long now = loop.now().toEpochMilli();
+            var lagging = SeriesProto.series("__name__", "up", "replica", "r0");
+            SeriesProto.addSample(lagging, now - 60_000, 1);
+            receiver.writeV1(new ProtoOut(128).message(1, lagging).toBytes());
+            var punctual = SeriesProto.series("__name__", "up", "replica", "r1");
+            SeriesProto.addSample(punctual, now - 50_000, 2);
+            SeriesProto.addSample(punctual, now, 3);
+            receiver.writeV1(new ProtoOut(128).message(1, punctual).toBytes());
+            assertThat(Contents.of(store).values())
+                    .containsExactly((now - 60_000) + "=1.0 " + now + "=3.0 ");
+        }
+    }
+
+    @Test
     void mergeIsCommutativeAssociativeAndIdempotent() {
         forAll(
                 300,

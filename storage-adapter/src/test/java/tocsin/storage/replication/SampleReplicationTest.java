@@ -271,6 +271,10 @@ final class SampleReplicationTest {
         reference.append(recorded);
         cluster.start("c");
         awaitEqual();
+        var alerts = List.of(new Sample(Labels.of("__name__", "ALERTS"), at(0), 1));
+        cluster.get("c").store().own(() -> NOW).append(alerts);
+        reference.append(alerts);
+        awaitEqual();
         assertThat(
                         cluster.get("c")
                                 .store()
@@ -281,10 +285,8 @@ final class SampleReplicationTest {
                                                         recorded.getFirst().labels(), at(60), 4))))
                 .as("the same evaluation with a different result")
                 .isEmpty();
-        var alerts = List.of(new Sample(Labels.of("__name__", "ALERTS"), at(0), 1));
-        cluster.get("c").store().own(() -> NOW).append(alerts);
-        reference.append(alerts);
-        awaitEqual();
+        assertThat(cluster.contents("c"))
+                .containsEntry(recorded.getFirst().labels().toString(), at(60) + "=4.0 ");
     }
 
     @ParameterizedTest
