@@ -25,10 +25,14 @@ class RuleSettingsReaderTest {
     @ParameterizedTest
     @CsvSource({"catch_up_iterations, partial_response", "catch_up_slots, partial_answers"})
     void readsCurrentAndDeprecatedKeys(String catchUp, String partial) {
-        TocsinFile.Read read = read(catchUp + ": 7, late_data_tolerance: 0s", partial + ": accept");
+        TocsinFile.Read read =
+                read(
+                        catchUp + ": 7, late_data_tolerance: 0s, max_settle: 3s",
+                        partial + ": accept");
         assertThat(problems.report()).isEmpty();
         assertThat(read.evaluation().operation().mostCaughtUp()).isEqualTo(7);
         assertThat(read.evaluation().operation().lateDataTolerance()).contains(Duration.ZERO);
+        assertThat(read.evaluation().operation().maxSettle()).hasSeconds(3);
         assertThat(
                         ((Storages.Source.Query) read.storages().all().getFirst().source())
                                 .acceptsPartial())

@@ -34,9 +34,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
-/// Measures the CPU time of one evaluation of all rules. Tocsin runs prepared plans and late-data
-/// checks in this process. Prometheus runs the same expressions as instant queries, because it
-/// keeps no plans for rules.
+/// Measures the CPU time of one evaluation of all rules. Tocsin runs prepared plans in this
+/// process. Prometheus runs the same expressions as instant queries, because it keeps no plans for
+/// rules.
 ///
 /// Arguments: rules, metrics (of 500 series each), a directory, and `http://host:port,pid` of
 /// Prometheus. Omit the last to profile Tocsin alone.
@@ -206,8 +206,7 @@ public final class Rules {
         long started = processNanos();
         long samples = 0;
         for (Expression each : compiled) {
-            var late = each.lateInputs(now, Duration.ofSeconds(10), false);
-            samples += each.answer(now, late.overdue()).samples().size();
+            samples += each.answer(now).samples().size();
         }
         long ended = processNanos();
         if (samples == 0) {

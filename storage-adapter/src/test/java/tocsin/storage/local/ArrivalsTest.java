@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.labels.Labels;
+import tocsin.promql.source.ArrivalListener;
 import tocsin.rules.SampleSink;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.local.RecordedArrivals.Late;
@@ -43,6 +44,15 @@ final class ArrivalsTest {
 
     private static Sample up(long offset) {
         return new Sample(UP, THROUGH + offset, 1);
+    }
+
+    @Test
+    void theOldestSampleBeforeAListenerIsRemembered() {
+        store.watch(ArrivalListener.NONE);
+        store.append(List.of(up(-20), up(-10)));
+        store.watch(arrivals);
+        store.append(List.of(up(-30)));
+        assertThat(store.oldestUnwatched()).isEqualTo(THROUGH - 20);
     }
 
     @Test

@@ -35,7 +35,9 @@ final class RuleMember {
     private final RuleManager rules;
 
     /// The storage and alert sink that all members share.
-    record Work(Expressions expressions, SampleSink samples, AlertSink alerts) {}
+    ///
+    /// @param slowdown multiplies the time that queries and writes take
+    record Work(Expressions expressions, SampleSink samples, AlertSink alerts, int slowdown) {}
 
     /// A member's simulated environment.
     record Place(SimLoop time, SimNetwork network, SimDisk disk, SplittableRandom random) {}
@@ -52,7 +54,11 @@ final class RuleMember {
                 RuleManager.open(
                         new RuleManager.Surroundings(
                                 loop,
-                                task -> loop.after(Conditions.pace(random), task),
+                                task ->
+                                        loop.after(
+                                                Conditions.pace(random)
+                                                        .multipliedBy(work.slowdown()),
+                                                task),
                                 mesh,
                                 work.expressions(),
                                 work.samples(),

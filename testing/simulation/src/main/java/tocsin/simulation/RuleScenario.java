@@ -31,7 +31,9 @@ import java.util.stream.IntStream;
 public final class RuleScenario {
     private static final int GROUPS = 8;
     private static final int ROUNDS = 60;
+    private static final int SLOWDOWN = 5;
     private static final Duration AT_FIRST = Duration.ofMinutes(2);
+    private static final Duration RELOAD_SPREAD = Duration.ofSeconds(3);
     private static final Duration AT_LAST = Duration.ofMinutes(4);
 
     private final SplittableRandom random;
@@ -53,6 +55,9 @@ public final class RuleScenario {
     public enum Trouble {
         /// Members join, groups move and rule files change.
         PLANNED,
+        /// As above, but evaluations take seconds, and each change of the files is followed by
+        /// another.
+        SLOW,
         /// One member at a time crashes and restarts.
         CRASHES,
         /// All of the above, plus partitions, packet loss and process pauses.
@@ -85,7 +90,7 @@ public final class RuleScenario {
 
     private Verdict run(long seed) {
         Instant begin = loop.now();
-        names.subList(0, fault == Trouble.PLANNED ? 1 : names.size()).forEach(this::start);
+        names.subList(0, isPlanned() ? 1 : names.size()).forEach(this::start);
         var _ = undisturbed.update(groups());
         loop.advance(AT_FIRST);
         for (int round = 0; round < ROUNDS; round++) {
@@ -162,18 +167,26 @@ public final class RuleScenario {
         if (disk != null && !live.containsKey(name)) {
             var place = new RuleMember.Place(loop, network, disk, random.split());
             var work =
-                    new RuleMember.Work(conditions, written, alerts -> note(alerts, sentFirings));
+                    new RuleMember.Work(
+                            conditions,
+                            written,
+                            alerts -> note(alerts, sentFirings),
+                            fault == Trouble.SLOW ? SLOWDOWN : 1);
             live.put(name, new RuleMember(name, place, work, groups()));
         }
     }
 
     private void disturb(int round) {
         switch (fault) {
-            case PLANNED -> {
+            case PLANNED, SLOW -> {
                 if (round % 8 == 0) {
                     start(anyone());
                 } else if (round % 8 == 4) {
                     reload();
+                    if (fault == Trouble.SLOW) {
+                        loop.advance(RELOAD_SPREAD);
+                        reload();
+                    }
                 }
             }
             case CRASHES -> {
@@ -197,6 +210,10 @@ public final class RuleScenario {
             case 10 -> reload();
             default -> pause(anyone());
         }
+    }
+
+    private boolean isPlanned() {
+        return fault == Trouble.PLANNED || fault == Trouble.SLOW;
     }
 
     private String anyone() {
@@ -233,7 +250,7 @@ public final class RuleScenario {
         live.values()
                 .forEach(member ->
                         loop.after(
-                                Duration.ofMillis(random.nextLong(3_000)),
+                                Duration.ofMillis(random.nextLong(RELOAD_SPREAD.toMillis())),
                                 () -> member.reload(groups)));
     }
 
@@ -241,8 +258,7 @@ public final class RuleScenario {
         if (written.conflict() != null) {
             return written.conflict();
         }
-        @Nullable String difference =
-                wanted.difference(written, from, to, fault != Trouble.PLANNED);
+        @Nullable String difference = wanted.difference(written, from, to, !isPlanned());
         if (difference != null) {
             return difference;
         }

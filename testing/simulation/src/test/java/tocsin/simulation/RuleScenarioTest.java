@@ -45,6 +45,13 @@ final class RuleScenarioTest {
 
     @Test
     @Tag("long")
+    void slowEvaluationsThatOverlapReloadsMissNothing() {
+        assertThat(run(Trouble.SLOW))
+                .anyMatch(verdict -> verdict.latest().compareTo(Duration.ofSeconds(6)) > 0);
+    }
+
+    @Test
+    @Tag("long")
     void theGroupsOfADeadMemberFailOverWithinSeconds() {
         assertThat(run(Trouble.CRASHES))
                 .allMatch(verdict -> verdict.latest().compareTo(Duration.ofSeconds(15)) < 0);

@@ -31,7 +31,29 @@ class ReleasedSurfaceIT {
 
     /// The public types that the next release will add to the API, each with its reason. Empty this
     /// when that release is recorded.
-    private static final Map<String, String> NEW_TYPES = Map.of();
+    private static final Map<String, String> NEW_TYPES =
+            Map.of(
+                    "tocsin.loop.BlockingScheduler",
+                            "lets the simulation run sample replication, which blocks, in virtual"
+                                    + " time",
+                    "tocsin.promql.source.ArrivalListener",
+                            "a store reports late samples to the rules through it",
+                    "tocsin.rules.RuleEngine",
+                            "the service behind RuleManager, which keeps the packages free of"
+                                    + " cycles",
+                    "tocsin.rules.RuleEngine$Manual", "part of RuleEngine",
+                    "tocsin.rules.RuleEngine$Scheduled", "part of RuleEngine",
+                    "tocsin.rules.RuleGroupView$LateAlert",
+                            "shows that an alert is held or came from a backlog",
+                    "tocsin.rules.RuleGroupView$LateAlert$Effect", "part of LateAlert");
+
+    /// Released defaults that gave wrong results, each with the entry that must replace it. The
+    /// upgrade guide lists them.
+    private static final Map<String, String> CORRECTED_DEFAULTS =
+            Map.of(
+                    // It lost the requests of senders with parallel queues.
+                    "--storage.samples.out-of-order-window defaults to \"0s\"",
+                    "--storage.samples.out-of-order-window defaults to \"4h\"");
 
     @TempDir static Path offline;
     private static Build build;
@@ -170,7 +192,11 @@ class ReleasedSurfaceIT {
 
     private static void assertRemains(String name, Listing observed) throws IOException {
         Path file = LISTINGS.resolve(name);
-        assertThat(Listing.read(file).missingFrom(observed))
+        assertThat(
+                        Listing.read(file)
+                                .missingFrom(
+                                        observed,
+                                        RELEASE.isEmpty() ? CORRECTED_DEFAULTS : Map.of()))
                 .as("released entries of %s that this build lacks or has changed", name)
                 .isEmpty();
         if (!RELEASE.isEmpty()) {
