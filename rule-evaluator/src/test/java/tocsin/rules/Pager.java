@@ -62,7 +62,8 @@ final class Pager implements AlertSink {
                 Page page = open.computeIfAbsent(alert.labels(), _ -> begin(alert));
                 page.start = Collections.min(List.of(page.start, alert.startsAt()));
                 page.validUntil = alert.endsAt();
-            } else if (open.remove(alert.labels()) instanceof Page page) {
+            } else if (open.containsKey(alert.labels())) {
+                Page page = open.remove(alert.labels());
                 page.start = Collections.min(List.of(page.start, alert.startsAt()));
                 page.end = alert.endsAt();
                 page.resolved = loop.now();

@@ -47,6 +47,8 @@ public record AlertTimeline(
         }
     }
 
+    /// A change that a rewind made for the receivers.
+    ///
     /// @param withdrawn whether an incident was resolved as wrong, instead of found
     public record Correction(boolean withdrawn, Instant at) {
         public LateAlert.Effect effect() {
