@@ -23,7 +23,7 @@ import java.util.function.LongUnaryOperator;
 class LateDataTest {
     private static final Labels LOAD = Labels.of("__name__", "load", "host", "a");
     private static final Labels REQUESTS = Labels.of("__name__", "requests", "host", "a");
-    private static final LongUnaryOperator PUNCTUAL = second -> second;
+    private static final LongUnaryOperator PUNCTUAL = LongUnaryOperator.identity();
     private static final int NEVER = 10_000;
 
     private final TestCluster cluster = new TestCluster();
@@ -253,6 +253,19 @@ class LateDataTest {
         member.kill();
         member = cluster.start("a").load("rules.yml", file);
         cluster.pass(20);
+        assertThat(pages()).containsExactly("150-210");
+    }
+
+    @Test
+    void aBacklogThatArrivesDuringAReloadIsRewound() {
+        cluster.scrape(LOAD, high(150, 210), stall(120, 400));
+        load("{alert: High, expr: load == 1}");
+        passUntil(390);
+        cluster.pace = () -> Duration.ofSeconds(12);
+        passUntil(395);
+        cluster.pace = () -> Duration.ZERO;
+        load("{alert: High, expr: load == 1, annotations: {summary: edited}}");
+        passUntil(450);
         assertThat(pages()).containsExactly("150-210");
     }
 

@@ -42,6 +42,8 @@ public interface PushedExpression extends Expression {
     /// @throws EvaluationException if the storage fails
     List<InputSeries> inputs(Read read, long since, long at) throws EvaluationException;
 
+    /// A series that a selector reads.
+    ///
     /// @param lag the length of the gap that makes it overdue; 0 if it lacks no sample
     record InputSeries(Labels labels, long lag) {}
 

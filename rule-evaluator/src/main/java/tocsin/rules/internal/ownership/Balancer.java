@@ -30,7 +30,7 @@ public final class Balancer {
                         .register(registry);
     }
 
-    /// @param groups by key
+    /// Moves some of the groups, which are given by key, if this member is the busiest.
     public void balance(Map<String, OwnershipStateMachine> groups) {
         List<String> ready = members.ready();
         List<Balance.Placed> placed =

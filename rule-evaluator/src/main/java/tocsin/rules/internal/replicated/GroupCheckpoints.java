@@ -17,6 +17,8 @@ public record GroupCheckpoints(
         List<Checkpoint> recent, Map<Long, LateData> lateData, boolean streaming) {
     static final int MAX_CHECKPOINTS = 16;
 
+    /// One completed evaluation.
+    ///
     /// @param stateDigest covers the pending and firing alerts after the evaluation
     public record Checkpoint(
             long epoch, Instant evaluationTime, long rulesHash, long stateDigest) {}

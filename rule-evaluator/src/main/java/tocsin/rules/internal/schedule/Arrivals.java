@@ -6,6 +6,7 @@ import tocsin.promql.source.ArrivalListener;
 import tocsin.rules.internal.group.SeriesName;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,7 +70,7 @@ final class Arrivals implements ArrivalListener {
     /// Passes on and forgets the late samples so far.
     void drain(BiConsumer<SeriesName, Range> each) {
         if (announced.getAndSet(false)) {
-            for (SeriesName name : late.keySet()) {
+            for (SeriesName name : List.copyOf(late.keySet())) {
                 Range range = late.remove(name);
                 if (range != null) {
                     each.accept(name, range);

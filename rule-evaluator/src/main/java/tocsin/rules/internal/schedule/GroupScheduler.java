@@ -496,7 +496,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
 
     /// The newest time whose samples an evaluation has begun to read.
     Instant startedThrough() {
-        return startedThrough;
+        return awaitsPredecessor ? context.loop().now() : startedThrough;
     }
 
     /// The time of the last finished evaluation, which a rewind must reach.
