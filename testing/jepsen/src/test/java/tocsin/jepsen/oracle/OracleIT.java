@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import tocsin.jepsen.check.Verdict;
 
@@ -18,11 +19,12 @@ import java.util.List;
 @Tag("peers")
 @Tag("namespaces")
 @Order(2)
+@Isolated("The oracle must get each sample in time, and pages have deadlines")
 final class OracleIT {
     @Test
     void notificationsAndRuleResultsAreThoseOfPrometheus(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
-        // Other tests share the machine, so notifications get more than the usual second.
+        // The short interval multiplies the load, so notifications get more than the usual second.
         var timing =
                 new Timing(Duration.ofSeconds(2), Duration.ofSeconds(30), Duration.ofSeconds(5));
         // The first and last faults excuse no delay, so they add to the time without faults.
