@@ -186,6 +186,17 @@ class LateDataTest {
     }
 
     @Test
+    void anAlertThatFiredBeforeTheRewindGetsItsRealStartWithIt() {
+        cluster.scrape(
+                LOAD, high(150, NEVER), second -> second >= 120 && second < 300 ? 304 : second);
+        load("{alert: High, expr: load == 1}");
+        passUntil(306);
+        assertThat(cluster.sent)
+                .extracting(alert -> time(alert.startsAt()))
+                .containsExactly("300", "150");
+    }
+
+    @Test
     void aBacklogBeyondTheToleranceIsStillEvaluated() {
         cluster.scrape(LOAD, high(300, 360), stall(120, 1000));
         load("{alert: High, expr: load == 1}");

@@ -158,12 +158,16 @@ final class Reconciliation {
         }
         var found = (Firing) alert.state().orElseThrow();
         Instant firedAt = Collections.min(List.of(found.firedAt(), open.get().start()));
-        return RuleAlerts.withLastSent(
+        RuleAlert continued =
                 RuleAlerts.evaluated(
                         alert,
                         Optional.of(new Firing(found.activeAt(), firedAt, found.keptSince())),
-                        last),
-                stored.flatMap(RuleAlert::lastSentAt));
+                        last);
+        if (firedAt.isBefore(open.get().start())) {
+            // The pipeline needs its real start to judge the missed incidents that it inhibits.
+            batch.add(continued, nextUpdate());
+        }
+        return RuleAlerts.withLastSent(continued, stored.flatMap(RuleAlert::lastSentAt));
     }
 
     private void withdraw(Span incident, AlertBatch batch) {
