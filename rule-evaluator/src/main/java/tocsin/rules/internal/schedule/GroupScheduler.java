@@ -558,8 +558,17 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
             knowsPast = true;
             Instant since =
                     context.progress().evaluatedSince(recovery.stateKey(), group.rulesHash());
+            if (since.equals(Instant.MIN) && !rewinder.isRestarted()) {
+                // To a new member all copied history looks late, even that from before the rules.
+                since =
+                        context.progress()
+                                .checkpoints(recovery.stateKey())
+                                .getLast()
+                                .evaluationTime();
+            }
+            Instant known = since;
             if (context.settings().operation().downtime() == RuleSettings.Downtime.RECHECK) {
-                group.rules().forEach(rule -> rule.definedSince(since));
+                group.rules().forEach(rule -> rule.definedSince(known));
             }
         }
     }

@@ -59,6 +59,7 @@ final class Rewinder implements LateSamples {
     private Optional<RewindRound> round = Optional.empty();
     private boolean checkScheduled;
     private boolean started;
+    private boolean restarted;
     private boolean stopped;
 
     /// On the monotonic clock: when the queue got its first and its last mark, and until when
@@ -109,6 +110,7 @@ final class Rewinder implements LateSamples {
     /// rewound for the time that the previous process left unfinished, and for the samples that
     /// arrived before the rules were loaded.
     private void continueFrom(RewindStatus status) {
+        restarted = true;
         resumesAt = loop.monotonicNanos() + settle.get().toNanos();
         Instant unseen = status.updatedAt().minus(context.settings().operation().maxSettle());
         Instant from = status.pending().filter(unseen::isAfter).orElse(unseen);
@@ -116,6 +118,11 @@ final class Rewinder implements LateSamples {
             Instant unwatched = Instant.ofEpochMilli(entry.expression().oldestUnwatched());
             queue.mark(entry.rule().key(), Collections.min(List.of(from, unwatched)));
         }
+    }
+
+    /// Whether an earlier process of this member has evaluated rules.
+    boolean isRestarted() {
+        return restarted;
     }
 
     /// How long a group's evaluations wait after their time.
