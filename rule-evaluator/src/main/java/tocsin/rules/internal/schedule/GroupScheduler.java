@@ -556,21 +556,21 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
     private void learnPast() {
         if (!knowsPast && group.readsPushedSamples()) {
             knowsPast = true;
-            Instant since =
-                    context.progress().evaluatedSince(recovery.stateKey(), group.rulesHash());
-            if (since.equals(Instant.MIN) && !rewinder.isRestarted()) {
-                // To a new member all copied history looks late, even that from before the rules.
-                since =
-                        context.progress()
-                                .checkpoints(recovery.stateKey())
-                                .getLast()
-                                .evaluationTime();
-            }
-            Instant known = since;
             if (context.settings().operation().downtime() == RuleSettings.Downtime.RECHECK) {
-                group.rules().forEach(rule -> rule.definedSince(known));
+                Instant since = evaluatedSince();
+                group.rules().forEach(rule -> rule.definedSince(since));
             }
         }
+    }
+
+    /// To a new member all copied history looks late, even that from before the rules, so it goes
+    /// back no further than the checkpoints.
+    private Instant evaluatedSince() {
+        String key = recovery.stateKey();
+        Instant since = context.progress().evaluatedSince(key, group.rulesHash());
+        return since.equals(Instant.MIN) && !rewinder.isRestarted()
+                ? context.progress().checkpoints(key).getLast().evaluationTime()
+                : since;
     }
 
     /// Publishes the state that a rewind has left.

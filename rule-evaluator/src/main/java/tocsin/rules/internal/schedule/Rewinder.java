@@ -25,8 +25,8 @@ import java.util.OptionalLong;
 
 /// Makes rules give Prometheus's results although their samples are pushed, and may be late.
 ///
-/// A late sender cannot be told from a dead one, so nothing is guessed. Every result is plain
-/// PromQL on the samples that are stored, and three mechanisms surround it:
+/// A late sender looks like a dead one, so nothing is guessed. Every result is plain PromQL on the
+/// samples that are stored, and three mechanisms surround it:
 ///
 /// 1. **Settle.** The evaluation for time T starts a little after T, so that scrapes are whole
 ///    ([Settle]).

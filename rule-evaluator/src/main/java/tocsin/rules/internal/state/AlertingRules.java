@@ -181,9 +181,13 @@ public final class AlertingRules {
                         evaluation.rule().key(),
                         RuleAlerts.evaluated(change.alert(), Optional.empty(), evaluation.slot()));
             }
-            throw new EvaluationException(
-                    "exceeded limit of " + limit + " with " + active + " alerts");
+            throw limitExceeded(limit, active);
         }
+    }
+
+    static EvaluationException limitExceeded(int limit, long alerts) {
+        return new EvaluationException(
+                "exceeded limit of " + limit + " with " + alerts + " alerts");
     }
 
     private Outcome conclude(Evaluation evaluation, List<Change> changes, boolean overtaken) {

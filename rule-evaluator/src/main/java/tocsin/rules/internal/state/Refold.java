@@ -207,8 +207,7 @@ public final class Refold {
         }
         int limit = group.spec().limit();
         if (limit > 0 && samples.size() / 2 > limit) {
-            throw new EvaluationException(
-                    "exceeded limit of " + limit + " with " + samples.size() / 2 + " alerts");
+            throw AlertingRules.limitExceeded(limit, samples.size() / 2);
         }
         return samples;
     }
