@@ -307,10 +307,15 @@ public final class AlertStore {
     /// resolves them, and any later update overrides it.
     public void believe(Predicate<Alert> selected, Duration grace) {
         Instant now = loop.now();
+        extend(alert -> alert.isExpired(now) && selected.test(alert), now.plus(grace));
+    }
+
+    /// Like [#believe], for the selected alerts that would expire before `until`.
+    public void extend(Predicate<Alert> selected, Instant until) {
         var extended = new ArrayList<Alert>();
         known.forEach(entry -> {
-            if (entry.alert().isExpired(now) && selected.test(entry.alert())) {
-                extended.add(extendedTo(entry.alert(), now.plus(grace)));
+            if (entry.alert().isExpired(until) && selected.test(entry.alert())) {
+                extended.add(extendedTo(entry.alert(), until));
             }
         });
         ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();

@@ -8,12 +8,13 @@ import tocsin.loop.Heartbeat;
 import tocsin.notify.Duty;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Extends notified alerts by `resolve_timeout` if they expired while no member could receive
-/// updates. Prometheus then has time to resend them, which avoids a false resolution and a second
-/// page. Confined to the pipeline's loop.
+/// Extends notified alerts by `resolve_timeout` if their refresh was due while no member could
+/// receive it. Prometheus then has time to resend them, which avoids a false resolution and a
+/// second page. Confined to the pipeline's loop.
 final class AlertExpiryGrace {
     private static final Duration CHECK_INTERVAL =
             ClusterTiming.DEFAULT.pauseThreshold().dividedBy(10);
@@ -45,9 +46,19 @@ final class AlertExpiryGrace {
     }
 
     private void renew() {
-        alerts.believe(
-                alert -> needsResolution.test(alert) && !duty.wouldHaveHeard(alert),
-                resolveTimeout.get());
+        Instant now = loop.now();
+        alerts.extend(
+                alert ->
+                        isRefreshOverdue(alert, now)
+                                && needsResolution.test(alert)
+                                && !duty.wouldHaveHeard(alert),
+                now.plus(resolveTimeout.get()));
+    }
+
+    /// Sources refresh several times before the expiry, which may be only seconds away.
+    private static boolean isRefreshOverdue(Alert alert, Instant now) {
+        Duration lifetime = Duration.between(alert.updatedAt(), alert.endsAt());
+        return alert.updatedAt().plus(lifetime.dividedBy(2)).isBefore(now);
     }
 
     private void beat(Heartbeat heart) {

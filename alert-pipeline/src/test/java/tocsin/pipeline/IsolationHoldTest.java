@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
 import tocsin.pipeline.World.Member;
@@ -109,6 +111,48 @@ final class IsolationHoldTest {
         assertThat(world.delivered()).containsExactly(FIRED);
         world.advance(30);
         assertThat(world.delivered()).containsExactly(FIRED, RESOLVED);
+    }
+
+    @Test
+    void aRuleWithoutSamplesKeepsItsAlertThoughOtherAlertsArePosted() {
+        a.kill();
+        b.kill();
+        for (int minute = 0; minute < 15; minute++) {
+            resendUnconfirmed(c);
+            c.post(world.firing("Slow", "2"));
+            world.advance(60);
+        }
+        assertThat(world.delivered()).doesNotContain(RESOLVED);
+        world.advance(300);
+        assertThat(world.delivered()).contains(RESOLVED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {6, 50})
+    void aRuleWithoutSamplesDoesNotBringBackWhatTheMajorityResolved(int minutes) {
+        world.network.cutOff("c", true);
+        for (int minute = 0; minute < minutes; minute++) {
+            resendUnconfirmed(c);
+            world.advance(60);
+        }
+        world.network.cutOff("c", false);
+        world.advance(600);
+        assertThat(world.delivered()).containsExactly(FIRED, RESOLVED);
+    }
+
+    private void resendUnconfirmed(Member member) {
+        Alert alert = world.firing("Down", "1");
+        var _ =
+                member.pipeline.putFromRules(
+                        List.of(
+                                new Alert(
+                                        alert.labels(),
+                                        alert.annotations(),
+                                        world.start,
+                                        alert.endsAt(),
+                                        world.start,
+                                        "",
+                                        false)));
     }
 
     private void refresh(Member member, int minutes) {

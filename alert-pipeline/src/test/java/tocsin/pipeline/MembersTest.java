@@ -293,6 +293,20 @@ final class MembersTest {
                 .hasSize(1);
     }
 
+    @Test
+    void anExpiryJustAfterAFullOutageGetsAGracePeriod() {
+        a.post(world.firing("Down", "1"));
+        world.advance(12);
+        List.of(a, b, c).forEach(Member::kill);
+        world.advance(270);
+        Member again = world.start("b");
+        world.start("c");
+        world.advance(55);
+        again.post(world.firing("Down", "1"));
+        world.advance(100);
+        assertThat(world.sent).isNotEmpty().noneMatch(line -> line.contains("-1"));
+    }
+
     /// The other members would have received a refresh.
     @Test
     void anExpiryWhileOneMemberIsDownResolves() {

@@ -302,6 +302,75 @@ class LateDataTest {
     }
 
     @Test
+    void aRestartedMemberRewindsToTheStartOfTheRuleAndNoFurther() {
+        cluster.scrape(LOAD, second -> second == 150 || second == 300 ? 1 : 0, stall(120, 900));
+        passUntil(250);
+        load("{alert: High, expr: load == 1}");
+        passUntil(800);
+        member.kill();
+        member = cluster.start("a").load("rules.yml", file);
+        passUntil(950);
+        assertThat(pages()).containsExactly("300-315");
+    }
+
+    /// The backlog arrives in order, at ten times the real speed, so evaluations fall into it.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 15, 30})
+    void anEvaluationDuringABacklogDoesNotPageAnIncidentThatHasEnded(int holdFor) {
+        cluster.scrape(
+                LOAD,
+                high(150, 330),
+                second -> second < 120 ? second : Math.max(second, 400 + second / 15));
+        load("{alert: High, expr: load == 1, for: " + holdFor + "s}");
+        passUntil(600);
+        assertThat(pages()).containsExactly(150 + holdFor + "-330");
+        assertThat(cluster.sent)
+                .allMatch(alert -> alert.startsAt().isBefore(start.plusSeconds(330)));
+    }
+
+    @Test
+    void aBacklogDelaysNoPageOfAnotherSender() {
+        cluster.scrape(LOAD, high(420, NEVER), PUNCTUAL);
+        load("{alert: High, expr: load == 1}");
+        passUntil(400);
+        Labels other = Labels.of("__name__", "load", "host", "b");
+        for (int second = 0; second < 350; second += 5) {
+            cluster.push(List.of(new Sample(other, start.plusSeconds(second).toEpochMilli(), 0)));
+            cluster.loop.advance(Duration.ofMillis(500));
+        }
+        assertThat(member.metric("tocsin_rule_rewinds")).isZero();
+        assertThat(pages()).containsExactly("420-");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b", "c"})
+    void aMemberThatWasCutOffBringsBackNoIncident(String name) {
+        cluster.scrape(LOAD, second -> second < 210 || second >= 540 ? 1 : 0, PUNCTUAL);
+        load("{alert: High, expr: load == 1}");
+        var members =
+                List.of(
+                        member,
+                        cluster.start("b").load("rules.yml", file),
+                        cluster.start("c").load("rules.yml", file));
+        passUntil(190);
+        cluster.cutOff(name);
+        passUntil(800);
+        cluster.heal(name);
+        passUntil(900);
+        assertThat(cluster.sent)
+                .filteredOn(alert ->
+                        time(alert.startsAt()).equals("0") && !alert.isResolved(alert.updatedAt()))
+                .as("the first incident is never confirmed after its end")
+                .allMatch(alert -> alert.updatedAt().isBefore(start.plusSeconds(210)));
+        for (TestCluster.Member each : members) {
+            assertThat(each.alerts().values())
+                    .extracting(state -> time(state.activeAt()))
+                    .containsExactly("540");
+            assertThat(each.groups().getFirst().rules().getFirst().lateAlerts()).isEmpty();
+        }
+    }
+
+    @Test
     void aRewindReachesBackAsFarAsCatchingUpAndCountsTheRest() {
         var limited = new TestCluster();
         limited.operation =

@@ -19,6 +19,7 @@ import tocsin.rules.internal.replicated.AlertTimelines;
 import tocsin.rules.internal.replicated.GroupCheckpointSchema;
 import tocsin.rules.internal.replicated.GroupProgress;
 import tocsin.rules.internal.replicated.RuleStates;
+import tocsin.rules.internal.replicated.RulesVersionSchema;
 import tocsin.rules.internal.state.AlertBatch;
 import tocsin.rules.internal.state.AlertingRules;
 import tocsin.rules.internal.state.RuleMemory;
@@ -77,7 +78,8 @@ public record RuleContext(
                 new StoredAlerts(states, timelines),
                 new GroupProgress(
                         replication.open(new RuleGroupSchema(), loop),
-                        replication.open(new GroupCheckpointSchema(), loop)),
+                        replication.open(new GroupCheckpointSchema(), loop),
+                        replication.open(new RulesVersionSchema(), loop)),
                 new Permits(config),
                 memory,
                 new EvaluationMetrics(around.metrics().registry()));

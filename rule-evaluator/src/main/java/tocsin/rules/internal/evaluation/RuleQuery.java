@@ -17,9 +17,11 @@ import tocsin.rules.internal.state.Tick;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /// The blocking part of a rule's evaluation: runs its expression, expands its templates, and looks
-/// for overdue series if an alert has left the result. Created on the rules loop.
+/// for overdue series if an alert has left the result or is about to fire. Created on the rules
+/// loop.
 final class RuleQuery {
     /// A rule that reuses another rule's subexpression checks for input every this many
     /// evaluations.
@@ -33,6 +35,7 @@ final class RuleQuery {
     private final long sampleMillis;
     private final Map<Labels, Long> active;
     private final List<RuleIndex.Source> sources;
+    private final Predicate<Labels> aboutToFire;
 
     sealed interface Outcome {
         /// The samples of a recording rule, or the alerts of an alerting rule.
@@ -65,7 +68,11 @@ final class RuleQuery {
         this.sampleMillis = group.sampleMillis(tick.slot());
         boolean holds = rule.isAlerting() && rule.readsPushedSamples();
         this.active = holds ? context.stored().activeSince(group, rule, tick.slot()) : Map.of();
-        this.sources = active.isEmpty() ? List.of() : late.sources(rule);
+        this.sources = holds ? late.sources(rule) : List.of();
+        this.aboutToFire =
+                holds && rule.spec() instanceof RuleSpec.Alerting spec
+                        ? context.stored().aboutToFire(rule, spec.holdFor(), tick.slot())
+                        : _ -> false;
     }
 
     Outcome run() throws EvaluationException {
@@ -95,7 +102,8 @@ final class RuleQuery {
                 yield new Outcome.Evaluated(
                         List.of(),
                         alerts,
-                        OverdueInputs.find(alerting, sources, active, alerts, sampleMillis),
+                        OverdueInputs.find(
+                                alerting, sources, active, alerts, aboutToFire, sampleMillis),
                         samplesRead(result));
             }
         };

@@ -105,7 +105,12 @@ final class RuleRewind {
         context.memory().reserveFold(foldMemory, spec, Math.max(fold.size(), alerts.size()));
         inputs =
                 OverdueInputs.find(
-                        spec, sources, fold.active(slot), alerts, group.sampleMillis(slot));
+                        spec,
+                        sources,
+                        fold.active(slot),
+                        alerts,
+                        _ -> false,
+                        group.sampleMillis(slot));
         return fold.step(slot, alerts, inputs, expression.tolerance());
     }
 

@@ -5,6 +5,7 @@ import tocsin.rules.LateData;
 import tocsin.rules.RuleGroupMark;
 import tocsin.rules.internal.group.Rule;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,13 +18,20 @@ import java.util.function.BiConsumer;
 
 /// The replicated progress of every group: evaluation results and checkpoints. Confined to the
 public final class GroupProgress {
+    /// The start of a version is moved up to this age, so that its entry does not expire. No rewind
+    /// goes back that far.
+    private static final Duration VERSION_RENEWAL = Duration.ofDays(1);
+
     private final ReplicatedMap<String, RuleGroupMark> marks;
     private final ReplicatedMap<String, GroupCheckpoints> checkpoints;
+    private final ReplicatedMap<String, RulesVersion> versions;
     private final Map<Long, Set<String>> byRulesHash = new HashMap<>();
 
     public GroupProgress(
             ReplicatedMap<String, RuleGroupMark> marks,
-            ReplicatedMap<String, GroupCheckpoints> checkpoints) {
+            ReplicatedMap<String, GroupCheckpoints> checkpoints,
+            ReplicatedMap<String, RulesVersion> versions) {
+        this.versions = versions;
         this.marks = marks;
         this.checkpoints = checkpoints;
         checkpoints.forEach(this::index);
@@ -68,17 +76,33 @@ public final class GroupProgress {
         return checkpoints.get(group).map(value -> value.lateData().get(rule.idIn(group)));
     }
 
-    /// Since when a group has had these rules, as far as its checkpoints show: [Instant#MIN] if
-    /// they all agree, and [Instant#MAX] if it has not run with them.
+    /// Since when a group is known to have had these rules, or [Instant#MAX] if its last evaluation
+    /// had others. An owner of an earlier release leaves only its checkpoints.
     public Instant evaluatedSince(String group, long rulesHash) {
+        List<GroupCheckpoints.Checkpoint> all = checkpoints(group);
         List<GroupCheckpoints.Checkpoint> same =
-                checkpoints(group).stream()
-                        .takeWhile(checkpoint -> checkpoint.rulesHash() == rulesHash)
-                        .toList();
-        if (same.size() == GroupCheckpoints.MAX_CHECKPOINTS) {
-            return Instant.MIN;
+                all.stream().takeWhile(checkpoint -> checkpoint.rulesHash() == rulesHash).toList();
+        if (same.isEmpty()) {
+            return Instant.MAX;
         }
-        return same.isEmpty() ? Instant.MAX : same.getLast().evaluationTime();
+        Instant oldest = same.getLast().evaluationTime();
+        return versions.get(group)
+                .filter(version -> same.size() == all.size() && version.rulesHash() == rulesHash)
+                .map(RulesVersion::since)
+                .filter(oldest::isAfter)
+                .orElse(oldest);
+    }
+
+    private void updateVersion(String group, GroupCheckpoints.Checkpoint newest) {
+        Instant since = evaluatedSince(group, newest.rulesHash());
+        Instant renewed = newest.evaluationTime().minus(VERSION_RENEWAL);
+        var version =
+                new RulesVersion(
+                        newest.rulesHash(),
+                        since.isBefore(renewed.minus(VERSION_RENEWAL)) ? renewed : since);
+        if (!versions.get(group).equals(Optional.of(version))) {
+            MapWrites.put(versions, group, version);
+        }
     }
 
     public Set<String> groupsWithRules(long rulesHash) {
@@ -117,5 +141,8 @@ public final class GroupProgress {
                 .limit(GroupCheckpoints.MAX_CHECKPOINTS - 1)
                 .forEach(recent::add);
         MapWrites.put(checkpoints, group, new GroupCheckpoints(recent, lateData, streaming));
+        if (streaming) {
+            updateVersion(group, checkpoint);
+        }
     }
 }

@@ -154,6 +154,11 @@ public final class RuleStates {
         }
     }
 
+    /// Like [#put], on this member only, until the alert's next write on any member.
+    public void putLocally(String rule, RuleAlert evaluated) {
+        remember(new RuleAlertKey(rule, evaluated.labels().fingerprint()), Optional.of(evaluated));
+    }
+
     /// The keys of the rules that have alerts.
     public Set<String> rules() {
         return Collections.unmodifiableSet(byRule.keySet());

@@ -20,6 +20,7 @@ import tocsin.rules.internal.replicated.GroupCheckpointSchema;
 import tocsin.rules.internal.replicated.GroupPlaceSchema;
 import tocsin.rules.internal.replicated.MemberStatusSchema;
 import tocsin.rules.internal.replicated.RewindStatusSchema;
+import tocsin.rules.internal.replicated.RulesVersionSchema;
 import tocsin.rules.internal.state.LateSamples;
 import tocsin.rules.internal.state.Tick;
 
@@ -77,6 +78,7 @@ public final class EngineProvider implements RuleEngine {
                 new GroupAssignmentSchema(),
                 new GroupCheckpointSchema(),
                 new AlertTimelineSchema(),
-                new RewindStatusSchema());
+                new RewindStatusSchema(),
+                new RulesVersionSchema());
     }
 }

@@ -1,11 +1,6 @@
 package tocsin.rules.internal.schedule;
 
-import org.jspecify.annotations.Nullable;
-
 import tocsin.cluster.ClusterTiming;
-import tocsin.loop.EventLoop;
-import tocsin.rules.RuleSettings;
-import tocsin.rules.SampleCoverage;
 import tocsin.rules.internal.evaluation.GroupEvaluator;
 import tocsin.rules.internal.evaluation.GroupRun;
 import tocsin.rules.internal.evaluation.RuleContext;
@@ -30,16 +25,12 @@ import java.util.Set;
 /// Evaluations never overlap: while one is slow, the newest due evaluation waits and the others are
 /// skipped. Evaluations missed during downtime run later, at their original timestamps. Confined to
 /// the rules loop.
-final class GroupScheduler implements OwnershipStateMachine.Schedule {
+final class GroupScheduler implements OwnershipStateMachine.Schedule, SlotTimer.Listener {
     /// This many overruns in a row indicate a slow group. A single one may be a process pause.
     private static final int SLOW_AFTER_OVERRUNS = 2;
 
-    /// The settle time falls by at most this fraction of the interval in each evaluation.
-    private static final int SETTLE_DECAY = 20;
-
     private final RuleGroup group;
     private final RuleContext context;
-    private final RuleMembers members;
     private final DependencyBarrier barrier;
     private final Rewinder rewinder;
     private final Duration interval;
@@ -48,11 +39,10 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
     private final StateRecovery recovery;
     private final OwnershipStateMachine ownership;
     private final CatchUpPlanner planner;
+    private final SlotTimer timer;
+    private final RewindReach reach;
     private final ArrayDeque<Tick> due = new ArrayDeque<>();
     private Set<String> inputs = Set.of();
-    private EventLoop.@Nullable Timer timer;
-    private Optional<Instant> lastSlot = Optional.empty();
-    private Duration settle = Duration.ZERO;
     private Instant startedThrough = Instant.MIN;
     private Instant finishedThrough = Instant.MIN;
     private Optional<GroupRun> current = Optional.empty();
@@ -70,9 +60,6 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
     /// Whether the version before a reload has yet to pass on its state.
     private boolean awaitsPredecessor;
 
-    /// Whether the rules know since when they have applied.
-    private boolean knowsPast;
-
     private Runnable onStopped = () -> {};
 
     /// Whether the previous evaluation's series were written by this process.
@@ -89,7 +76,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
     GroupScheduler(RuleGroup group, Shared shared) {
         this.group = group;
         this.context = shared.context();
-        this.members = shared.members();
+        RuleMembers members = shared.members();
         this.barrier = shared.barrier();
         this.rewinder = shared.rewinder();
         this.interval = group.interval();
@@ -100,6 +87,9 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
         this.ownership =
                 new OwnershipStateMachine(
                         group, context, members, shared.assignments(), recovery, this);
+        this.timer =
+                new SlotTimer(context.loop(), slots, interval, () -> rewinder.settle(group), this);
+        this.reach = new RewindReach(group, context, members, recovery, ownership, timer);
     }
 
     RuleGroup group() {
@@ -165,10 +155,9 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
     }
 
     private void continueFrom(GroupScheduler before) {
-        before.learnPast();
-        knowsPast = true;
+        reach.continueFrom(before.reach);
         knowsSeries = before.knowsSeries;
-        settle = before.settle;
+        timer.continueFrom(before.timer);
         planner.continueFrom(before.planner);
         evaluator.continueFrom(before.evaluator);
         if (before.interval.equals(interval)
@@ -178,16 +167,11 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
         } else {
             group.rules().forEach(rule -> rule.neverRewindBefore(context.loop().now()));
         }
-        if (before.interval.equals(interval)) {
-            lastSlot = before.lastSlot;
-        }
     }
 
     void start() {
         Instant now = context.loop().now();
-        Instant last = lastSlot.orElse(slots.atOrBefore(now));
-        lastSlot = Optional.of(last);
-        settle = Collections.max(List.of(settle, rewinder.settle(group)));
+        Instant last = timer.start();
         if (startedThrough.equals(Instant.MIN)) {
             startedThrough = Slots.millis(last);
             finishedThrough = startedThrough;
@@ -196,7 +180,6 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
         group.rules().forEach(rule -> rule.definedSince(now));
         context.metrics().groupStarted(group.key(), interval, group.rules().size());
         barrier.begins(group.key(), slots, last.plus(interval));
-        arm(last.plus(interval));
         refresh();
         if (!ownership.isOwner()) {
             ownershipLost();
@@ -205,7 +188,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
 
     @Override
     public void refresh() {
-        if (!stopped && lastSlot.isPresent()) {
+        if (!stopped && timer.lastSlot().isPresent()) {
             ownership.review();
             startNext();
         }
@@ -225,7 +208,10 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
                 .ifPresent(mark -> Rule.recall(group.rules(), stateKey, mark));
         List<Tick> missed =
                 planner.resume(
-                        stateKey, restoredTo, knowsSeries, lastSlot.orElseThrow().plus(interval));
+                        stateKey,
+                        restoredTo,
+                        knowsSeries,
+                        timer.lastSlot().orElseThrow().plus(interval));
         if (!missed.isEmpty()) {
             due.clear();
             due.addAll(missed);
@@ -238,6 +224,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
     @Override
     public void ownershipLost() {
         group.rules().stream().filter(group::needsOwner).forEach(Rule::disown);
+        group.alertingRules().forEach(context.stored()::disown);
         knowsSeries &= !group.isShared();
         planner.reset();
         List<Tick> local =
@@ -249,54 +236,24 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
         due.addAll(local);
     }
 
-    private void arm(Instant next) {
-        // The cap matters when the wall clock has briefly jumped back by hours.
-        Duration left = Duration.between(context.loop().now(), next.plus(settle));
-        timer = context.loop().after(left.compareTo(interval) < 0 ? left : interval, this::onTimer);
-    }
-
-    private void onTimer() {
-        if (stopped) {
-            return;
-        }
-        if (context.loop().now().isBefore(lastSlot.orElseThrow())) {
-            onClockSetBack(context.loop().now());
-        }
-        // Falling slowly, the settle time never makes two evaluations due at once.
-        settle =
-                Collections.max(
-                        List.of(
-                                rewinder.settle(group),
-                                settle.minus(interval.dividedBy(SETTLE_DECAY))));
-        Instant now = context.loop().now().minus(settle);
-        Instant last = lastSlot.orElseThrow();
-        Instant next = last.plus(interval);
-        if (now.isBefore(next)) {
-            arm(next);
-            return;
-        }
-        // A late timer indicates a process pause, not a slow evaluation.
-        catchingUp |= now.isAfter(next.plus(interval.dividedBy(10)));
-        Instant slot = slots.atOrBefore(now);
-        arm(slot.plus(interval));
-        ownership.review();
-        lastSlot = Optional.of(slot);
-        onDue(slot, Math.max(1, Duration.between(last, slot).dividedBy(interval)));
-    }
-
-    /// Handles a wall clock that was set back: the times after `now` will come again.
-    private void onClockSetBack(Instant now) {
+    @Override
+    public void clockSetBack(Instant now) {
         Instant last = slots.atOrBefore(now);
-        lastSlot = Optional.of(last);
         startedThrough = Slots.millis(last);
         finishedThrough = startedThrough;
         due.removeIf(tick -> tick.slot().isAfter(now));
         barrier.startsOver(group.key(), last.plus(interval));
     }
 
+    @Override
+    public void becomingDue(boolean afterPause) {
+        catchingUp |= afterPause;
+        ownership.review();
+    }
+
     /// Keeps the alerts and the ownership of a group whose evaluation is still running.
     private void keepAlive(GroupRun run, Instant slot) {
-        Tick tick = Tick.inTime(slot, true).settledFor(settle);
+        Tick tick = Tick.inTime(slot, true).settledFor(timer.settle());
         group.rules().forEach(rule -> context.resendFiring(group, rule, tick));
         if (run.finished() > shownProgress) {
             shownProgress = run.finished();
@@ -304,7 +261,8 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
         }
     }
 
-    private void onDue(Instant slot, long iterations) {
+    @Override
+    public void onDue(Instant slot, long iterations) {
         if (running && ownership.isOwner()) {
             current.filter(run -> !isCatchingUp() || run.took().compareTo(interval) >= 0)
                     .ifPresent(run -> keepAlive(run, slot));
@@ -341,7 +299,9 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
     /// Whether a previous owner with a shorter settle time has passed this time already.
     private boolean wasEvaluatedElsewhere(Instant slot) {
         Instant last = context.progress().lastEvaluation(group.key());
-        return settle.isPositive() && !slot.isAfter(last) && !last.isAfter(context.loop().now());
+        return timer.settle().isPositive()
+                && !slot.isAfter(last)
+                && !last.isAfter(context.loop().now());
     }
 
     /// Leaves the recording rules' evaluations from this time on to a rewind.
@@ -381,7 +341,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
             return;
         }
         running = true;
-        Tick next = due.remove().settledFor(settle);
+        Tick next = due.remove().settledFor(timer.settle());
         Tick tick = next.asOf(now, group);
         catchingUp = tick.isPast() || next.isLate(now, interval);
         long term = ownership.term();
@@ -399,6 +359,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
 
     /// Lets a missed evaluation settle too.
     private boolean startsLater(Tick tick, Instant now) {
+        Duration settle = timer.settle();
         Duration unsettled =
                 Collections.min(List.of(settle, Duration.between(now, tick.slot().plus(settle))));
         Duration wait =
@@ -420,7 +381,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
     }
 
     private void run(Tick tick, long term) {
-        learnPast();
+        reach.learnPast();
         rewinder.noticeLateSamples();
         startedThrough = Collections.max(List.of(startedThrough, tick.slot()));
         rewinder.evaluating(group, tick.slot());
@@ -513,7 +474,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
 
     /// Whether it will shortly be ready for a rewind, after a reload or a change of owner.
     boolean isResuming() {
-        return lastSlot.isEmpty()
+        return timer.lastSlot().isEmpty()
                 || (ownership.isAssigned()
                         && (!ownership.isOwner()
                                 || hasMissedEvaluations()
@@ -528,49 +489,8 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
         return mayRewind() && !isResuming() && (!ownership.isOwner() || isUpToDate());
     }
 
-    /// The oldest time within the reach of a rewind.
-    Instant rewindHorizon() {
-        Duration reach =
-                interval.multipliedBy(context.settings().operation().mostCaughtUp()).plus(settle);
-        return context.loop()
-                .now()
-                .minus(Collections.min(List.of(reach, context.timing().rewinding().reach())));
-    }
-
-    /// The time before which a rule did not apply, or this member lacks samples that it reads.
-    Instant rewindFloor(Rule rule) {
-        learnPast();
-        Duration reach =
-                rule.expression()
-                        .embeddedStoreReach()
-                        .orElse(Duration.ZERO)
-                        .plus(group.queryOffset());
-        long complete = members.completeSince();
-        return ownership.isDegraded() || complete == SampleCoverage.ALL || reach.isZero()
-                ? rule.definedSince()
-                : Collections.max(
-                        List.of(rule.definedSince(), Instant.ofEpochMilli(complete).plus(reach)));
-    }
-
-    /// Rules that another member or process has evaluated have applied since then.
-    private void learnPast() {
-        if (!knowsPast && group.readsPushedSamples()) {
-            knowsPast = true;
-            if (context.settings().operation().downtime() == RuleSettings.Downtime.RECHECK) {
-                Instant since = evaluatedSince();
-                group.rules().forEach(rule -> rule.definedSince(since));
-            }
-        }
-    }
-
-    /// To a new member all copied history looks late, even that from before the rules, so it goes
-    /// back no further than the checkpoints.
-    private Instant evaluatedSince() {
-        String key = recovery.stateKey();
-        Instant since = context.progress().evaluatedSince(key, group.rulesHash());
-        return since.equals(Instant.MIN) && !rewinder.isRestarted()
-                ? context.progress().checkpoints(key).getLast().evaluationTime()
-                : since;
+    RewindReach reach() {
+        return reach;
     }
 
     /// Publishes the state that a rewind has left.
@@ -592,9 +512,7 @@ final class GroupScheduler implements OwnershipStateMachine.Schedule {
                     recordLater(tick.slot());
                 });
         due.clear();
-        if (timer != null) {
-            timer.cancel();
-        }
+        timer.stop();
         onStopped = then;
         if (!running && !awaitsPredecessor) {
             close();

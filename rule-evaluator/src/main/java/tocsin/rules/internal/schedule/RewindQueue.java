@@ -84,7 +84,7 @@ final class RewindQueue {
         if (!from.isAfter(scheduler.startedThrough())
                 && !Instant.ofEpochMilli(toMillis)
                         .plus(offset)
-                        .isBefore(scheduler.rewindHorizon())) {
+                        .isBefore(scheduler.reach().horizon())) {
             mark(entry, from);
         }
     }

@@ -108,8 +108,8 @@ final class RewindRound {
     }
 
     private Instant first(GroupScheduler scheduler, Rule rule, Instant from) {
-        Instant wanted = Collections.max(List.of(from, scheduler.rewindFloor(rule)));
-        Instant horizon = scheduler.rewindHorizon();
+        Instant wanted = Collections.max(List.of(from, scheduler.reach().floor(rule)));
+        Instant horizon = scheduler.reach().horizon();
         if (wanted.isBefore(horizon)) {
             metrics.truncated("reach");
         }

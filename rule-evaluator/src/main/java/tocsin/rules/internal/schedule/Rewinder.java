@@ -57,10 +57,16 @@ final class Rewinder implements LateSamples {
     private final RewindQueue queue;
     private final RewindMetrics metrics;
     private Optional<RewindRound> round = Optional.empty();
+
+    /// Whether late samples are among the causes of the queue's marks, and of the running rewind.
+    private boolean backlogQueued;
+
+    private boolean backlogInRound;
     private boolean checkScheduled;
     private boolean started;
-    private boolean restarted;
     private boolean stopped;
+    private boolean inMajority = true;
+    private Instant majorityLostAt = Instant.MIN;
 
     /// On the monotonic clock: when the queue got its first and its last mark, and until when
     /// rewinds and, after a restart, evaluations pause.
@@ -93,6 +99,7 @@ final class Rewinder implements LateSamples {
         this.metrics = new RewindMetrics(context.metrics().registry(), settle);
         this.pausedUntil = loop.monotonicNanos();
         this.resumesAt = pausedUntil;
+        cluster.watch(() -> loop.surely(this::onMembersChanged));
     }
 
     /// Call it when the groups have been replaced, and before the new ones start.
@@ -110,7 +117,6 @@ final class Rewinder implements LateSamples {
     /// rewound for the time that the previous process left unfinished, and for the samples that
     /// arrived before the rules were loaded.
     private void continueFrom(RewindStatus status) {
-        restarted = true;
         resumesAt = loop.monotonicNanos() + settle.get().toNanos();
         Instant unseen = status.updatedAt().minus(context.settings().operation().maxSettle());
         Instant from = status.pending().filter(unseen::isAfter).orElse(unseen);
@@ -118,11 +124,6 @@ final class Rewinder implements LateSamples {
             Instant unwatched = Instant.ofEpochMilli(entry.expression().oldestUnwatched());
             queue.mark(entry.rule().key(), Collections.min(List.of(from, unwatched)));
         }
-    }
-
-    /// Whether an earlier process of this member has evaluated rules.
-    boolean isRestarted() {
-        return restarted;
     }
 
     /// How long a group's evaluations wait after their time.
@@ -148,7 +149,10 @@ final class Rewinder implements LateSamples {
     /// Marks the rules that late samples affect. A group calls it before it moves on to a new time,
     /// which has then seen them.
     void noticeLateSamples() {
-        arrivals.drain(queue::late);
+        arrivals.drain((name, range) -> {
+            queue.late(name, range);
+            backlogQueued |= firstMarked.isPresent();
+        });
     }
 
     void recorded(RuleGroup group, Instant slot) {
@@ -177,13 +181,29 @@ final class Rewinder implements LateSamples {
     }
 
     @Override
+    public boolean awaitsBacklog(Rule rule) {
+        noticeLateSamples();
+        return (backlogQueued || backlogInRound) && awaitsRewind(rule);
+    }
+
+    @Override
     public void rewind(Rule rule, Instant from) {
         queue.mark(rule.key(), from);
     }
 
     @Override
     public boolean isCutOffSince(Instant time) {
-        return !cluster.isInMajority() && arrivals.lastReceived().isBefore(time);
+        Instant received = arrivals.lastReceived();
+        return !cluster.isInMajority()
+                && (received.isBefore(time) || received.isBefore(majorityLostAt));
+    }
+
+    private void onMembersChanged() {
+        boolean now = cluster.isInMajority();
+        if (inMajority && !now) {
+            majorityLostAt = loop.now();
+        }
+        inMajority = now;
     }
 
     private void onMarked() {
@@ -251,10 +271,14 @@ final class Rewinder implements LateSamples {
     private void startRound() {
         long start = loop.monotonicNanos();
         Duration covered = Duration.between(queue.oldest(), loop.now());
+        boolean backlog = backlogQueued;
         firstMarked = OptionalLong.empty();
         var planned = new RewindRound(context, queue, metrics, () -> onRoundEnd(start, covered));
-        if (planned.plan(this)) {
+        boolean hasWork = planned.plan(this);
+        backlogQueued &= firstMarked.isPresent();
+        if (hasWork) {
             round = Optional.of(planned);
+            backlogInRound = backlog;
             recentlyRewound = Collections.min(List.of(recentlyRewound, planned.oldest()));
             planned.advance();
         }
@@ -263,6 +287,7 @@ final class Rewinder implements LateSamples {
     /// The pause is at least as long as the rewind took, so rewinds use at most half a core.
     private void onRoundEnd(long start, Duration covered) {
         round = Optional.empty();
+        backlogInRound = false;
         long now = loop.monotonicNanos();
         Duration pause =
                 Collections.min(List.of(covered.dividedBy(PAUSE_DIVISOR), timing.maxPause()));

@@ -48,6 +48,12 @@ public final class AlertBatch {
         current.add(convert(alert, updatedAt));
     }
 
+    /// Adds a firing alert only to keep it from expiring. Dated at its start, it is older than
+    /// whatever else is known about the incident.
+    void addKeptAlive(RuleAlert alert, Instant firedAt) {
+        add(alert, firedAt);
+    }
+
     /// The number of incidents that had ended without being sent.
     public int missed() {
         return missed.size();

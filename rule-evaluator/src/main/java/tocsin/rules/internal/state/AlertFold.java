@@ -57,7 +57,7 @@ public record AlertFold(Optional<AlertState> state, Optional<Hold> hold) {
     /// @param continues whether a hold may begin or go on
     AlertFold absent(
             Instant at, Instant previous, Instant began, Delays delays, Predicate<Hold> continues) {
-        if (state.isEmpty() || state.get() instanceof Resolved) {
+        if (!isActive()) {
             return new AlertFold(AlertState.next(state, false, at, delays), Optional.empty());
         }
         if (isRecordedAsFiring(previous, delays.holdFor())) {
@@ -100,6 +100,11 @@ public record AlertFold(Optional<AlertState> state, Optional<Hold> hold) {
         return hold.isEmpty()
                 && state.orElse(null) instanceof Firing firing
                 && !(isContinued(firing) && at.isBefore(firing.activeAt().plus(holdFor)));
+    }
+
+    /// Whether it is pending or firing, held or not.
+    boolean isActive() {
+        return state.isPresent() && !(state.get() instanceof Resolved);
     }
 
     Optional<Instant> firedAt() {

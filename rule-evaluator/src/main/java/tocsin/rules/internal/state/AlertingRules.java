@@ -39,6 +39,7 @@ public final class AlertingRules {
     private final RuleMemory memory;
     private final Supplier<RuleSettings> settings;
     private final Duration isolationHold;
+    private final Duration backlogWait;
     private final ClockSkewGuard skewGuard = new ClockSkewGuard();
 
     /// When an alert was last held because this member was cut off. The tolerance runs from then,
@@ -56,6 +57,7 @@ public final class AlertingRules {
         this.memory = memory;
         this.settings = settings;
         this.isolationHold = timing.isolationHold();
+        this.backlogWait = timing.rewinding().maxWait();
     }
 
     /// The effects of one evaluation.
@@ -85,7 +87,14 @@ public final class AlertingRules {
     }
 
     /// The step of one alert.
-    private record Change(RuleAlert alert, AlertFold before, AlertFold after) {}
+    private record Change(RuleAlert alert, AlertFold before, AlertFold after) {
+        /// Whether the alert becomes pending, is firing without having been sent, or resolves.
+        boolean isNews() {
+            return after.firedAt().isPresent()
+                    ? alert.lastSentAt().isEmpty()
+                    : before.isResolvedBy(after) || (after.isActive() && !before.isActive());
+        }
+    }
 
     /// Advances a rule's alerts, except those that have state from a later evaluation.
     ///
@@ -203,23 +212,23 @@ public final class AlertingRules {
         long sampleMillis = evaluation.group().sampleMillis(tick.slot());
         var samples = new ArrayList<Sample>();
         boolean fires = false;
+        boolean cutOff =
+                rule.readsPushedSamples()
+                        && evaluation.late().isCutOffSince(tick.slot().minus(interval));
         for (Change change : changes) {
-            RuleAlert alert =
-                    change.before().isResolvedBy(change.after()) && !tick.again()
-                            ? sendResolved(evaluation, change.alert(), batch)
-                            : quiet ? change.alert() : sendIfDue(evaluation, change.alert(), batch);
-            if (rule.readsPushedSamples()) {
-                updateTimeline(rule, change, tick.slot());
+            if (cutOff && !change.isNews()) {
+                keepLocally(evaluation, change, quiet, batch);
+            } else {
+                publish(evaluation, change, quiet, batch);
             }
-            states.put(rule.key(), alert);
             AlertSeries.add(
                     evaluation.spec(),
-                    alert.labels(),
+                    change.alert().labels(),
                     change.after(),
                     tick.slot(),
                     sampleMillis,
                     samples);
-            fires |= RuleAlerts.isFiring(alert);
+            fires |= change.after().firedAt().isPresent();
         }
         if (!quiet) {
             rule.unconfirmedSince(Instant.MAX);
@@ -228,10 +237,53 @@ public final class AlertingRules {
         return new Outcome(samples, batch, fires, holds, overtaken);
     }
 
-    private void updateTimeline(Rule rule, Change change, Instant slot) {
+    private void publish(Evaluation evaluation, Change change, boolean quiet, AlertBatch batch) {
+        Rule rule = evaluation.rule();
+        RuleAlert alert = change.alert();
+        if (change.before().isResolvedBy(change.after()) && !evaluation.tick().again()) {
+            alert = sendResolved(evaluation, alert, batch);
+        } else if (!quiet && !awaitsBacklog(evaluation, change)) {
+            alert = sendIfDue(evaluation, alert, batch);
+        }
+        Fingerprint id = alert.labels().fingerprint();
+        changedTimeline(rule, change, evaluation.slot())
+                .ifPresent(timeline -> timelines.put(rule.key(), id, timeline));
+        states.put(rule.key(), alert);
+    }
+
+    /// A member that is cut off learns nothing about the alerts that it knows. What it infers from
+    /// its old samples must not override what the other members have seen when the partition heals.
+    private void keepLocally(
+            Evaluation evaluation, Change change, boolean quiet, AlertBatch batch) {
+        Rule rule = evaluation.rule();
+        Fingerprint id = change.alert().labels().fingerprint();
+        RuleAlert alert = change.alert();
+        Optional<Instant> firedAt = change.after().firedAt().filter(_ -> !quiet);
+        if (firedAt.isPresent() && (isDue(evaluation, alert) || isUnconfirmed(evaluation, alert))) {
+            batch.addKeptAlive(alert, firedAt.get());
+            alert = RuleAlerts.sent(alert, evaluation.slot());
+        }
+        changedTimeline(rule, change, evaluation.slot())
+                .ifPresent(timeline -> timelines.putLocally(rule.key(), id, timeline));
+        states.putLocally(rule.key(), alert);
+    }
+
+    /// Whether an alert has fired on a part of its sender's backlog. The rest may show that it has
+    /// ended, so the rewind decides.
+    private boolean awaitsBacklog(Evaluation evaluation, Change change) {
+        return evaluation.inputs().premature().contains(change.alert().labels())
+                && change.after()
+                        .firedAt()
+                        .filter(evaluation.slot().minus(backlogWait)::isBefore)
+                        .isPresent()
+                && evaluation.late().awaitsBacklog(evaluation.rule());
+    }
+
+    private Optional<AlertTimeline> changedTimeline(Rule rule, Change change, Instant slot) {
         Optional<Episode> ended = change.before().endedBy(change.after(), slot);
-        if (ended.isEmpty() && change.before().hold().equals(change.after().hold())) {
-            return;
+        if (!rule.readsPushedSamples()
+                || (ended.isEmpty() && change.before().hold().equals(change.after().hold()))) {
+            return Optional.empty();
         }
         Optional<Span> resolved =
                 change.before()
@@ -240,9 +292,7 @@ public final class AlertingRules {
                         .filter(_ -> change.alert().lastSentAt().isPresent())
                         .map(firedAt -> new Span(firedAt, slot));
         Fingerprint alert = change.alert().labels().fingerprint();
-        timelines.put(
-                rule.key(),
-                alert,
+        return Optional.of(
                 timelines.get(rule.key(), alert).after(change.after().hold(), ended, resolved));
     }
 
@@ -264,12 +314,15 @@ public final class AlertingRules {
     }
 
     private RuleAlert sendIfDue(Evaluation evaluation, RuleAlert alert, AlertBatch batch) {
-        boolean due =
-                RuleAlerts.needsSending(alert, evaluation.slot(), settings.get().resendDelay());
+        boolean due = isDue(evaluation, alert);
         if (due || isUnconfirmed(evaluation, alert)) {
             batch.add(alert, evaluation.slot());
         }
         return due ? RuleAlerts.sent(alert, evaluation.slot()) : alert;
+    }
+
+    private boolean isDue(Evaluation evaluation, RuleAlert alert) {
+        return RuleAlerts.needsSending(alert, evaluation.slot(), settings.get().resendDelay());
     }
 
     /// Whether the alert fired or resolved just before this member took over its group.

@@ -22,6 +22,11 @@ public interface LateSamples {
                 }
 
                 @Override
+                public boolean awaitsBacklog(Rule rule) {
+                    return false;
+                }
+
+                @Override
                 public void rewind(Rule rule, Instant from) {}
 
                 @Override
@@ -36,9 +41,13 @@ public interface LateSamples {
     /// Whether a rewind of the rule is waiting or running, so that its state may yet change.
     boolean awaitsRewind(Rule rule);
 
+    /// Like [#awaitsRewind], but only for a rewind that late samples have caused.
+    boolean awaitsBacklog(Rule rule);
+
     /// Asks for the rule's evaluations from this time on to be repeated.
     void rewind(Rule rule, Instant from);
 
-    /// Whether this member reaches no majority, and has received no sample since this time.
+    /// Whether this member reaches no majority, and has received no sample since this time or since
+    /// it lost the majority.
     boolean isCutOffSince(Instant time);
 }

@@ -8,7 +8,6 @@ import tocsin.rules.internal.group.PushedExpression.InputSeries;
 import tocsin.rules.internal.group.RuleIndex;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,19 +15,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/// Which of the alerts that have left a rule's result depend on overdue series.
+/// Which of the alerts that leave a rule's result, or are about to fire, depend on overdue series.
 ///
 /// An alert depends on those series of each selector that agree with it on all labels that both
 /// have. If none agrees, as after `label_replace` or a join on other labels, it depends on all of
-/// them. Nothing is read while no alert leaves the result.
+/// them. Nothing is read while there is no such alert.
 ///
-/// @param complete the alerts that were checked, and for which no sample is missing
-/// @param summary the overdue series, if any alert depends on one
-public record OverdueInputs(Set<Labels> complete, Optional<LateData> summary) {
-    public static final OverdueInputs NONE = new OverdueInputs(Set.of(), Optional.empty());
+/// @param complete the alerts that have left the result, and for which no sample is missing
+/// @param premature the alerts that are about to fire on overdue series
+/// @param summary the overdue series, if an alert that has left the result depends on one
+public record OverdueInputs(
+        Set<Labels> complete, Set<Labels> premature, Optional<LateData> summary) {
+    public static final OverdueInputs NONE =
+            new OverdueInputs(Set.of(), Set.of(), Optional.empty());
 
-    /// Checks the active alerts that a result lacks. Blocks.
+    /// Checks the active alerts that a result lacks, and those in it that are about to fire.
+    /// Blocks.
     ///
     /// @param active each with the time from which its input matters, in the clock of `at`
     /// @throws EvaluationException if the storage fails
@@ -37,20 +41,21 @@ public record OverdueInputs(Set<Labels> complete, Optional<LateData> summary) {
             List<RuleIndex.Source> sources,
             Map<Labels, Long> active,
             List<AlertResult> results,
+            Predicate<Labels> aboutToFire,
             long at)
             throws EvaluationException {
-        if (active.isEmpty()) {
-            return NONE;
-        }
         var absent = new HashMap<>(active);
         results.forEach(result -> absent.remove(result.labels()));
-        if (absent.isEmpty()) {
+        List<Labels> firing =
+                results.stream().map(AlertResult::labels).filter(aboutToFire).toList();
+        if (absent.isEmpty() && firing.isEmpty()) {
             return NONE;
         }
         var ignored = new HashSet<>(rule.labels().keySet());
         ignored.add(Labels.ALERT_NAME);
-        long since = Collections.min(absent.values());
+        long since = absent.values().stream().reduce(at, Math::min);
         var complete = new HashSet<>(absent.keySet());
+        var premature = new HashSet<Labels>();
         int series = 0;
         long lag = 0;
         for (RuleIndex.Source source : sources) {
@@ -59,10 +64,9 @@ public record OverdueInputs(Set<Labels> complete, Optional<LateData> summary) {
             List<InputSeries> overdue = inputs.stream().filter(input -> input.lag() > 0).toList();
             if (!overdue.isEmpty()) {
                 var index = new Index(inputs);
-                List<Labels> waiting =
-                        absent.keySet().stream()
-                                .filter(alert -> index.isOverdue(alert.without(ignored)))
-                                .toList();
+                Predicate<Labels> isOverdue = alert -> index.isOverdue(alert.without(ignored));
+                firing.stream().filter(isOverdue).forEach(premature::add);
+                List<Labels> waiting = absent.keySet().stream().filter(isOverdue).toList();
                 waiting.forEach(complete::remove);
                 if (!waiting.isEmpty()) {
                     series += overdue.size();
@@ -72,6 +76,7 @@ public record OverdueInputs(Set<Labels> complete, Optional<LateData> summary) {
         }
         return new OverdueInputs(
                 complete,
+                premature,
                 series == 0
                         ? Optional.empty()
                         : Optional.of(new LateData(series, Duration.ofMillis(lag), true)));

@@ -1,5 +1,6 @@
 package tocsin.rules.internal.state;
 
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
 import tocsin.rules.RuleAlert;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Reads, moves and repairs the replicated alerts of rules between evaluations. Confined to the
@@ -48,6 +50,21 @@ public final class StoredAlerts {
                     alert.labels(), group.sampleMillis(fold(rule.key(), alert).absentSince(slot)));
         }
         return active;
+    }
+
+    /// Selects the alerts that would be sent for the first time if they were in the result of the
+    /// evaluation at `slot`.
+    public Predicate<Labels> aboutToFire(Rule rule, Duration holdFor, Instant slot) {
+        Map<Fingerprint, RuleAlert> known = states.of(rule.key());
+        return labels -> {
+            RuleAlert alert = known.get(labels.fingerprint());
+            if (alert == null || !RuleAlerts.isActive(alert)) {
+                return holdFor.isZero();
+            }
+            return RuleAlerts.isFiring(alert)
+                    ? alert.lastSentAt().isEmpty()
+                    : !alert.state().orElseThrow().activeAt().plus(holdFor).isAfter(slot);
+        };
     }
 
     private AlertFold fold(String ruleKey, RuleAlert alert) {
@@ -129,6 +146,11 @@ public final class StoredAlerts {
         for (RuleAlert alert : states.of(rule.keyIn(fromGroup)).values()) {
             states.put(rule.key(), RuleAlerts.evaluated(alert, alert.state(), at));
         }
+    }
+
+    /// Ends the holds that began while this member was cut off, since another continues the rule.
+    public void disown(Rule rule) {
+        timelines.dropLocalChanges(rule.key());
     }
 
     public void rulesLoaded(List<Rule> rules) {

@@ -1,0 +1,19 @@
+package tocsin.rules;
+
+import tocsin.replica.Versioned;
+import tocsin.rules.internal.replicated.RulesVersion;
+import tocsin.rules.internal.replicated.RulesVersionSchema;
+import tocsin.testkit.Draw;
+
+import java.time.Instant;
+
+class RulesVersionSchemaTest extends SchemaProperties<String, RulesVersion> {
+    RulesVersionSchemaTest() {
+        super(new RulesVersionSchema(), draw -> new Versioned<>(version(draw), stamp(draw)));
+    }
+
+    private static RulesVersion version(Draw draw) {
+        return new RulesVersion(
+                draw.random().nextLong(), Instant.ofEpochMilli(draw.longBetween(0, 1L << 42)));
+    }
+}
