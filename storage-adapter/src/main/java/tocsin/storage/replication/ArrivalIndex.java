@@ -184,6 +184,16 @@ final class ArrivalIndex {
         }
     }
 
+    /// A lower bound for all samples whose arrival it has recorded.
+    long oldest() {
+        lock.lock();
+        try {
+            return entries.isEmpty() ? Long.MAX_VALUE : entries.getFirst().oldest();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     void save() {
         saving.lock();
         try {

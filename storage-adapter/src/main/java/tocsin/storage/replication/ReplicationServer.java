@@ -18,6 +18,7 @@ import tocsin.storage.wal.WalRecords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,6 +27,9 @@ import java.util.Map;
 
 /// Answers the requests of peers. Any request may block.
 final class ReplicationServer {
+    /// Raising it lets members download more that they already have after a peer has lost its disk.
+    private static final Duration RECENT_BLOCKS = Duration.ofDays(1);
+
     private final LocalReplica local;
     private final ReplicationLog log;
     private final ReplicationSettings settings;
@@ -93,11 +97,16 @@ final class ReplicationServer {
         }
         long start = Math.max(request.headStart(), local.head().start());
         // Without a cursor, the requester chooses blocks by their sample counts. Those say nothing
-        // about blocks that overlap.
+        // about blocks that overlap, nor about a few samples that a recent partition kept here.
+        long recent =
+                Math.max(
+                        local.arrivals().oldest(),
+                        local.clock().millis() - RECENT_BLOCKS.toMillis());
         List<BlockInfo> blocks = blocks();
         for (BlockInfo block : blocks) {
             if (from == Long.MIN_VALUE
-                    ? blocks.stream().filter(block::overlaps).count() > 1
+                    ? block.maxTime() > recent
+                            || blocks.stream().filter(block::overlaps).count() > 1
                     : block.maxTime() > from) {
                 sources.addAll(block.sources());
             }

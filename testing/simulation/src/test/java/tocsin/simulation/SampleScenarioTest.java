@@ -15,7 +15,7 @@ final class SampleScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.seeds", 6);
 
     /// Seeds in which a sample had reached a peer from a third member, and was never copied.
-    private static final long[] ONCE_DIVERGED = {6, 7, 21, 24};
+    private static final long[] ONCE_DIVERGED = {6, 7, 21, 24, 42, 103};
 
     @TempDir Path folder;
 
