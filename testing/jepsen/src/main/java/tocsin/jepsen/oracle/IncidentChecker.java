@@ -133,12 +133,31 @@ final class IncidentChecker {
             return;
         }
         List<Incident> covered = Stream.concat(own.stream(), continuedBy(page).stream()).toList();
-        if (covered.isEmpty()) {
-            tally.withdrawn++;
-            checkResolvedBy(page, disturbances.extend(page.startsAt(), page.at()));
-        } else {
+        if (!covered.isEmpty()) {
             checkResolution(page, covered.getLast());
+            return;
         }
+        tally.withdrawn++;
+        Instant deadline = disturbances.extend(page.startsAt(), page.at());
+        joinedAcrossPartition(page, deadline)
+                .ifPresentOrElse(
+                        incident -> checkResolution(page, incident),
+                        () -> checkResolvedBy(page, deadline));
+    }
+
+    /// A real incident that the other side of a partition notified while this page was open. It
+    /// keeps the alert firing, and one resolution ends both.
+    private Optional<Incident> joinedAcrossPartition(Notification page, Instant deadline) {
+        Instant resolved = resolutionOf(page).map(Notification::at).orElse(Instant.MAX);
+        return incidents.stream()
+                .filter(each ->
+                        each.start().isBefore(deadline)
+                                && disturbances.wasPartitioned(each.start()))
+                .filter(each ->
+                        pagesOf(each).stream()
+                                .anyMatch(own ->
+                                        own.at().isAfter(page.at()) && own.at().isBefore(resolved)))
+                .max(Comparator.comparing(Incident::start));
     }
 
     private void checkResolution(Notification page, Incident incident) {

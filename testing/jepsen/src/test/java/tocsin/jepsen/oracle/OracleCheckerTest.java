@@ -188,6 +188,17 @@ final class OracleCheckerTest {
     }
 
     @Test
+    void absenceOnOneSideOfAPartitionEndsWithTheRealIncidentOnTheOther() {
+        fault(SampleFault.CUT_OFF, 50, 300);
+        send(ABSENCE, true, 120, 125);
+        incident(ABSENCE, 250, 600);
+        send(ABSENCE, true, 250, 255);
+        assertThat(problems()).containsOnly("not resolved");
+        send(ABSENCE, false, 250, 605);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
     void absenceMayFireOnlyWhileSamplesAreMissingAndMustBeResolved() {
         send(ABSENCE, true, 120, 125);
         fault(SampleFault.KILL, 50, 300);
