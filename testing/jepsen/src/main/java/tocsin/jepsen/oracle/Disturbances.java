@@ -35,6 +35,20 @@ final class Disturbances {
         return extended;
     }
 
+    /// When the hold of an alert that left the result at `since` ends. If members were down or cut
+    /// off meanwhile, their senders get the whole tolerance from the end of that fault.
+    Instant holdEnd(Instant since, Duration tolerance) {
+        Instant end = since.plus(tolerance);
+        for (Disturbance each : all) {
+            boolean blind =
+                    each.fault() == SampleFault.DOWNTIME || each.fault() == SampleFault.CUT_OFF;
+            if (blind && each.from().isBefore(end) && each.to().isAfter(since)) {
+                end = each.to().plus(tolerance);
+            }
+        }
+        return end;
+    }
+
     /// Whether nothing can have delayed what was due between two times.
     boolean isCalm(Instant from, Instant to) {
         return !overlaps(SampleFault::delays, from, to);

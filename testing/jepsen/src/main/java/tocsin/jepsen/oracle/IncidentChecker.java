@@ -167,7 +167,7 @@ final class IncidentChecker {
             find("resolved early", resolved.get() + " for " + incident);
         } else if (incident.end().isPresent()) {
             Instant end = incident.end().get();
-            Instant held = end.plus(evidence.timing().lookback());
+            Instant held = holdEnd(end);
             Instant due =
                     held.plus(settleAt(held))
                             .plus(Timing.GROUP_INTERVAL)
@@ -243,8 +243,8 @@ final class IncidentChecker {
             if (!next.start().isAfter(page.startsAt())) {
                 continue;
             }
-            Instant earliest = next.start().minus(evidence.timing().lookback());
-            boolean held = previousEnd.filter(end -> !end.isBefore(earliest)).isPresent();
+            boolean held =
+                    previousEnd.filter(end -> !holdEnd(end).isBefore(next.start())).isPresent();
             boolean keptFiring =
                     OracleRules.TRUE_WITHOUT_SAMPLES.contains(alert.name())
                             && disturbances.lackedSamples(previousEnd.orElse(page.startsAt()))
@@ -258,6 +258,10 @@ final class IncidentChecker {
             previousEnd = next.end();
         }
         return continued;
+    }
+
+    private Instant holdEnd(Instant since) {
+        return disturbances.holdEnd(since, evidence.timing().lookback());
     }
 
     private boolean isProvisional(Notification page) {

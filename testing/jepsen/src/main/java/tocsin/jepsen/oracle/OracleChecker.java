@@ -44,7 +44,7 @@ final class OracleChecker {
         evidence.timers()
                 .forEach((alert, starts) -> {
                     if (Set.copyOf(starts).size() > 1) {
-                        findings.add("timer reset: " + alert + " " + new TreeSet<>(starts));
+                        findings.add("timer reset: " + alert + " " + starts);
                     }
                 });
         evidence.settle().values().stream()

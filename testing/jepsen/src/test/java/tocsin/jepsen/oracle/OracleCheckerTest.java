@@ -117,6 +117,20 @@ final class OracleCheckerTest {
     }
 
     @Test
+    void theToleranceStartsAgainOnlyAfterAFaultThatKeptSamplesFromAMember() {
+        incident(THRESHOLD, 100, 200);
+        notified(THRESHOLD, 100, 105, 707);
+        fault(SampleFault.KILL, 300, 400);
+        fault(SampleFault.SENDER_LAG, 300, 400);
+        assertThat(problems()).containsExactly("not resolved");
+        fault(SampleFault.DOWNTIME, 300, 400);
+        assertThat(problems()).isEmpty();
+        incident("Later", 100, 200);
+        notified("Later", 100, 105, 708);
+        assertThat(problems()).containsExactly("not resolved");
+    }
+
+    @Test
     void noFaultExcusesAnEarlyResolution() {
         fault(SampleFault.CUT_OFF, 110, 500);
         incident(THRESHOLD, 100, 200);
