@@ -16,8 +16,11 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Posts one embed to a Discord webhook.
 record Discord(
@@ -52,6 +55,16 @@ record Discord(
                         .some("username", Cut.toRunes(username, USERNAME_RUNES))
                         .some("avatar_url", avatarUrl)
                         .bytes();
-        return sender.deliver(Request.json(Urls.of(url), body, Duration.ZERO));
+        return sender.deliver(Request.json(confirming(Urls.of(url)), body, Duration.ZERO));
+    }
+
+    /// Without `wait=true`, Discord reports success before it has saved the message.
+    private static URI confirming(URI webhook) throws IOException {
+        String query = Objects.toString(webhook.getRawQuery(), "");
+        if (Stream.of(query.split("&")).anyMatch(parameter -> parameter.startsWith("wait="))) {
+            return webhook;
+        }
+        String address = webhook.toString().replaceFirst("[?#].*", "");
+        return Urls.of(address + "?" + (query.isEmpty() ? "" : query + "&") + "wait=true");
     }
 }

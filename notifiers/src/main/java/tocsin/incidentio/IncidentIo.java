@@ -37,6 +37,11 @@ record IncidentIo(
     private static final int MAX_BYTES = 512 * 1024;
 
     @Override
+    public boolean mayReorderEvents() {
+        return true;
+    }
+
+    @Override
     public Delivery send(Notification notification, Renderer render)
             throws IOException, InterruptedException {
         byte[] body = new WebhookBody(notification, maxAlerts, externalUrl).bytes("1");

@@ -15,6 +15,12 @@ public interface Provider {
     Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException;
 
+    /// Whether the provider queues events without reporting their result, so that a group's firing
+    /// and resolved events could overtake each other.
+    default boolean mayReorderEvents() {
+        return false;
+    }
+
     /// The part of the URL that may be a template, or the empty string. Must not block.
     default String targetTemplate() {
         return "";

@@ -10,6 +10,7 @@ import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class ProviderNotifier implements Notifier {
     private final Provider provider;
     private final Defaults defaults;
     private final Redaction redaction;
+    private final EventSpacing spacing;
     private final Map<Cause, Degradation> latest = new ConcurrentSkipListMap<>();
     private volatile Consumer<Degradation> listener = _ -> {};
 
@@ -33,6 +35,7 @@ public final class ProviderNotifier implements Notifier {
         this.provider = provider;
         this.defaults = defaults;
         this.redaction = redaction;
+        this.spacing = new EventSpacing(defaults.network().rules().clock());
     }
 
     /// The provider that builds and sends the messages.
@@ -60,9 +63,16 @@ public final class ProviderNotifier implements Notifier {
                         (cause, detail) ->
                                 details.computeIfAbsent(cause, _ -> new LinkedHashSet<>())
                                         .add(detail));
+        Duration wait = spacing.remaining(notification);
+        if (wait.isPositive()) {
+            defaults.network().pause(wait);
+        }
         Delivery result =
                 HttpNotifier.run(
                         (_, _) -> provider.send(notification, render), notification, render);
+        if (result instanceof Delivered && provider.mayReorderEvents()) {
+            spacing.accepted(notification);
+        }
         details.forEach(this::record);
         return switch (result) {
             case Delivered(Map<String, String> data, String reply) ->

@@ -3,8 +3,10 @@ package tocsin.opsgenie;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
+import tocsin.http.Answer;
+import tocsin.http.Answers;
 import tocsin.http.HttpSender;
-import tocsin.http.HttpSender.Request;
+import tocsin.http.Network;
 import tocsin.http.Secret;
 import tocsin.integration.CommonLabels;
 import tocsin.integration.Cut;
@@ -16,16 +18,20 @@ import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
-import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Delivered;
+import tocsin.notify.Delivery.Reason;
+import tocsin.notify.Delivery.Refused;
+import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
+import tocsin.opsgenie.AlertApi.Result;
 
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,11 +39,28 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Creates an alert with the group's hash as its alias, and closes it when the group resolves.
-record Opsgenie(HttpSender sender, URI api, Secret key, MessageTemplates texts, boolean updates)
+/// Creates an alert with the group's hash as its alias, and closes it when the group resolves. Each
+/// request waits for its result, so that the next cannot overtake it.
+record Opsgenie(
+        HttpSender sender,
+        Network network,
+        URI api,
+        Secret key,
+        MessageTemplates texts,
+        boolean updates)
         implements Provider {
+    /// In the notification log: when a creation was accepted whose result is still unknown.
+    private static final String UNCONFIRMED_SINCE = "unconfirmedSince";
+
+    /// For this long, such a creation may still open an alert.
+    private static final Duration MAX_QUEUE_TIME = Duration.ofMinutes(5);
+
+    private static final Pattern NOTHING_TO_CLOSE =
+            Pattern.compile("not exist|not found|no open|already closed", Pattern.CASE_INSENSITIVE);
+
     private static final int MESSAGE_RUNES = 130;
     private static final int SOURCE_RUNES = 100;
     private static final int ENTITY_RUNES = 512;
@@ -70,68 +93,88 @@ record Opsgenie(HttpSender sender, URI api, Secret key, MessageTemplates texts, 
     /// A team, user, escalation or schedule to notify.
     record Responder(String id, String name, String username, String type) {}
 
-    /// One API request.
-    private record Step(String method, String path, JsonObject body) {}
-
     @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
-        var headers =
-                Map.of(
-                        "Content-Type",
-                        "application/json",
-                        "Authorization",
-                        "GenieKey " + render.exact(key.reveal()).strip());
-        Delivery delivery = new Delivered(Map.of(), "");
-        for (Step step : steps(notification, render)) {
-            delivery =
-                    sender.deliver(
-                            new Request(
-                                    step.method(),
-                                    Urls.below(api, step.path()),
-                                    step.body().bytes(),
-                                    headers,
-                                    Duration.ZERO));
-            if (!(delivery instanceof Delivered)) {
-                return delivery;
-            }
-        }
-        return delivery;
+        var client = new AlertApi(sender, network, api, render.exact(key.reveal()).strip());
+        return notification.isFiring()
+                ? open(notification, render, client)
+                : close(notification, render, client);
     }
 
-    private List<Step> steps(Notification notification, Renderer render) throws WordingException {
-        String alias = GroupHash.of(notification);
-        String one = "v2/alerts/" + alias;
-        if (!notification.isFiring()) {
-            return List.of(
-                    new Step(
-                            "POST",
-                            one + "/close?identifierType=alias",
-                            new JsonObject()
-                                    .with(
-                                            "source",
-                                            Cut.toRunes(
-                                                    render.text(texts.source()), SOURCE_RUNES))));
-        }
-        var steps = new ArrayList<Step>();
+    private Delivery open(Notification notification, Renderer render, AlertApi client)
+            throws WordingException, IOException, InterruptedException {
         String message = Cut.toRunes(render.required(texts.message()), MESSAGE_RUNES);
         String description = render.fit(render.text(texts.description()), DESCRIPTION);
-        steps.add(
-                new Step(
-                        "POST", "v2/alerts", creation(notification, render, message, description)));
-        if (updates) {
-            steps.add(
-                    new Step(
-                            "PUT",
-                            one + "/message?identifierType=alias",
-                            new JsonObject().some("message", message)));
-            steps.add(
-                    new Step(
-                            "PUT",
-                            one + "/description?identifierType=alias",
-                            new JsonObject().some("description", description)));
+        Answer response =
+                client.send(
+                        "POST",
+                        "v2/alerts",
+                        creation(notification, render, message, description).bytes());
+        if (!response.isSuccess()) {
+            return Answers.judge(response);
         }
-        return steps;
+        Result result = client.await(response);
+        if (result instanceof Result.Failed(String status)) {
+            return new Refused(Reason.CLIENT_ERROR, "Opsgenie did not create the alert: " + status);
+        }
+        if (updates) {
+            for (var field :
+                    List.of(Map.entry("message", message), Map.entry("description", description))) {
+                response =
+                        client.send(
+                                "PUT",
+                                path(notification, field.getKey()),
+                                new JsonObject().some(field.getKey(), field.getValue()).bytes());
+                if (!response.isSuccess()) {
+                    return Answers.judge(response);
+                }
+            }
+        }
+        return new Delivered(
+                result instanceof Result.Pending
+                        ? Map.of(UNCONFIRMED_SINCE, now().toString())
+                        : Map.of(),
+                "status " + response.status());
+    }
+
+    private Delivery close(Notification notification, Renderer render, AlertApi client)
+            throws IOException, InterruptedException {
+        String source = Cut.toRunes(render.text(texts.source()), SOURCE_RUNES);
+        Answer response =
+                client.send(
+                        "POST",
+                        path(notification, "close"),
+                        new JsonObject().with("source", source).bytes());
+        if (!response.isSuccess()) {
+            return Answers.judge(response);
+        }
+        Result result = client.await(response);
+        if (result instanceof Result.Failed(String status)
+                && !NOTHING_TO_CLOSE.matcher(status).find()) {
+            return new TryLater(
+                    Duration.ZERO, Reason.OTHER, "Opsgenie did not close the alert: " + status);
+        }
+        if (!(result instanceof Result.Succeeded) && mayStillBeCreated(notification)) {
+            return new TryLater(
+                    Duration.ZERO,
+                    Reason.OTHER,
+                    "Opsgenie has not processed the alert's creation yet");
+        }
+        return Answers.judge(response);
+    }
+
+    private boolean mayStillBeCreated(Notification notification) {
+        String since = notification.receiverData().get(UNCONFIRMED_SINCE);
+        return since != null && Instant.parse(since).plus(MAX_QUEUE_TIME).isAfter(now());
+    }
+
+    private Instant now() {
+        return network.rules().clock().instant();
+    }
+
+    private static String path(Notification notification, String action) {
+        return "v2/alerts/" + GroupHash.of(notification) + "/" + action + "?identifierType=alias";
     }
 
     private JsonObject creation(

@@ -41,6 +41,7 @@ public final class OpsgenieKind implements IntegrationKind {
         var opsgenie =
                 new Opsgenie(
                         settings.sender(),
+                        defaults.network(),
                         settings.url("api_url", "opsgenie_api_url", API, ""),
                         settings.requiredSecret(
                                 "api_key",

@@ -75,6 +75,11 @@ record PagerDuty(HttpSender sender, Target target, Event event, Duration timeout
     record Link(String href, String text) {}
 
     @Override
+    public boolean mayReorderEvents() {
+        return true;
+    }
+
+    @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String action = notification.isFiring() ? "trigger" : "resolve";

@@ -26,13 +26,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /// Posts a Slack message. With a bot token, its ID is stored in the replicated notification log, so
-/// any member can update it or reply in its thread. If that is no longer possible, a new message is
-/// posted.
+/// any member can update it or reply in its thread. If Slack refuses, it falls back: to a new
+/// message, to one without blocks, and to the summary.
 ///
 /// @param update whether to update the first message
 /// @param replies whether later notifications go to the first message's thread
@@ -49,54 +47,44 @@ record Slack(
 
     private static final String CHANNEL = "channelId";
 
-    /// Errors after which a new message replaces the update or reply.
-    private static final Set<String> NEEDS_NEW_MESSAGE =
-            Set.of(
-                    "message_not_found",
-                    "cant_update_message",
-                    "edit_window_closed",
-                    "thread_not_found",
-                    "channel_not_found",
-                    "is_archived",
-                    "msg_too_long");
+    /// The result of a request, with the kind of its error.
+    private record Response(Delivery delivery, SlackError error) {
+        /// Whether it was refused for one of these reasons.
+        boolean isRefused(SlackError... reasons) {
+            return delivery instanceof Refused && List.of(reasons).contains(error);
+        }
 
-    private static final Set<String> TEMPORARY =
-            Set.of(
-                    "ratelimited",
-                    "rate_limited",
-                    "fatal_error",
-                    "internal_error",
-                    "service_unavailable",
-                    "request_timeout");
+        String cause() {
+            return delivery instanceof Refused refused ? refused.cause() : "";
+        }
+    }
 
-    private static final Set<String> UNAUTHORIZED =
-            Set.of(
-                    "invalid_auth",
-                    "not_authed",
-                    "account_inactive",
-                    "token_revoked",
-                    "token_expired",
-                    "missing_scope");
-
-    private static final Pattern REJECTED_BLOCKS =
-            Pattern.compile("invalid_blocks(_format)?|invalid_attachments|msg_blocks_too_long");
+    /// Identifies the group's first message.
+    private record MessageId(String channel, String thread) {}
 
     @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String channel = render.exact(message.channel()).strip();
         List<Map<String, Object>> blocks = message.layout().render(notification, render);
-        Delivery delivery = deliver(notification, render, channel, blocks);
-        if (!blocks.isEmpty()
-                && delivery instanceof Refused refused
-                && REJECTED_BLOCKS.matcher(refused.cause()).find()) {
-            render.report(Cause.INVALID_CONTENT, "blocks: " + refused.cause());
-            return deliver(notification, render, channel, List.of());
+        Response response = deliver(notification, render, channel, blocks);
+        if (!blocks.isEmpty() && response.isRefused(SlackError.CONTENT, SlackError.UNKNOWN)) {
+            render.report(Cause.INVALID_CONTENT, "blocks: " + response.cause());
+            response = deliver(notification, render, channel, List.of());
         }
-        return delivery;
+        if (response.isRefused(SlackError.CONTENT)) {
+            render.report(Cause.INVALID_CONTENT, "only the summary was sent: " + response.cause());
+            String summary =
+                    render.summary()
+                            .replace("&", "&amp;")
+                            .replace("<", "&lt;")
+                            .replace(">", "&gt;");
+            response = postNew(new JsonObject().with("text", summary), channel);
+        }
+        return response.delivery();
     }
 
-    private Delivery deliver(
+    private Response deliver(
             Notification notification,
             Renderer render,
             String channel,
@@ -106,50 +94,53 @@ record Slack(
         String thread = notification.receiverData().getOrDefault(THREAD, "");
         String where = notification.receiverData().getOrDefault(CHANNEL, "");
         if (thread.isEmpty() || where.isEmpty() || !(update || replies)) {
-            return classify(channel, post(Urls.of(url), body, channel, Map.of()));
+            return postNew(body, channel);
         }
-        return followUp(
-                body,
-                channel,
-                new MessageId(where, thread),
-                () -> message.body(notification, render, blocks, true));
+        Response response =
+                followUp(
+                        body,
+                        channel,
+                        new MessageId(where, thread),
+                        () -> message.body(notification, render, blocks, true));
+        // The channel may have changed since the first message. Rejected blocks are dropped first,
+        // which keeps the thread.
+        boolean needsNewMessage =
+                response.isRefused(
+                                SlackError.EARLIER_MESSAGE, SlackError.CHANNEL, SlackError.UNKNOWN)
+                        || (blocks.isEmpty() && response.isRefused(SlackError.CONTENT));
+        return needsNewMessage ? postNew(body, channel) : response;
     }
 
-    /// Identifies the group's first message.
-    private record MessageId(String channel, String thread) {}
-
-    private Delivery followUp(
+    private Response followUp(
             JsonObject body, String channel, MessageId first, Supplier<JsonObject> updated)
             throws IOException, InterruptedException {
         var target = Urls.of(url);
-        Delivery delivery = new Delivered(receiverData(first), "");
         if (update) {
-            Answer response =
-                    post(
-                            updating(target),
-                            updated.get(),
-                            first.channel(),
-                            Map.of("ts", first.thread()));
-            delivery = classify(channel, response);
-            if (NEEDS_NEW_MESSAGE.contains(error(response))) {
-                return classify(channel, post(target, body, channel, Map.of()));
+            Response response =
+                    classify(
+                            channel,
+                            post(
+                                    updating(target),
+                                    updated.get(),
+                                    first.channel(),
+                                    Map.of("ts", first.thread())));
+            if (!replies || !(response.delivery() instanceof Delivered)) {
+                return response;
             }
         }
-        if (replies && delivery instanceof Delivered) {
-            Answer response =
-                    post(target, body, first.channel(), Map.of("thread_ts", first.thread()));
-            if (NEEDS_NEW_MESSAGE.contains(error(response))) {
-                return classify(channel, post(target, body, channel, Map.of()));
-            }
-            delivery =
-                    switch (classify(channel, response)) {
-                        case Delivered(Map<String, String> _, String reply) ->
-                                new Delivered(receiverData(first), reply);
-                        case TryLater later -> later;
-                        case Refused refused -> refused;
-                    };
-        }
-        return delivery;
+        Response response =
+                classify(
+                        channel,
+                        post(target, body, first.channel(), Map.of("thread_ts", first.thread())));
+        return response.delivery() instanceof Delivered delivered
+                ? new Response(
+                        new Delivered(receiverData(first), delivered.reply()), response.error())
+                : response;
+    }
+
+    private Response postNew(JsonObject body, String channel)
+            throws IOException, InterruptedException {
+        return classify(channel, post(Urls.of(url), body, channel, Map.of()));
     }
 
     private static Map<String, String> receiverData(MessageId first) {
@@ -173,13 +164,16 @@ record Slack(
         return response.contentType().toLowerCase(Locale.ROOT).startsWith("application/json");
     }
 
-    private static String error(Answer response) throws IOException {
-        return response.isSuccess() && isJson(response)
-                ? Json.text(Json.object(response.text()), "error")
-                : "";
+    /// An incoming webhook has the name of its error as the body.
+    private static Response classify(String channel, Answer response) throws IOException {
+        String name =
+                isJson(response)
+                        ? Json.text(Json.object(response.body()), "error")
+                        : response.body().strip();
+        return new Response(result(channel, response), SlackError.of(name));
     }
 
-    private static Delivery classify(String channel, Answer response) throws IOException {
+    private static Delivery result(String channel, Answer response) throws IOException {
         Delivery byStatus =
                 Answers.judge(response, response.body(), "channel \"" + channel + "\": ");
         if (!(byStatus instanceof Delivered)) {
@@ -217,8 +211,9 @@ record Slack(
             return new Delivered(data, "ok");
         }
         String error = Json.text(reply, "error");
-        if (TEMPORARY.contains(error)) {
-            boolean limited = error.startsWith("rate");
+        SlackError kind = SlackError.of(error);
+        boolean limited = kind == SlackError.RATE_LIMITED;
+        if (limited || kind == SlackError.TEMPORARY) {
             return new TryLater(
                     Answers.pause(response),
                     limited ? Reason.RATE_LIMITED : Reason.SERVER_ERROR,
@@ -229,7 +224,7 @@ record Slack(
         return refused(
                 channel,
                 "error response from Slack: " + error + details,
-                UNAUTHORIZED.contains(error));
+                kind == SlackError.UNAUTHORIZED);
     }
 
     private static Delivery refused(String channel, String cause) {

@@ -105,6 +105,9 @@ record Telegram(
             return new TryLater(
                     Duration.ZERO, Reason.OTHER, "unexpected response from Telegram: " + details);
         }
+        if (Json.object(reply.get("parameters")).get("migrate_to_chat_id") instanceof Long chat) {
+            details += "; the group has a new ID, so set chat_id to " + chat;
+        }
         return Answers.judge(response, details.isEmpty() ? response.body() : details, "");
     }
 }

@@ -54,6 +54,11 @@ record VictorOps(HttpSender sender, URI api, Secret key, MessageTemplates texts)
     }
 
     @Override
+    public boolean mayReorderEvents() {
+        return true;
+    }
+
+    @Override
     public Delivery send(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String type = render.text(texts.messageType()).strip();

@@ -3,6 +3,8 @@ package tocsin.discord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
@@ -37,6 +39,24 @@ final class DiscordTest {
                                      "description":"<discord.default.message>","color":10038562}],
                                      "username":"u","avatar_url":"a"}
                                     """));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/hook, /hook?wait=true",
+        "/hook?thread_id=1, /hook?thread_id=1&wait=true",
+        "/hook?wait=false, /hook?wait=false"
+    })
+    void discordIsAskedToConfirmTheMessage(String configured, String requested)
+            throws InterruptedException {
+        try (var sink = new Sink(success())) {
+            Fixtures.read(
+                            new DiscordKind(),
+                            Map.of(),
+                            "{webhook_url: '" + sink.url() + configured + "'}")
+                    .send(Fixtures.notification(Fixtures.firing("a")));
+            assertThat(sink.request().target()).isEqualTo(requested);
         }
     }
 

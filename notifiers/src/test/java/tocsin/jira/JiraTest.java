@@ -43,10 +43,13 @@ final class JiraTest {
 
     @Test
     void anIssueIsCreated() throws InterruptedException {
-        try (var sink = new Sink(NONE, Sink.json(201, "{\"key\":\"P-1\"}"))) {
+        try (var sink = new Sink(NONE, Sink.json(201, "{\"id\":\"7\",\"key\":\"P-1\"}"))) {
             Delivery delivery =
                     notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a")));
-            assertThat(delivery).isEqualTo(new Delivered(Map.of(), "created P-1"));
+            assertThat(delivery)
+                    .isEqualTo(
+                            new Delivered(
+                                    Map.of("issueId", "7", "issueKey", "P-1"), "created P-1"));
             assertThat(sink.requests().getFirst().target()).isEqualTo("/rest/api/2/search");
             assertThat(sink.requests().getFirst().json())
                     .containsEntry(

@@ -8,6 +8,7 @@ import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.GroupHash;
 import tocsin.integration.Json;
+import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
 
 import java.util.Map;
@@ -105,6 +106,71 @@ final class OpsgenieTest {
                     .isEqualTo("/v2/alerts/" + HASH + "/close?identifierType=alias");
             assertThat(sink.request().json())
                     .isEqualTo(Map.of("source", "<opsgenie.default.source>"));
+        }
+    }
+
+    private static final Sink.Reply QUEUED = Sink.json(202, "{\"requestId\":\"r1\"}");
+    private static final Sink.Reply NOT_PROCESSED = Sink.json(404, "{}");
+
+    private static Sink.Reply processed(boolean success, String status) {
+        return Sink.json(
+                200, "{\"data\":{\"isSuccess\":%s,\"status\":\"%s\"}}".formatted(success, status));
+    }
+
+    @Test
+    void aCreationWaitsUntilItHasBeenProcessed() throws InterruptedException {
+        try (var sink =
+                new Sink(QUEUED, NOT_PROCESSED, NOT_PROCESSED, processed(true, "Created alert"))) {
+            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a"))))
+                    .isEqualTo(new Delivery.Delivered(Map.of(), "status 202"));
+            assertThat(sink.requests())
+                    .hasSize(4)
+                    .last()
+                    .extracting(Sink.Request::target)
+                    .isEqualTo("/v2/alerts/requests/r1");
+        }
+    }
+
+    @Test
+    void aCreationThatFailsInTheQueueIsReported() throws InterruptedException {
+        try (var sink = new Sink(QUEUED, processed(false, "Limit reached"))) {
+            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a"))))
+                    .isInstanceOfSatisfying(
+                            Delivery.Refused.class,
+                            refused -> assertThat(refused.cause()).endsWith("Limit reached"));
+        }
+    }
+
+    @Test
+    void aCloseThatOvertakesTheCreationIsRepeated() throws InterruptedException {
+        Sink.Reply missing = processed(false, "Alert does not exist");
+        try (var sink =
+                new Sink(
+                        QUEUED,
+                        Sink.json(503, "{}"),
+                        QUEUED,
+                        missing,
+                        QUEUED,
+                        processed(true, "Closed"),
+                        QUEUED,
+                        missing)) {
+            Notifier notifier = notifier(sink.url());
+            var created =
+                    (Delivery.Delivered) notifier.send(Fixtures.notification(Fixtures.firing("a")));
+            var resolved = Fixtures.notification(created.receiverData(), Fixtures.resolved("a"));
+            assertThat(notifier.send(resolved)).isInstanceOf(Delivery.TryLater.class);
+            assertThat(notifier.send(resolved)).isInstanceOf(Delivery.Delivered.class);
+            assertThat(notifier.send(Fixtures.notification(Fixtures.resolved("a"))))
+                    .as("someone has closed an alert whose creation was confirmed")
+                    .isInstanceOf(Delivery.Delivered.class);
+        }
+    }
+
+    @Test
+    void aKeyWithoutReadAccessStillDelivers() throws InterruptedException {
+        try (var sink = new Sink(QUEUED, Sink.json(403, "{}"))) {
+            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a"))))
+                    .isEqualTo(new Delivery.Delivered(Map.of(), "status 202"));
         }
     }
 

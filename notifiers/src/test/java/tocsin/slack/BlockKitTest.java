@@ -131,8 +131,14 @@ final class BlockKitTest {
 
     @Test
     void rejectedOrFailingBlocksFallBackToTheAttachment() throws Exception {
-        slack.then(INVALID, OK, Sink.text(400, "invalid_blocks"), OK);
-        for (String cause : List.of("/blocks/0", "400", "template_error")) {
+        slack.then(
+                INVALID,
+                OK,
+                Sink.text(400, "invalid_blocks"),
+                OK,
+                Sink.text(400, "never_seen_before"),
+                OK);
+        for (String cause : List.of("/blocks/0", "400", "never_seen_before", "template_error")) {
             Notifier notifier =
                     notifier(
                             cause.equals("template_error")

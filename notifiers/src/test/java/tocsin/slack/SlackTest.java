@@ -3,6 +3,9 @@ package tocsin.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
@@ -220,6 +223,62 @@ final class SlackTest {
             assertThat(sink.requests().getLast().json())
                     .containsEntry("channel", "#ops")
                     .doesNotContainKey("ts");
+        }
+    }
+
+    private static Sink.Reply error(String name) {
+        return Sink.json(200, "{\"ok\":false,\"error\":\"" + name + "\"}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "thread_replies, restricted_action_thread_locked",
+        "thread_replies, cannot_reply_to_message",
+        "thread_replies, never_seen_before",
+        "update_message, block_mismatch",
+        "update_message, never_seen_before"
+    })
+    void aRefusedFollowUpBecomesANewMessage(String setting, String error)
+            throws InterruptedException {
+        try (var sink = new Sink(error(error), Sink.json(200, "{\"ok\":true}"))) {
+            assertThat(
+                            bot(sink.url(), ", " + setting + ": true")
+                                    .send(Fixtures.notification(THREAD_DATA, Fixtures.firing("a"))))
+                    .isInstanceOf(Delivered.class);
+            assertThat(sink.requests().getLast().json())
+                    .containsKey("attachments")
+                    .doesNotContainKeys("ts", "thread_ts");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "update_failed",
+                "team_added_to_org",
+                "external_channel_migrating",
+                "org_login_required"
+            })
+    void aTemporaryErrorIsRetriedWithoutASecondMessage(String error) throws InterruptedException {
+        try (var sink = new Sink(error(error))) {
+            assertThat(
+                            bot(sink.url(), ", update_message: true")
+                                    .send(Fixtures.notification(THREAD_DATA, Fixtures.firing("a"))))
+                    .isInstanceOf(TryLater.class);
+            assertThat(sink.requests()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aRefusedAttachmentBecomesTheSummary() throws InterruptedException {
+        try (var sink =
+                new Sink(
+                        error("attachment_payload_limit_exceeded"),
+                        Sink.json(200, "{\"ok\":true}"))) {
+            assertThat(bot(sink.url(), "").send(Fixtures.notification(Fixtures.firing("a"))))
+                    .isInstanceOf(Delivered.class);
+            assertThat(sink.requests().getLast().json()).containsOnlyKeys("channel", "text");
+            assertThat(sink.requests().getLast().body()).contains("[FIRING:1] HighCPU");
         }
     }
 

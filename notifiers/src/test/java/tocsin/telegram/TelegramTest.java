@@ -8,6 +8,7 @@ import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
 import tocsin.notify.Delivery;
+import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notifier;
 
@@ -67,5 +68,19 @@ final class TelegramTest {
                         Fixtures.problems(
                                 new TelegramKind(), "{bot_token: x, chat_id: 1, parse_mode: y}"))
                 .contains("unknown parse_mode on telegram_config");
+    }
+
+    @Test
+    void theNewIdOfAMigratedGroupIsShown() throws InterruptedException {
+        String reply =
+                "{\"ok\":false,\"description\":\"upgraded\",\"parameters\":{\"migrate_to_chat_id\":-1001234567890}}";
+        try (var sink = new Sink(Sink.json(400, reply))) {
+            assertThat(notifier(sink.url()).send(Fixtures.notification(Fixtures.firing("a"))))
+                    .isInstanceOfSatisfying(
+                            Refused.class,
+                            refused ->
+                                    assertThat(refused.cause())
+                                            .endsWith("set chat_id to -1001234567890"));
+        }
     }
 }

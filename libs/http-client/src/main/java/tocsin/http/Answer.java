@@ -2,6 +2,7 @@ package tocsin.http;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /// An HTTP response.
@@ -9,13 +10,30 @@ import java.util.Optional;
 /// @param whole the body, as far as it was received
 /// @param retryAfter the `Retry-After` delay; zero if absent
 /// @param broken the error that interrupted the body, if any
+/// @param headers by lower-case name, with repeated values joined by commas, and without cookies
 public record Answer(
         int status,
         String contentType,
         String whole,
         Duration retryAfter,
-        Optional<IOException> broken) {
+        Optional<IOException> broken,
+        Map<String, String> headers) {
     private static final int MAX_EXCERPT = 16 * 1024;
+
+    /// Copies the headers.
+    public Answer {
+        headers = Map.copyOf(headers);
+    }
+
+    /// A response without headers.
+    public Answer(
+            int status,
+            String contentType,
+            String whole,
+            Duration retryAfter,
+            Optional<IOException> broken) {
+        this(status, contentType, whole, retryAfter, broken, Map.of());
+    }
 
     /// Whether the status is 2xx.
     public boolean isSuccess() {

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Sends requests with the settings of one `http_config`.
@@ -398,7 +399,14 @@ public final class HttpSender {
                 type == null ? "" : type,
                 raw.text(),
                 RetryAfter.parse(raw.headers().get(HttpHeader.RETRY_AFTER), now),
-                Optional.ofNullable(raw.broken()));
+                Optional.ofNullable(raw.broken()),
+                raw.headers().stream()
+                        .filter(field -> field.getHeader() != HttpHeader.SET_COOKIE)
+                        .collect(
+                                Collectors.toMap(
+                                        field -> field.getLowerCaseName(),
+                                        field -> Objects.toString(field.getValue(), ""),
+                                        (a, b) -> a + ", " + b)));
     }
 
     /// Sends a request and classifies the response by its status.

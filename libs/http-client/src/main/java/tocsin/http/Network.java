@@ -89,6 +89,11 @@ public final class Network implements AutoCloseable {
         return rules;
     }
 
+    /// Waits between two requests, in real time like their timeouts.
+    public void pause(Duration time) throws InterruptedException {
+        Thread.sleep(time);
+    }
+
     /// The current destination rules.
     public Destinations destinations() {
         return destinations;
