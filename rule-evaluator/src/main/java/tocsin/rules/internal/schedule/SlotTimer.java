@@ -35,6 +35,8 @@ final class SlotTimer {
         /// Precedes [#onDue], while [SlotTimer#lastSlot()] is still the time before.
         void becomingDue(boolean afterPause);
 
+        /// An evaluation is due.
+        ///
         /// @param iterations the number of evaluation times since the last call, with this one
         void onDue(Instant slot, long iterations);
     }
