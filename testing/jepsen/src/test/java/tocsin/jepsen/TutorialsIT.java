@@ -1,0 +1,85 @@
+package tocsin.jepsen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+import tocsin.jepsen.process.Launcher;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// Follows the tutorials as a reader would: saves their files, runs their commands in one shell,
+/// and expects their output. They keep their ports, so they run one at a time.
+@Execution(ExecutionMode.SAME_THREAD)
+final class TutorialsIT {
+    private static final Path DOCS = Path.of(System.getProperty("tocsin.root"), "docs");
+    private static final Pattern FENCE = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
+
+    @TempDir Path folder;
+
+    @Test
+    void aPageSurvivesTheMemberThatAcceptedIt() throws Exception {
+        follow("three-members.md");
+    }
+
+    @Test
+    @Tag("peers")
+    void samplesFromPrometheusLeadToANotification() throws Exception {
+        follow("first-rule.md");
+    }
+
+    private void follow(String page) throws IOException, InterruptedException {
+        var script =
+                new StringBuilder("trap 'kill -9 $(jobs -p) 2>/dev/null || true; wait' EXIT\n");
+        var expected = new ArrayList<String>();
+        for (MatchResult block :
+                FENCE.matcher(Files.readString(DOCS.resolve(page))).results().toList()) {
+            String text = block.group(2);
+            switch (block.group(1)) {
+                case "yaml" ->
+                        Files.writeString(
+                                folder.resolve(text.lines().findFirst().orElseThrow().substring(2)),
+                                text);
+                case "sh" -> script.append(text);
+                default -> expected.add(text);
+            }
+        }
+        Path output = folder.resolve("output.txt");
+        var builder =
+                new ProcessBuilder("bash", "-ec", script.toString())
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile());
+        builder.environment()
+                .merge("PATH", installLauncher().toString(), (path, bin) -> bin + ":" + path);
+        Process shell = builder.start();
+        if (!shell.waitFor(3, TimeUnit.MINUTES)) {
+            shell.descendants().forEach(ProcessHandle::destroyForcibly);
+            shell.destroyForcibly();
+        }
+        assertThat(shell.waitFor()).as(Files.readString(output)).isZero();
+        assertThat(Files.readString(output)).contains(expected);
+    }
+
+    private Path installLauncher() throws IOException {
+        Path bin = Files.createDirectory(folder.resolve("bin"));
+        List<String> quoted = Launcher.command().stream().map(word -> "'" + word + "'").toList();
+        Path launcher =
+                Files.writeString(
+                        bin.resolve("tocsin"),
+                        "#!/bin/sh\nexec " + String.join(" ", quoted) + " \"$@\"\n");
+        assertThat(launcher.toFile().setExecutable(true)).isTrue();
+        return bin;
+    }
+}
