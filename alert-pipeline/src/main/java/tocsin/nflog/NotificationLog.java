@@ -18,13 +18,15 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
 /// The notification log, which deduplicates across flushes and members. It is read before each send
 /// and written after it. Confined to the loop of its map.
 public final class NotificationLog {
-    /// The number of omitted alerts that an entry carries over for later resolution.
-    private static final int MAX_CARRIED_OVER = 1000;
+    /// The number of omitted alerts that an entry carries over for later resolution. Each takes
+    /// eight bytes in every write of the entry.
+    private static final int MAX_CARRIED_OVER = 50_000;
 
     /// How long an entry with unresolved alerts is kept. An alert can be acknowledged, silenced or
     /// undeliverable for this long.
@@ -33,12 +35,25 @@ public final class NotificationLog {
     private final ReplicatedMap<LogKey, SharedEntry> map;
     private final EventLoop loop;
     private final Duration retention;
+    private final IntConsumer onDropped;
     private final List<BiConsumer<LogKey, LogEntry>> listeners = new ArrayList<>();
 
     /// Creates a log that keeps entries for `retention`, and longer while they have unresolved
     /// alerts.
     public NotificationLog(
             ReplicatedMap<LogKey, SharedEntry> map, EventLoop loop, Duration retention) {
+        this(map, loop, retention, _ -> {});
+    }
+
+    /// Creates a log that reports lost resolutions.
+    ///
+    /// @param onDropped gets the number of alerts that an entry had no room to carry over
+    public NotificationLog(
+            ReplicatedMap<LogKey, SharedEntry> map,
+            EventLoop loop,
+            Duration retention,
+            IntConsumer onDropped) {
+        this.onDropped = onDropped;
         this.map = map;
         this.loop = loop;
         this.retention = retention;
@@ -78,17 +93,15 @@ public final class NotificationLog {
         return new Basis(map.versioned(key), inDoubt);
     }
 
-    private static Set<Fingerprint> needsResolution(
+    private Set<Fingerprint> needsResolution(
             Basis basis, Set<Fingerprint> firing, Set<Fingerprint> resolved) {
         Set<Fingerprint> kept = basis.kept();
-        if (kept.isEmpty()) {
+        kept.removeIf(id -> firing.contains(id) || resolved.contains(id));
+        if (kept.size() <= MAX_CARRIED_OVER) {
             return kept;
         }
-        return kept.stream()
-                .filter(id -> !firing.contains(id) && !resolved.contains(id))
-                .sorted()
-                .limit(MAX_CARRIED_OVER)
-                .collect(Collectors.toSet());
+        onDropped.accept(kept.size() - MAX_CARRIED_OVER);
+        return kept.stream().sorted().limit(MAX_CARRIED_OVER).collect(Collectors.toSet());
     }
 
     /// Records a notification that was just delivered.

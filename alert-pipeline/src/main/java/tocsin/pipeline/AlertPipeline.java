@@ -1,5 +1,6 @@
 package tocsin.pipeline;
 
+import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.jspecify.annotations.Nullable;
@@ -112,7 +113,7 @@ public final class AlertPipeline {
         this.recorder = new Recorder(history);
         this.input = new InputRecorder(loop, recorder);
         this.silences = openSilences(parts, settings);
-        this.log = openLog(parts, settings);
+        this.log = openLog(parts, settings, registry);
         this.alerts = openAlerts(parts, settings, registry);
         this.acks =
                 new Acknowledgements(
@@ -163,9 +164,20 @@ public final class AlertPipeline {
                         settings.maxSilences(), settings.maxSilenceBytes(), settings.retention()));
     }
 
-    private NotificationLog openLog(Parts parts, PipelineSettings settings) {
+    private NotificationLog openLog(
+            Parts parts, PipelineSettings settings, PrometheusRegistry registry) {
+        Counter dropped =
+                Counter.builder()
+                        .name("tocsin_nflog_resolutions_dropped_total")
+                        .help(
+                                "Pending resolutions dropped because their group's log entry was"
+                                        + " full.")
+                        .register(registry);
         return new NotificationLog(
-                parts.replication().open(new LogSchema(), loop), loop, settings.retention());
+                parts.replication().open(new LogSchema(), loop),
+                loop,
+                settings.retention(),
+                dropped::inc);
     }
 
     private AlertStore openAlerts(

@@ -1,0 +1,38 @@
+package tocsin.nflog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import tocsin.labels.Fingerprint;
+import tocsin.testkit.HomeReplication;
+import tocsin.testkit.SimLoop;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+final class NotificationLogTest {
+    @ParameterizedTest
+    @CsvSource({"5000, 5000, 0", "50007, 50000, 7"})
+    void resolutionsAreCarriedOverOrCounted(int pending, int carried, int expectedDropped) {
+        var loop = new SimLoop();
+        var dropped = new AtomicInteger();
+        var log =
+                new NotificationLog(
+                        new HomeReplication("a").open(new LogSchema(), loop),
+                        loop,
+                        Duration.ofDays(5),
+                        dropped::addAndGet);
+        var key = new LogKey("group", "pager", "webhook", 0);
+        Set<Fingerprint> inDoubt =
+                LongStream.range(0, pending).mapToObj(Fingerprint::new).collect(Collectors.toSet());
+        log.record(key, log.basis(key, inDoubt), Set.of(), Set.of(), Map.of(), Duration.ofHours(4));
+        assertThat(log.last(key).orElseThrow().awaited().size()).isEqualTo(carried);
+        assertThat(dropped).hasValue(expectedDropped);
+    }
+}
