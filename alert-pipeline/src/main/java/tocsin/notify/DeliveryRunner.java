@@ -21,9 +21,10 @@ import tocsin.notify.lease.PeerWaitPolicy;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SkipReason;
-import tocsin.outbox.Desk;
 import tocsin.outbox.OutboxLimits;
 import tocsin.outbox.Terms;
+import tocsin.outbox.internal.DestinationQueue;
+import tocsin.outbox.internal.QueuedDelivery;
 
 import java.time.Duration;
 import java.util.EnumMap;
@@ -36,10 +37,11 @@ import java.util.concurrent.CompletionStage;
 
 /// Runs the [DeliveryMachine] of one key: feeds it events and executes its effects. It exists from
 /// a flush until the machine is idle again. Confined to the pipeline's loop.
-final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
+final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private final LogKey key;
     private final PendingNotification pending;
-    private final Desk<DeliveryRunner> queue;
+    private final DestinationState destination;
+    private final DestinationQueue<DeliveryRunner> queue;
     private final DeliveryStore store;
     private final Sender sender;
     private final Owner owner;
@@ -47,7 +49,8 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
     private Integration integration;
     private DeliveryState state;
     private Plan plan = new Plan.Skip(Selection.EMPTY, new SkipReason.NoAlerts());
-    private Sender.@Nullable Permit permit;
+    private Sender.@Nullable SharedPermit permit;
+    private @Nullable String renderedTarget;
     private Set<Fingerprint> leased = Set.of();
 
     /// The notification log when the request in flight started. Entries that peers write meanwhile
@@ -72,7 +75,7 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
             DeliveryTarget target,
             PendingNotification pending,
             RetryState retry,
-            Desk<DeliveryRunner> queue,
+            DestinationState destination,
             DeliveryStore store,
             Sender sender,
             Owner owner) {
@@ -80,7 +83,8 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
         this.integration = target.integration();
         this.pending = pending;
         this.state = new DeliveryState(new DeliveryState.Idle(), retry);
-        this.queue = queue;
+        this.destination = destination;
+        this.queue = destination.queue();
         this.store = store;
         this.sender = sender;
         this.owner = owner;
@@ -116,6 +120,7 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
                             ? new Plan.Skip(plan.selection(), new SkipReason.IntegrationRemoved())
                             : pending.replan(integration);
         }
+        renderedTarget = null;
         DeliveryState before = state;
         DeliveryMachine.Step step = DeliveryMachine.step(before, event, store.loop().now(), this);
         state = step.state();
@@ -123,11 +128,11 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
                 state.phase() instanceof DeliveryState.Idle
                         || state.phase() instanceof DeliveryState.Stopped;
         owner.stepped(key, before, event, step, plan);
-        queue.prioritize(this, !plan.selection().isAllResolved());
+        queue.setFiring(this, !plan.selection().isAllResolved());
         step.effects().forEach(this::execute);
         if (closed) {
             timers.values().forEach(EventLoop.Timer::cancel);
-            queue.leave(this);
+            queue.remove(this);
             owner.closed(key);
         }
     }
@@ -142,9 +147,9 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
             }
             case Effect.Enqueue _ -> {
                 cancel(Effect.Timer.WAIT);
-                queue.queue(this);
+                queue.enqueue(this, target(), state.retry().attempts() > 0);
             }
-            case Effect.Dequeue _ -> queue.stepAside(this);
+            case Effect.Dequeue _ -> queue.backOff(this);
             case Effect.ReturnPermit _ -> takePermit().withdraw();
             case Effect.AcquireLease(var unsent) ->
                     lease(unsent)
@@ -208,6 +213,14 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
     }
 
     private void send(Plan.Send send) {
+        Notification notification;
+        try {
+            notification = pending.notification(send, integration);
+        } catch (RuntimeException | StackOverflowError | LinkageError e) {
+            takePermit().withdraw();
+            post(event(Sender.internalError(key.receiver(), e)));
+            return;
+        }
         if (!leased.containsAll(send.selection().unsent())) {
             lease(send.selection().unsent());
         }
@@ -215,9 +228,27 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
         takePermit()
                 .join(
                         new Sender.Part(
-                                pending.notification(send, integration),
+                                notification,
+                                target(),
                                 () -> integration,
                                 result -> post(event(result))));
+    }
+
+    /// The target of the current plan, if it is templated. It is rendered once for each step.
+    private Optional<String> target() {
+        if (!integration.notifier().hasTemplatedTarget() || !(plan instanceof Plan.Send send)) {
+            return Optional.empty();
+        }
+        if (renderedTarget == null) {
+            try {
+                renderedTarget =
+                        integration.notifier().target(pending.notification(send, integration));
+            } catch (RuntimeException | StackOverflowError | LinkageError _) {
+                // The attempt fails in the same way, and reports the error.
+                renderedTarget = "";
+            }
+        }
+        return Optional.of(renderedTarget);
     }
 
     private static DeliveryEvent event(Delivery result) {
@@ -250,14 +281,15 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
                 .thenAccept(written -> post(new DeliveryEvent.Recorded(written)));
     }
 
-    private Sender.Permit takePermit() {
-        Sender.Permit held = Objects.requireNonNull(permit, "the permit was already returned");
+    private Sender.SharedPermit takePermit() {
+        Sender.SharedPermit held =
+                Objects.requireNonNull(permit, "the permit was already returned");
         permit = null;
         return held;
     }
 
     /// Offers a permit. An event that is ahead in the mailbox may have made it unnecessary.
-    void offer(Sender.Permit offered) {
+    void offer(Sender.SharedPermit offered) {
         sender.mailbox()
                 .execute(() -> {
                     if (state.phase() instanceof DeliveryState.Queued) {
@@ -270,12 +302,7 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
     }
 
     @Override
-    public void served() {
-        offer(sender.permit(queue, 1));
-    }
-
-    @Override
-    public void called() {
+    public void destinationRecovered() {
         post(new DeliveryEvent.DestinationRecovered());
     }
 
@@ -306,7 +333,7 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
 
     @Override
     public Terms policy() {
-        return queue.terms();
+        return destination.policy();
     }
 
     @Override
@@ -316,10 +343,7 @@ final class DeliveryRunner implements Desk.Visitor, DeliveryContext {
 
     @Override
     public Duration targetPause(Plan.Send send) {
-        Notifier notifier = integration.notifier();
-        return notifier.hasTemplatedTarget()
-                ? queue.targetPause(notifier.target(pending.notification(send, integration)))
-                : Duration.ZERO;
+        return target().map(destination::targetPause).orElse(Duration.ZERO);
     }
 
     @Override

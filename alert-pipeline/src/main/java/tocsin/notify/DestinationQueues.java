@@ -1,7 +1,6 @@
 package tocsin.notify;
 
 import tocsin.nflog.LogKey;
-import tocsin.outbox.Desk;
 import tocsin.outbox.Pauses;
 import tocsin.outbox.Place;
 import tocsin.outbox.Terms;
@@ -15,27 +14,17 @@ import java.util.Optional;
 
 /// The queue of each integration. A reload keeps the state of the integrations that remain.
 final class DestinationQueues {
-    private final Desk.With<DeliveryRunner> dependencies;
-    private final Map<Place, Desk<DeliveryRunner>> queues = new HashMap<>();
+    private final Sender sender;
+    private final Pauses pauses;
+    private final Peers peers;
+    private final Map<Place, DestinationState> destinations = new HashMap<>();
 
     DestinationQueues(Sender sender, Pauses pauses, Peers peers) {
-        this.dependencies =
-                new Desk.With<>(
-                        sender.loop(),
-                        sender.outboxMetrics(),
-                        pauses,
-                        () -> peers.live().size(),
-                        (queue, digest) -> {
-                            Sender.Permit permit = sender.permit(queue, digest.size());
-                            digest.forEach(runner -> runner.offer(permit));
-                        });
-        pauses.listen((address, pause) -> {
-            for (Desk<DeliveryRunner> queue : queues.values()) {
-                if (queue.address().equals(address)) {
-                    queue.heard(pause);
-                }
-            }
-        });
+        this.sender = sender;
+        this.pauses = pauses;
+        this.peers = peers;
+        pauses.listen((address, pause) ->
+                destinations.values().forEach(each -> each.pauseChanged(address, pause)));
     }
 
     void use(Notifications.Rules rules) {
@@ -46,29 +35,25 @@ final class DestinationQueues {
                 var place = new Place(receiver.name(), integration.name(), integration.index());
                 Place address = place.withSettings(integration.settings());
                 configured.add(place);
-                Desk<DeliveryRunner> queue =
-                        queues.computeIfAbsent(
-                                place, _ -> new Desk<>(place, address, policy, dependencies));
-                queue.move(address);
-                queue.use(policy);
+                destinations
+                        .computeIfAbsent(
+                                place,
+                                _ ->
+                                        new DestinationState(
+                                                place, address, policy, sender, pauses, peers))
+                        .reload(address, policy);
             }
         }
-        queues.keySet().retainAll(configured);
+        destinations.keySet().retainAll(configured);
     }
 
-    Optional<Desk<DeliveryRunner>> of(LogKey key) {
-        return Optional.ofNullable(queues.get(Place.of(key)));
+    Optional<DestinationState> of(LogKey key) {
+        return Optional.ofNullable(destinations.get(Place.of(key)));
     }
 
     List<Destination> all() {
-        return queues.values().stream()
-                .map(queue ->
-                        new Destination(
-                                queue.place(),
-                                queue.terms(),
-                                queue.health(),
-                                queue.queued(),
-                                queue.pausedUntil()))
+        return destinations.values().stream()
+                .map(DestinationState::view)
                 .sorted(Comparator.comparing(found -> found.place().toString()))
                 .toList();
     }

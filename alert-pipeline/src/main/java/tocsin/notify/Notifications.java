@@ -21,7 +21,6 @@ import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.delivery.RetryState;
 import tocsin.notify.delivery.SendFailure;
 import tocsin.notify.plan.Plan;
-import tocsin.outbox.Desk;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.outbox.OutboxTerms;
@@ -360,7 +359,7 @@ public final class Notifications {
     }
 
     private void retry(LogKey key, Letter entry) {
-        queues.of(key).ifPresent(Desk::hurry);
+        queues.of(key).ifPresent(DestinationState::resume);
         if (runners.containsKey(key)) {
             post(key, new DeliveryEvent.ManualRetry());
         } else {

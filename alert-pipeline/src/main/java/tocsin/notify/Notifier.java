@@ -6,8 +6,8 @@ public interface Notifier {
     /// failures are returned, not thrown.
     Delivery send(Notification notification) throws InterruptedException;
 
-    /// Whether the target depends on the notification, as with a templated URL. Each target is then
-    /// rate limited separately, and groups are never combined in a digest.
+    /// Whether the target depends on the notification, as with a templated URL. Each target then
+    /// has its own pauses and failure state, and groups are never combined in a digest.
     default boolean hasTemplatedTarget() {
         return false;
     }

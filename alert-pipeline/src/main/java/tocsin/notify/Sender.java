@@ -4,13 +4,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
-import tocsin.outbox.Desk;
-import tocsin.outbox.Health;
 import tocsin.outbox.OutboxMetrics;
+import tocsin.outbox.Place;
+import tocsin.outbox.internal.Permit;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -28,19 +30,25 @@ record Sender(
 
     /// One delivery's part of a request.
     ///
+    /// @param target the rendered target, if it is templated
     /// @param current the integration at any later time, which a reload may have changed
     record Part(
-            Notification notification, Supplier<Integration> current, Consumer<Delivery> done) {}
+            Notification notification,
+            Optional<String> target,
+            Supplier<Integration> current,
+            Consumer<Delivery> done) {}
 
-    /// A queue's permission for one request, shared by the deliveries of a digest. Each of them
+    /// A permit for the deliveries of one request, of which a digest has several. Each of them
     /// either joins or withdraws. The permit is then returned exactly once.
-    final class Permit {
-        private final Desk<?> queue;
+    final class SharedPermit {
+        private final DestinationState destination;
+        private final Permit permit;
         private final List<Part> parts = new ArrayList<>(1);
         private int undecided;
 
-        Permit(Desk<?> queue, int deliveries) {
-            this.queue = queue;
+        private SharedPermit(DestinationState destination, Permit permit, int deliveries) {
+            this.destination = destination;
+            this.permit = permit;
             this.undecided = deliveries;
         }
 
@@ -58,38 +66,33 @@ record Sender(
                 return;
             }
             if (parts.isEmpty()) {
-                queue.left();
+                permit.returnUnused();
             } else {
-                send(queue, parts);
+                send(this);
             }
         }
     }
 
-    Permit permit(Desk<?> queue, int deliveries) {
-        return new Permit(queue, deliveries);
+    SharedPermit share(DestinationState destination, Permit permit, int deliveries) {
+        return new SharedPermit(destination, permit, deliveries);
     }
 
-    private void send(Desk<?> queue, List<Part> parts) {
-        Part first = parts.getFirst();
-        Integration integration = first.current().get();
-        Notification notification =
-                parts.size() == 1
-                        ? first.notification()
-                        : Payloads.digest(
-                                parts.stream().map(Part::notification).toList(), loop.now());
+    private void send(SharedPermit request) {
+        List<Notification> notifications = request.parts.stream().map(Part::notification).toList();
+        Integration integration = request.parts.getFirst().current().get();
+        Instant now = loop.now();
         long start = loop.monotonicNanos();
         Consumer<Delivery> finish =
                 result ->
                         mailbox.execute(() ->
                                 finish(
-                                        queue,
-                                        parts,
+                                        request,
                                         integration,
                                         result,
                                         Duration.ofNanos(loop.monotonicNanos() - start)));
         try {
             threads.execute(() -> {
-                Delivery result = call(integration.notifier(), notification);
+                Delivery result = call(integration.notifier(), notifications, now);
                 loop.surely(() -> finish.accept(result));
             });
         } catch (RejectedExecutionException e) {
@@ -99,34 +102,41 @@ record Sender(
         }
     }
 
-    private static Delivery call(Notifier notifier, Notification notification) {
+    private static Delivery call(Notifier notifier, List<Notification> notifications, Instant now) {
         try {
-            return notifier.send(notification);
+            return notifier.send(
+                    notifications.size() == 1
+                            ? notifications.getFirst()
+                            : Payloads.digest(notifications, now));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Delivery.TryLater(
                     Duration.ZERO, Delivery.Reason.CONTEXT_CANCELED, "context canceled", true);
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
-            // An attempt without a result would hold its permit and lease forever.
-            LOG.atError()
-                    .addKeyValue("receiver", notification.receiver())
-                    .log("Notifier failed", e);
-            return new Delivery.Refused(
-                    Delivery.Reason.OTHER, "internal error: " + e.getClass().getSimpleName());
+            return internalError(notifications.getFirst().receiver(), e);
         }
     }
 
-    private void finish(
-            Desk<?> queue, List<Part> parts, Integration used, Delivery response, Duration took) {
+    /// The result of an attempt that threw. Without one, it would hold its permit and lease
+    /// forever.
+    static Delivery internalError(String receiver, Throwable cause) {
+        LOG.atError().addKeyValue("receiver", receiver).log("Notifier failed", cause);
+        return new Delivery.Refused(
+                Delivery.Reason.OTHER, "internal error: " + cause.getClass().getSimpleName());
+    }
+
+    private void finish(SharedPermit request, Integration used, Delivery response, Duration took) {
+        List<Part> parts = request.parts;
+        Place place = request.destination.place();
         Part first = parts.getFirst();
         Delivery result =
                 used.settings() == first.current().get().settings()
                         ? response
                         : ofReplacedDestination(response);
         metrics.attempted(
-                used.name(), queue.place().receiver(), took, result instanceof Delivery.Delivered);
+                used.name(), place.receiver(), took, result instanceof Delivery.Delivered);
         if (parts.size() > 1 && result instanceof Delivery.Delivered(var _, String reply)) {
-            outboxMetrics.digested(queue.place(), parts.size());
+            outboxMetrics.digested(place, parts.size());
             // A group's next notification continues its own thread, not the digest's.
             parts.forEach(part ->
                     part.done()
@@ -137,23 +147,7 @@ record Sender(
         } else {
             parts.forEach(part -> part.done().accept(result));
         }
-        switch (result) {
-            case Delivery.Delivered _ -> queue.succeeded(took);
-            case Delivery.Refused(var reason, String cause) ->
-                    queue.refused(failure(reason, cause), took);
-            case Delivery.TryLater(var pause, var reason, String cause, _) -> {
-                if (used.notifier().hasTemplatedTarget()
-                        && (pause.isPositive() || reason == Delivery.Reason.RATE_LIMITED)) {
-                    queue.throttled(
-                            used.notifier().target(first.notification()),
-                            failure(reason, cause),
-                            took,
-                            pause);
-                } else {
-                    queue.failed(failure(reason, cause), took, pause);
-                }
-            }
-        }
+        request.destination.attempted(request.permit, first.target(), result, took);
     }
 
     /// A rejection or `Retry-After` from before a reload says nothing about the new destination.
@@ -165,9 +159,5 @@ record Sender(
                         Delivery.Reason.OTHER,
                         "the integration was reconfigured during the attempt",
                         response instanceof Delivery.TryLater later && later.perhapsTaken());
-    }
-
-    private Health.Failure failure(Delivery.Reason reason, String cause) {
-        return new Health.Failure(loop.now(), reason.label(), cause);
     }
 }

@@ -24,11 +24,13 @@ public record Health(
     /// @param cause the provider's error, without secrets
     public record Failure(Instant at, String reason, String cause) {}
 
-    Health succeeded(Instant at, Duration took) {
+    /// The state after a success.
+    public Health succeeded(Instant at, Duration took) {
         return new Health(Optional.of(at), lastFailure, attempts + 1, 0, took);
     }
 
-    Health failed(Failure failure, Duration took) {
+    /// The state after a failure.
+    public Health failed(Failure failure, Duration took) {
         return new Health(lastSuccess, Optional.of(failure), attempts + 1, failures + 1, took);
     }
 }

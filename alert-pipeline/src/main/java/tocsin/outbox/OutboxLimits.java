@@ -11,16 +11,5 @@ public final class OutboxLimits {
     /// How often notifications without a group are checked. Higher delays their resolution.
     public static final Duration ORPHAN_CHECK_INTERVAL = Duration.ofSeconds(5);
 
-    /// Resolved groups that may wait for one destination. Further ones become dead letters.
-    static final int MAX_RESOLVED_BACKLOG = 100_000;
-
-    /// For this long after its own success, a member ignores a peer's report that a destination is
-    /// down. Higher sends more requests to a failed destination; lower lets one member's network
-    /// fault slow all.
-    static final Duration TRUST_OWN_SUCCESS = Duration.ofMinutes(1);
-
-    /// A `Retry-After` that extends a pause by less is not replicated again.
-    static final Duration PAUSE_RESOLUTION = Duration.ofSeconds(1);
-
     private OutboxLimits() {}
 }

@@ -73,12 +73,10 @@ public final class OutboxMetrics {
         return dead;
     }
 
-    void queued(Place place, int size) {
+    /// Shows the state of a destination's queue.
+    public void queueChanged(Place place, int size, boolean isPaused) {
         queued.labelValues(place.receiver(), place.integration()).set(size);
-    }
-
-    void paused(Place place, boolean is) {
-        paused.labelValues(place.receiver(), place.integration()).set(is ? 1 : 0);
+        paused.labelValues(place.receiver(), place.integration()).set(isPaused ? 1 : 0);
     }
 
     /// Counts a flush that superseded an undelivered one.

@@ -13,7 +13,7 @@ public record Pause(Instant at, Instant until, boolean down) {
     public static final Duration LONGEST = Duration.ofMinutes(10);
 
     /// The end of the pause for a member that receives it at `now`.
-    Instant end(Instant now) {
+    public Instant end(Instant now) {
         Instant latest = now.plus(LONGEST);
         return until.isAfter(latest) ? latest : until;
     }

@@ -1,7 +1,10 @@
 package tocsin.outbox;
 
 import tocsin.replica.ReplicatedMap;
+import tocsin.replica.Replication;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -19,11 +22,30 @@ public final class Pauses {
         map.watch((place, _, after) -> after.ifPresent(pause -> listener.accept(place, pause)));
     }
 
-    Optional<Pause> of(Place place) {
+    /// The state of a destination.
+    public Optional<Pause> of(Place place) {
         return map.get(place);
     }
 
-    void write(Place place, Pause pause) {
+    /// Replaces the state of a destination.
+    public void write(Place place, Pause pause) {
         map.put(place, pause);
+    }
+
+    /// Pauses one target of a templated destination.
+    public void pauseTarget(Place place, String target, Instant now, Duration pause) {
+        write(place.withTarget(target), new Pause(now, now.plus(pause), false));
+    }
+
+    /// The remaining pause of one target, or zero. A pause is ignored if it was written before
+    /// `since`, or by a clock that is far ahead.
+    public Duration targetPause(Place place, String target, Instant since, Instant now) {
+        return of(place.withTarget(target))
+                .filter(pause ->
+                        pause.at().isAfter(since)
+                                && pause.at().isBefore(now.plus(Replication.CLOCKS_APART)))
+                .map(pause -> Duration.between(now, pause.end(pause.at())))
+                .filter(Duration::isPositive)
+                .orElse(Duration.ZERO);
     }
 }

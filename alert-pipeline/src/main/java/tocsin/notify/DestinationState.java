@@ -1,0 +1,162 @@
+package tocsin.notify;
+
+import tocsin.outbox.Health;
+import tocsin.outbox.Pause;
+import tocsin.outbox.Pauses;
+import tocsin.outbox.Place;
+import tocsin.outbox.Terms;
+import tocsin.outbox.internal.DestinationQueue;
+import tocsin.outbox.internal.Permit;
+import tocsin.outbox.internal.QueueLimits;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// One destination on this member: its queue, policy and health, and its replicated pauses.
+/// Confined to the pipeline's loop.
+final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
+    private final Place place;
+    private final Sender sender;
+    private final Pauses pauses;
+    private final Peers peers;
+    private final DestinationQueue<DeliveryRunner> queue;
+
+    /// The key in [Pauses], which changes with the integration's settings.
+    private Place address;
+
+    private Terms policy;
+    private Health health = Health.UNKNOWN;
+    private Instant manualRetryAt = Instant.MIN;
+
+    DestinationState(
+            Place place, Place address, Terms policy, Sender sender, Pauses pauses, Peers peers) {
+        this.place = place;
+        this.address = address;
+        this.policy = policy;
+        this.sender = sender;
+        this.pauses = pauses;
+        this.peers = peers;
+        this.queue = new DestinationQueue<>(sender.loop(), limits(policy), this);
+        pauses.of(address).ifPresent(this::apply);
+    }
+
+    private static QueueLimits limits(Terms policy) {
+        return new QueueLimits(
+                policy.atOnce(),
+                policy.rate().map(rate -> new QueueLimits.Rate(rate.perSecond(), rate.burst())),
+                policy.digest().above(),
+                policy.digest().after());
+    }
+
+    /// Applies a reload. Other settings drop the pause and the failures of the old ones.
+    void reload(Place newAddress, Terms newPolicy) {
+        if (!newAddress.equals(address)) {
+            address = newAddress;
+            queue.reset();
+            pauses.of(address).ifPresent(this::apply);
+        }
+        policy = newPolicy;
+        queue.use(limits(newPolicy));
+    }
+
+    void pauseChanged(Place key, Pause pause) {
+        if (key.equals(address)) {
+            apply(pause);
+        }
+    }
+
+    private void apply(Pause pause) {
+        queue.applyReplicated(pause.end(now()), pause.down());
+    }
+
+    /// Ends all pauses, for a manual retry.
+    void resume() {
+        manualRetryAt = now();
+        queue.resume();
+    }
+
+    Place place() {
+        return place;
+    }
+
+    Terms policy() {
+        return policy;
+    }
+
+    DestinationQueue<DeliveryRunner> queue() {
+        return queue;
+    }
+
+    Destination view() {
+        return new Destination(place, policy, health, queue.size(), queue.pausedUntil());
+    }
+
+    /// The remaining pause of one templated target, or zero.
+    Duration targetPause(String target) {
+        return pauses.targetPause(address, target, manualRetryAt, now());
+    }
+
+    /// Records the result of a request and returns its permit.
+    ///
+    /// @param target the request's target, if it is templated
+    void attempted(Permit permit, Optional<String> target, Delivery result, Duration took) {
+        switch (result) {
+            case Delivery.Delivered _ -> {
+                health = health.succeeded(now(), took);
+                permit.succeeded();
+            }
+            case Delivery.Refused(var reason, String cause) -> {
+                health = health.failed(new Health.Failure(now(), reason.label(), cause), took);
+                permit.rejected();
+            }
+            case Delivery.TryLater(var pause, var reason, String cause, _) -> {
+                health = health.failed(new Health.Failure(now(), reason.label(), cause), took);
+                if (target.isPresent()
+                        && (pause.isPositive() || reason == Delivery.Reason.RATE_LIMITED)) {
+                    pauseTarget(target.get(), pause);
+                    permit.throttled();
+                } else {
+                    permit.failed(pause);
+                }
+            }
+        }
+    }
+
+    private void pauseTarget(String target, Duration pause) {
+        if (pause.compareTo(targetPause(target)) > 0) {
+            pauses.pauseTarget(address, target, now(), pause);
+        }
+    }
+
+    private Instant now() {
+        return sender.loop().now();
+    }
+
+    @Override
+    public void permitGranted(List<DeliveryRunner> deliveries, Permit permit) {
+        Sender.SharedPermit shared = sender.share(this, permit, deliveries.size());
+        deliveries.forEach(runner -> runner.offer(shared));
+    }
+
+    @Override
+    public int members() {
+        return peers.live().size();
+    }
+
+    @Override
+    public Instant replicatedPause() {
+        return pauses.of(address).map(Pause::until).orElse(Instant.EPOCH);
+    }
+
+    @Override
+    public void replicate(Instant pausedUntil, boolean down) {
+        pauses.write(address, new Pause(now(), pausedUntil, down));
+    }
+
+    @Override
+    public void report(int queued, boolean paused) {
+        sender.outboxMetrics().queueChanged(place, queued, paused);
+    }
+}

@@ -1,0 +1,23 @@
+package tocsin.outbox.internal;
+
+import java.time.Duration;
+
+/// A queue's permission for one request. Exactly one of its methods must be called, once.
+public interface Permit {
+    /// No request was made.
+    void returnUnused();
+
+    /// The target accepted the request.
+    void succeeded();
+
+    /// The target rejected the request, which shows that it is up.
+    void rejected();
+
+    /// The request failed and will be retried.
+    ///
+    /// @param pause how long no member may send to the destination
+    void failed(Duration pause);
+
+    /// One target of a templated destination is rate limited, which does not count as a failure.
+    void throttled();
+}
