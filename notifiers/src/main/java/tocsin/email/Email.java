@@ -59,7 +59,7 @@ final class Email implements Provider {
         MailBody body = withLinks(MailBody.render(settings, render), notification);
         SmtpConnection connection = connection(from, pending);
         try {
-            connection.open(settings.login());
+            connection.open(settings.login(), network.destinations());
             if (from.needsUtf8() && !connection.usesUtf8()) {
                 return new Refused(
                         Reason.CLIENT_ERROR,
@@ -90,8 +90,7 @@ final class Email implements Provider {
 
     private SmtpConnection connection(Mailbox from, List<Mailbox> to) throws SayableException {
         try {
-            return new SmtpConnection(
-                    settings.server(), from, to, new PlainSockets(network.destinations()));
+            return new SmtpConnection(settings.server(), from, to, new PlainSockets());
         } catch (IOException | GeneralSecurityException e) {
             throw new SayableException("tls_config: " + e.getMessage(), e);
         }

@@ -3,13 +3,9 @@ package tocsin.email;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.http.Destinations;
-
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -20,41 +16,26 @@ import javax.net.SocketFactory;
 final class PlainSockets extends SocketFactory {
     private static final Logger LOG = LoggerFactory.getLogger(PlainSockets.class);
 
-    private final Destinations destinations;
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
-
-    PlainSockets(Destinations destinations) {
-        this.destinations = destinations;
-    }
-
-    /// Applies the destination rules before connecting.
-    private static final class Checked extends Socket {
-        private final Destinations destinations;
-
-        private Checked(Destinations destinations) {
-            this.destinations = destinations;
-        }
-
-        @Override
-        public void connect(SocketAddress to, int timeout) throws IOException {
-            if (to instanceof InetSocketAddress address && address.getAddress() != null) {
-                destinations.check(address.getAddress());
-            }
-            super.connect(to, timeout);
-        }
-    }
 
     @Override
     public Socket createSocket() {
-        var socket = new Checked(destinations);
-        sockets.add(socket);
+        var socket = new Socket();
+        add(socket);
         return socket;
+    }
+
+    /// Adds a socket that the mail library has created, as it does for implicit TLS.
+    void add(Socket socket) {
+        sockets.add(socket);
     }
 
     /// Changes the read timeout.
     void waitFor(Duration timeout) throws IOException {
         for (Socket each : sockets) {
-            each.setSoTimeout((int) timeout.toMillis());
+            if (!each.isClosed()) {
+                each.setSoTimeout((int) timeout.toMillis());
+            }
         }
     }
 

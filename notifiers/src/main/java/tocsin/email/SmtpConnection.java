@@ -14,14 +14,19 @@ import org.slf4j.LoggerFactory;
 import tocsin.email.AddressList.Mailbox;
 import tocsin.email.EmailSettings.Login;
 import tocsin.email.EmailSettings.Server;
+import tocsin.http.Destinations;
+import tocsin.http.UnsendableException;
 import tocsin.integration.Cut;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -75,7 +80,7 @@ final class SmtpConnection extends SMTPTransport {
     }
 
     /// Connects and authenticates, and starts the overall timeout.
-    void open(Login login)
+    void open(Login login, Destinations destinations)
             throws MessagingException,
                     SmtpLogin.UnusableException,
                     IOException,
@@ -83,8 +88,34 @@ final class SmtpConnection extends SMTPTransport {
         var _ =
                 closed.orTimeout(server.limits().whole().toMillis(), TimeUnit.MILLISECONDS)
                         .whenComplete((_, _) -> sockets.close());
-        connect(server.host(), server.port(), null, null);
+        try {
+            connectToAny(List.of(InetAddress.getAllByName(server.host())), destinations);
+        } catch (UnknownHostException e) {
+            throw new MessagingException("cannot resolve the smarthost", e);
+        }
         new SmtpLogin(this, login, server.host()).run();
+    }
+
+    /// Tries the allowed addresses in order, until one accepts the connection and the greeting.
+    void connectToAny(List<InetAddress> addresses, Destinations destinations)
+            throws MessagingException {
+        MessagingException failure = null;
+        MessagingException denied = null;
+        for (InetAddress address : addresses) {
+            try {
+                destinations.check(address);
+                connect(address.getHostAddress(), server.port(), null, null);
+                return;
+            } catch (UnsendableException e) {
+                denied = new MessagingException(e.getMessage(), e);
+            } catch (MessagingException e) {
+                failure = e;
+                if (closed.isDone()) {
+                    break;
+                }
+            }
+        }
+        throw failure == null ? Objects.requireNonNull(denied) : failure;
     }
 
     boolean usesUtf8() {
@@ -206,7 +237,8 @@ final class SmtpConnection extends SMTPTransport {
         properties.put("mail.smtp.ssl.enable", String.valueOf(server.implicitTls()));
         if (upgrades || server.implicitTls()) {
             properties.put(
-                    "mail.smtp.ssl.socketFactory", new TlsSockets(server.tls(), server.host()));
+                    "mail.smtp.ssl.socketFactory",
+                    new TlsSockets(server.tls(), server.host(), sockets));
             properties.put("mail.smtp.ssl.checkserveridentity", "false"); // TlsSockets verifies it
         }
         return properties;

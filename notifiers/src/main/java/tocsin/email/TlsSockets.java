@@ -17,16 +17,20 @@ final class TlsSockets extends SSLSocketFactory {
     private final SSLSocketFactory factory;
     private final Tls tls;
     private final String host;
+    private final PlainSockets sockets;
 
-    TlsSockets(Tls tls, String host) throws IOException, GeneralSecurityException {
+    TlsSockets(Tls tls, String host, PlainSockets sockets)
+            throws IOException, GeneralSecurityException {
         this.factory = TlsContexts.of(tls).getSocketFactory();
         this.tls = tls;
+        this.sockets = sockets;
         this.host = tls.serverName().orElse(host);
     }
 
     @Override
     public Socket createSocket(Socket plain, String toHost, int port, boolean autoClose)
             throws IOException {
+        sockets.add(plain);
         var socket = (SSLSocket) factory.createSocket(plain, host, port, autoClose);
         SSLParameters parameters = socket.getSSLParameters();
         if (!tls.insecureSkipVerify()) {
