@@ -3,6 +3,7 @@ package tocsin.server;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.http.internal.LegacyTls;
 import tocsin.server.cli.Cli;
 import tocsin.server.demo.Demo;
 import tocsin.server.flags.CommandLineReader;
@@ -33,6 +34,7 @@ public final class Main {
 
     /// Runs the command that the arguments name; without one, the server.
     public static void main(String[] arguments) {
+        LegacyTls.allowOnRequest();
         System.exit(run(arguments));
     }
 

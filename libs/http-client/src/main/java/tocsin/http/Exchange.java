@@ -1,10 +1,12 @@
 package tocsin.http;
 
 import org.eclipse.jetty.client.BytesRequestContent;
+import org.eclipse.jetty.client.Connection;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.client.Result;
+import org.eclipse.jetty.client.RetryableRequestException;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
@@ -18,15 +20,18 @@ import tocsin.memory.MemoryPool;
 import tocsin.url.WebUrl;
 
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -36,9 +41,20 @@ import java.util.regex.Pattern;
 
 /// Runs one request and reads the response within size and time limits. The status is available
 /// even if the body is incomplete.
+///
+/// Servers and proxies close connections all the time. A request that they certainly did not
+/// process is sent again on another connection, within the same time limit. One that they may have
+/// processed is sent again only if it is repeatable.
 final class Exchange implements Response.Listener {
     private static final Pattern ACCESS_TOKEN = Pattern.compile("[?&]access_token=([^&]+)");
     private static final int MIN_CREDENTIAL_LENGTH = 4;
+
+    /// Limits how often a request that was not processed is sent.
+    private static final int MAX_ATTEMPTS = 8;
+
+    /// Jetty's messages for an HTTP/2 stream that the server refused, or ended before it was
+    /// written.
+    private static final Set<String> UNPROCESSED_STREAM = Set.of("refused_stream_error", "dropped");
 
     /// A body needs its buffer, which grows by doubling, and the final copy.
     private static final long BODY_COPIES = 3;
@@ -49,6 +65,9 @@ final class Exchange implements Response.Listener {
     private final List<String> credentials;
     private final MemoryLease memory;
     private final @Nullable OutputStream sink;
+    private volatile @Nullable Connection connection;
+    private volatile boolean writing;
+    private volatile boolean committed;
     private boolean hasHeaders;
     private boolean full;
 
@@ -73,13 +92,15 @@ final class Exchange implements Response.Listener {
     ///
     /// @param whole limits the whole exchange; zero for no limit
     /// @param idle limits each wait for data
+    /// @param repeatable whether it does no harm if the server processes it twice
     record RawRequest(
             String method,
             URI url,
             byte[] body,
             List<HttpField> headers,
             Duration whole,
-            Duration idle) {
+            Duration idle,
+            boolean repeatable) {
         /// The credentials in this request, including tokens that were fetched at run time.
         private List<String> credentials() {
             var credentials = new ArrayList<String>();
@@ -126,32 +147,84 @@ final class Exchange implements Response.Listener {
     /// @param sink if not null, receives the body of a 200 response without a size limit
     static Raw run(
             HttpClient client,
-            RawRequest rawRequest,
+            RawRequest request,
             int limit,
             MemoryPool memory,
             @Nullable OutputStream sink)
             throws IOException, InterruptedException {
-        var exchange = new Exchange(limit, rawRequest.credentials(), memory.lease(), sink);
+        long start = System.nanoTime();
+        boolean mayRepeat = request.repeatable();
+        for (int attempt = 1; ; attempt++) {
+            Duration left = request.whole();
+            if (left.isPositive()) {
+                left =
+                        Duration.ofMillis(
+                                Math.max(1, left.minusNanos(System.nanoTime() - start).toMillis()));
+            }
+            var exchange = new Exchange(limit, request.credentials(), memory.lease(), sink);
+            try {
+                return exchange.send(client, request, left);
+            } catch (ExecutionException e) {
+                Throwable failure = e.getCause() == null ? e : e.getCause();
+                if (exchange.wasNotProcessed(failure)) {
+                    if (attempt >= MAX_ATTEMPTS) {
+                        throw new SayableException(
+                                "the server closed "
+                                        + attempt
+                                        + " connections without processing the request",
+                                failure);
+                    }
+                } else if (mayRepeat && exchange.lostConnection(failure)) {
+                    mayRepeat = false;
+                } else {
+                    throw io(failure);
+                }
+            }
+        }
+    }
+
+    /// Whether the server ended the connection before the request was written, or said that it did
+    /// not process it (RFC 9113, section 8.7).
+    private boolean wasNotProcessed(Throwable failure) {
+        return switch (failure) {
+            case RetryableRequestException _ -> true;
+            // A closed HTTP/2 session rejects new streams in this way.
+            case IllegalStateException _ -> connection != null && !committed;
+            case ClosedChannelException _ -> !writing;
+            case IOException _ -> UNPROCESSED_STREAM.contains(String.valueOf(failure.getMessage()));
+            default -> false;
+        };
+    }
+
+    private boolean lostConnection(Throwable failure) {
+        return connection != null
+                && failure instanceof IOException
+                && !(failure instanceof SayableException);
+    }
+
+    private Raw send(HttpClient client, RawRequest rawRequest, Duration timeout)
+            throws UnsendableException, ExecutionException, InterruptedException {
         Request request;
         try {
             request = request(client, rawRequest.url()).method(rawRequest.method());
         } catch (IllegalArgumentException e) {
             throw new UnsendableException("the URL <redacted> cannot be used");
         }
-        request.timeout(rawRequest.whole().toMillis(), TimeUnit.MILLISECONDS);
+        request.timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
         request.idleTimeout(rawRequest.idle().toMillis(), TimeUnit.MILLISECONDS);
         request.headers(fields -> rawRequest.headers().forEach(fields::add));
         if (rawRequest.body().length > 0) {
             request.body(new BytesRequestContent(rawRequest.body()));
         }
-        request.send(exchange);
+        request.onRequestBegin(begun -> connection = begun.getConnection());
+        request.onRequestHeaders(_ -> writing = true);
+        request.onRequestCommit(_ -> committed = true);
+        request.send(this);
         try {
-            return exchange.done.get();
+            return done.get();
         } catch (InterruptedException e) {
             var _ = request.abort(e);
             throw e;
-        } catch (ExecutionException e) {
-            throw io(e.getCause() == null ? e : e.getCause());
         }
     }
 
@@ -208,6 +281,17 @@ final class Exchange implements Response.Listener {
         }
     }
 
+    /// Runs before the connection returns to its pool.
+    @Override
+    public void onFailure(Response response, Throwable failure) {
+        Connection used = connection;
+        if (used != null
+                && (failure instanceof TimeoutException
+                        || (!hasHeaders && lostConnection(failure)))) {
+            ExclusiveConnections.discard(used);
+        }
+    }
+
     @Override
     public void onComplete(Result result) {
         memory.close();
@@ -234,6 +318,12 @@ final class Exchange implements Response.Listener {
                 var timeout = new ResponseTimeoutException();
                 timeout.initCause(late);
                 yield timeout;
+            }
+            case ClosedChannelException _, EOFException _ -> {
+                // Their messages are empty, or describe Jetty's objects.
+                var closed = new EOFException("the server closed the connection");
+                closed.initCause(failure);
+                yield closed;
             }
             case IOException io -> io;
             case HttpException bad ->

@@ -22,6 +22,7 @@ import org.eclipse.jetty.io.ClientConnector;
 import org.eclipse.jetty.util.Promise;
 import org.eclipse.jetty.util.SocketAddressResolver;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 
 import tocsin.url.WebUrl;
 
@@ -40,6 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 
 /// Builds Jetty clients that check each resolved address against [Destinations].
 final class HttpClients {
@@ -83,7 +85,9 @@ final class HttpClients {
             connector.setExecutor(network.threads());
             connector.setScheduler(network.scheduler());
             connector.setByteBufferPool(network.buffers());
-            var client = new HttpClient(transport(connector));
+            HttpClientTransport transport = transport(connector);
+            transport.setConnectionPoolFactory(ExclusiveConnections::new);
+            var client = new HttpClient(transport);
             client.setFollowRedirects(false);
             client.setUserAgentField(null);
             client.setMaxRequestHeadersSize(MAX_HEADER_BYTES);
@@ -113,10 +117,15 @@ final class HttpClients {
         if (!settings.http2()) {
             return new HttpClientTransportOverHTTP(connector);
         }
-        return new HttpClientTransportDynamic(
-                connector,
-                HttpClientConnectionFactory.HTTP11,
-                new ClientConnectionFactoryOverHTTP2.HTTP2(new HTTP2Client(connector)));
+        var transport =
+                new HttpClientTransportDynamic(
+                        connector,
+                        HttpClientConnectionFactory.HTTP11,
+                        new ClientConnectionFactoryOverHTTP2.HTTP2(new HTTP2Client(connector)));
+        // Handles each frame before the next is read. Otherwise the end of a connection can
+        // overtake its last response, which is then lost. No listener waits for the network.
+        transport.setInvocationType(InvocationType.NON_BLOCKING);
+        return transport;
     }
 
     private SslContextFactory.Client tls() throws IOException, GeneralSecurityException {
@@ -124,9 +133,9 @@ final class HttpClients {
         var factory = new NamedTls(tls.serverName());
         factory.setSNIProvider((engine, _) ->
                 TlsContexts.serverNames(Objects.requireNonNullElse(engine.getPeerHost(), "")));
-        if (!tls.equals(Tls.DEFAULT)) {
-            factory.setSslContext(TlsContexts.of(tls));
-        }
+        factory.setSslContext(TlsContexts.of(tls, network.rules().environment()));
+        // Jetty would also exclude the CBC suites, which Java and Go offer last.
+        factory.setExcludeCipherSuites();
         if (tls.insecureSkipVerify()) {
             factory.setEndpointIdentificationAlgorithm(null);
         }
@@ -149,6 +158,10 @@ final class HttpClients {
         /// appear on the standard error of every command.
         @Override
         protected void checkEndPointIdentificationAlgorithm() {}
+
+        /// Likewise for Jetty's warnings about the CBC suites.
+        @Override
+        protected void checkCiphers(SSLParameters supported) {}
 
         @Override
         public SSLEngine newSSLEngine(String host, int port) {

@@ -111,7 +111,13 @@ public final class HttpSender {
     ///
     /// @throws IOException also if the response exceeds the size limit
     public Whole whole(Request request) throws IOException, InterruptedException {
-        return complete(exchange(request, false), secrets(request.url(), true));
+        return complete(exchange(request, Purpose.CALL), secrets(request.url(), true));
+    }
+
+    /// Like [#whole], for a request that is safe to repeat. Like a `GET`, it is sent once more if
+    /// the connection is lost before the response begins.
+    public Whole query(Request request) throws IOException, InterruptedException {
+        return complete(exchange(request, Purpose.QUERY), secrets(request.url(), true));
     }
 
     /// Like [#whole], for a response of any duration from a URL whose path and query are not
@@ -129,7 +135,7 @@ public final class HttpSender {
                         ? request.timeout()
                         : network.rules().limits().whole();
         return complete(
-                exchange(request, new Policy(Duration.ZERO, idle, false, sink)),
+                exchange(request, new Policy(Duration.ZERO, idle, Purpose.CALL, sink)),
                 secrets(request.url(), false));
     }
 
@@ -183,15 +189,22 @@ public final class HttpSender {
     /// result page, that page is the response. This applies to a 303, and to a 302 whose target
     /// only supports `GET`.
     public Answer send(Request request) throws IOException, InterruptedException {
-        return response(exchange(request, true));
+        return response(exchange(request, Purpose.NOTIFICATION));
     }
 
     /// The timeouts and redirect handling of one exchange.
     private record Policy(
-            Duration total,
-            Duration idle,
-            boolean fetchesResultPage,
-            @Nullable OutputStream sink) {}
+            Duration total, Duration idle, Purpose purpose, @Nullable OutputStream sink) {
+        boolean fetchesResultPage() {
+            return purpose == Purpose.NOTIFICATION;
+        }
+    }
+
+    private enum Purpose {
+        NOTIFICATION,
+        CALL,
+        QUERY
+    }
 
     /// One request in a chain of redirects.
     ///
@@ -220,18 +233,17 @@ public final class HttpSender {
         }
     }
 
-    private Exchange.Raw exchange(Request request, boolean fetchesResultPage)
+    private Exchange.Raw exchange(Request request, Purpose purpose)
             throws IOException, InterruptedException {
         if (request.timeout().isPositive()) {
             return exchange(
-                    request,
-                    new Policy(request.timeout(), request.timeout(), fetchesResultPage, null));
+                    request, new Policy(request.timeout(), request.timeout(), purpose, null));
         }
         Duration usual = network.rules().limits().whole();
         Duration whole = adaptiveTimeout;
         long started = System.nanoTime();
         try {
-            Exchange.Raw raw = exchange(request, new Policy(whole, whole, fetchesResultPage, null));
+            Exchange.Raw raw = exchange(request, new Policy(whole, whole, purpose, null));
             if (System.nanoTime() - started < usual.toNanos()) {
                 adaptiveTimeout = usual;
             }
@@ -286,7 +298,8 @@ public final class HttpSender {
                         request.body(),
                         headers(request, url, hop.trusted()),
                         policy.total(),
-                        policy.idle()),
+                        policy.idle(),
+                        request.method().equals("GET") || policy.purpose() == Purpose.QUERY),
                 network.rules().limits().answerBytes(),
                 responseMemory,
                 policy.sink());

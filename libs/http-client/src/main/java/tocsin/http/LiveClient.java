@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// A sender's lease on a shared client. It is acquired on the first request, replaced when the TLS
-/// files change, and released when the sender is garbage collected after a reload.
+/// files or the destination rules change, and released when the sender is garbage collected after a
+/// reload.
 final class LiveClient {
     private static final Cleaner CLEANER = Cleaner.create();
     private static final Executor STOPS =
@@ -49,14 +50,9 @@ final class LiveClient {
         }
     }
 
-    /// The client for the current TLS files.
+    /// The client for the current TLS files and destination rules.
     HttpClient get() throws IOException {
-        var key =
-                new Network.ClientKey(
-                        settings.tls(),
-                        TlsFiles.of(settings.tls()),
-                        settings.http2(),
-                        settings.proxy());
+        Network.ClientKey key = network.key(settings);
         Started seen = current.get();
         if (seen != null && seen.key().equals(key)) {
             return seen.client();

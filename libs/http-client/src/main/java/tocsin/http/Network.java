@@ -94,7 +94,8 @@ public final class Network implements AutoCloseable {
         return destinations;
     }
 
-    /// Replaces the destination rules for new connections.
+    /// Replaces the destination rules. Later requests do not use connections that were opened under
+    /// other rules.
     public void use(Destinations newDestinations) {
         destinations = newDestinations;
     }
@@ -117,7 +118,23 @@ public final class Network implements AutoCloseable {
     /// each client needs a thread and there can be hundreds of receivers.
     ///
     /// @param files the current versions of the TLS files
-    record ClientKey(Tls tls, TlsFiles files, boolean http2, HttpSettings.Proxy proxy) {}
+    /// @param destinations the rules under which its connections were opened
+    record ClientKey(
+            Tls tls,
+            TlsFiles files,
+            boolean http2,
+            HttpSettings.Proxy proxy,
+            Destinations destinations) {}
+
+    /// The key for the current TLS files and destination rules.
+    ClientKey key(HttpSettings settings) {
+        return new ClientKey(
+                settings.tls(),
+                TlsFiles.of(settings.tls()),
+                settings.http2(),
+                settings.proxy(),
+                destinations);
+    }
 
     /// A client, and how many senders use it.
     private record Shared(HttpClient client, int senders) {}

@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Fetches OAuth 2 tokens and caches each until shortly before it expires. Concurrent requests may
-/// each fetch one, except with a refresh token.
+/// Fetches OAuth 2 tokens and caches each until shortly before it expires, or until the file with
+/// its credentials changes. Concurrent requests may each fetch one, except with a refresh token.
 public final class OAuth2Tokens {
     private static final JsonFactory JSON = new JsonFactory();
     private static final Duration MARGIN = Duration.ofSeconds(10);
@@ -35,8 +35,11 @@ public final class OAuth2Tokens {
     private final Network network;
     private final Optional<RefreshToken> refreshToken;
     private final HttpSender sender;
-    private final AtomicReference<@Nullable IssuedToken> cached = new AtomicReference<>();
+    private final AtomicReference<@Nullable Cached> cached = new AtomicReference<>();
     private final AtomicReference<AuthStyle> authStyle = new AtomicReference<>(AuthStyle.IN_HEADER);
+
+    /// @param credentials the version of the file with the secret or key that obtained the token
+    private record Cached(IssuedToken token, String credentials) {}
 
     /// Where the client secret is sent. Servers differ, so the other style is tried after a
     /// failure.
@@ -71,9 +74,12 @@ public final class OAuth2Tokens {
 
     private IssuedToken validToken(String refresh) throws IOException, InterruptedException {
         Instant now = network.rules().clock().instant();
-        IssuedToken found = cached.get();
-        if (found != null && now.isBefore(found.until())) {
-            return found;
+        String credentials = credentialsVersion();
+        Cached found = cached.get();
+        if (found != null
+                && found.credentials().equals(credentials)
+                && now.isBefore(found.token().until())) {
+            return found.token();
         }
         Answer response = requestToken(now, refresh);
         if (!response.isSuccess()) {
@@ -84,8 +90,17 @@ public final class OAuth2Tokens {
                             + redact(response.body().strip(), refresh));
         }
         IssuedToken fresh = read(response.text(), now);
-        cached.set(new IssuedToken(fresh.token(), fresh.until(), ""));
+        cached.set(new Cached(new IssuedToken(fresh.token(), fresh.until(), ""), credentials));
         return fresh;
+    }
+
+    private String credentialsVersion() {
+        Secret secret =
+                switch (settings.grant()) {
+                    case Grant.ClientCredentials client -> client.secret();
+                    case Grant.SignedAssertion assertion -> assertion.key();
+                };
+        return secret.file().map(FileVersion::of).orElse("");
     }
 
     /// An error response may repeat the request.

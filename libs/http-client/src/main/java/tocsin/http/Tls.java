@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// A client's `tls_config`. Files are reloaded when they change.
 ///
-/// @param ca PEM certificates that replace Java's trust store
+/// @param ca PEM certificates that replace the system's
 /// @param certificate the client certificate, in PEM
 /// @param key its private key, in PEM
 /// @param serverName the name to verify instead of the URL's host
@@ -17,7 +17,7 @@ public record Tls(
         Optional<String> serverName,
         boolean insecureSkipVerify,
         List<String> versions) {
-    /// Java's trust store and no client certificate.
+    /// The system's CAs and no client certificate.
     public static final Tls DEFAULT =
             new Tls(
                     Optional.empty(),

@@ -16,6 +16,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -24,7 +25,6 @@ import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Builds TLS contexts from PEM.
@@ -35,11 +35,16 @@ public final class TlsContexts {
 
     private TlsContexts() {}
 
-    /// A context with the configured CAs and client certificate.
+    /// A context with the configured client certificate, and the configured or the system's CAs.
     public static SSLContext of(Tls tls) throws IOException, GeneralSecurityException {
+        return of(tls, System.getenv());
+    }
+
+    static SSLContext of(Tls tls, Map<String, String> environment)
+            throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         try {
-            context.init(keys(tls), trust(tls), null);
+            context.init(keys(tls), new TrustManager[] {trust(tls, environment)}, null);
         } catch (GeneralSecurityException e) {
             // Callers distinguish a file that cannot be read from one with invalid contents.
             if (e.getCause() instanceof FileSystemException) {
@@ -65,30 +70,23 @@ public final class TlsContexts {
         return factory.getKeyManagers();
     }
 
-    private static TrustManager @Nullable [] trust(Tls tls)
+    private static TrustManager trust(Tls tls, Map<String, String> environment)
             throws IOException, GeneralSecurityException {
         if (tls.insecureSkipVerify()) {
-            return new TrustManager[] {new TrustsAll()};
+            return new TrustsAll();
         }
         if (tls.ca().isEmpty()) {
-            return null;
+            return new SystemTrust(environment);
         }
-        KeyStore store = emptyStore();
-        int index = 0;
-        for (Certificate each : authorities(Pem.of(tls.ca().get()).read())) {
-            store.setCertificateEntry("ca" + index++, each);
-        }
-        if (index == 0) {
+        List<X509Certificate> authorities = authorities(Pem.of(tls.ca().get()).read());
+        if (authorities.isEmpty()) {
             throw new GeneralSecurityException("no certificate in the CA's PEM");
         }
-        TrustManagerFactory factory =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
-        return factory.getTrustManagers();
+        return SystemTrust.trusting(authorities);
     }
 
     /// Reads a CA bundle. Like Go, it skips invalid certificates if there is a valid one.
-    private static List<X509Certificate> authorities(String pem) throws GeneralSecurityException {
+    static List<X509Certificate> authorities(String pem) throws GeneralSecurityException {
         var valid = new ArrayList<X509Certificate>();
         CertificateException failure = null;
         for (String block : pem.split("(?=" + BEGIN + ")", -1)) {
@@ -119,7 +117,7 @@ public final class TlsContexts {
         }
     }
 
-    private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
+    static KeyStore emptyStore() throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, NO_PASSWORD);
         return store;

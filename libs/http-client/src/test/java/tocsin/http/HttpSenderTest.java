@@ -386,6 +386,29 @@ final class HttpSenderTest {
     }
 
     @Test
+    void aTokenIsReplacedWhenTheSecretFileChanges() throws Exception {
+        Path secret = Files.writeString(folder.resolve("secret"), "old");
+        try (var tokens =
+                        new Sink(
+                                Sink.json(200, "{\"access_token\":\"t1\"}"),
+                                Sink.json(200, "{\"access_token\":\"t2\"}"));
+                var sink = new Sink(Sink.text(200, ""))) {
+            String oauth2 = "{oauth2: {client_id: a, client_secret_file: '%s', token_url: '%s'}}";
+            var sender =
+                    new HttpSender(
+                            settings(oauth2.formatted(secret, tokens.url())), TestNetworks.NETWORK);
+            var request = HttpSender.Request.json(URI.create(sink.url()), body(), Duration.ZERO);
+            sender.send(request);
+            sender.send(request);
+            Files.writeString(secret, "rotated");
+            sender.send(request);
+            assertThat(sink.requests())
+                    .extracting(each -> each.header("Authorization"))
+                    .containsExactly("Bearer t1", "Bearer t1", "Bearer t2");
+        }
+    }
+
+    @Test
     void theClientSecretMovesToTheBodyAfterARejection() throws IOException, InterruptedException {
         try (var tokens =
                         new Sink(Sink.text(401, "no"), Sink.json(200, "{\"access_token\":\"t\"}"));

@@ -56,12 +56,7 @@ final class NetworkTest {
     void theLastReleaseStopsTheClient() throws Exception {
         try (var network = new Network(TestNetworks.NETWORK.rules())) {
             HttpSettings settings = HttpSettings.DEFAULT;
-            var key =
-                    new Network.ClientKey(
-                            settings.tls(),
-                            TlsFiles.of(settings.tls()),
-                            settings.http2(),
-                            settings.proxy());
+            Network.ClientKey key = network.key(settings);
             HttpClient client = network.lease(key, settings);
             assertThat(network.lease(key, settings)).isSameAs(client);
             network.release(key);

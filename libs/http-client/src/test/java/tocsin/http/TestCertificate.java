@@ -70,6 +70,11 @@ public record TestCertificate(X509Certificate certificate, PrivateKey key) {
         return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(what, body);
     }
 
+    /// A server context that presents this certificate.
+    public SSLContext server() throws GeneralSecurityException, IOException {
+        return trustedBy(this);
+    }
+
     /// A client context that trusts only this certificate, with optional client certificates.
     public SSLContext trustedBy(TestCertificate... clients)
             throws GeneralSecurityException, IOException {

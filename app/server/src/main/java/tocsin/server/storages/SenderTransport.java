@@ -26,7 +26,7 @@ public final class SenderTransport implements Transport {
     /// Sends a request with any method.
     public Answer ask(HttpSender.Request request) throws IOException {
         try {
-            HttpSender.Whole whole = sender.whole(request);
+            HttpSender.Whole whole = sender.query(request);
             return new Answer(
                     whole.status(), whole.contentType(), whole.retryAfter(), whole.body());
         } catch (InterruptedException e) {

@@ -1,0 +1,113 @@
+package tocsin.http;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/// Trusts a server if Java's trust store or the [SystemCertificates] do. Those are read only when
+/// Java's store does not know the server.
+final class SystemTrust extends X509ExtendedTrustManager {
+    private final X509ExtendedTrustManager java;
+    private final Map<String, String> environment;
+
+    private interface Check {
+        void with(X509ExtendedTrustManager trust) throws CertificateException;
+    }
+
+    SystemTrust(Map<String, String> environment) throws GeneralSecurityException {
+        var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init((KeyStore) null);
+        this.java = (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+        this.environment = environment;
+    }
+
+    /// Trusts exactly these authorities.
+    static X509ExtendedTrustManager trusting(Collection<X509Certificate> authorities)
+            throws IOException, GeneralSecurityException {
+        KeyStore store = TlsContexts.emptyStore();
+        int index = 0;
+        for (X509Certificate each : authorities) {
+            store.setCertificateEntry("ca" + index++, each);
+        }
+        var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(store);
+        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+    }
+
+    private void check(Check check) throws CertificateException {
+        CertificateException rejected;
+        if (java.getAcceptedIssuers().length == 0) {
+            // An empty store would throw an unchecked exception.
+            rejected = new CertificateException("no CA certificates are installed");
+        } else {
+            try {
+                check.with(java);
+                return;
+            } catch (CertificateException e) {
+                rejected = e;
+            }
+        }
+        Set<X509Certificate> authorities = SystemCertificates.of(environment);
+        if (authorities.isEmpty()) {
+            throw rejected;
+        }
+        X509ExtendedTrustManager system;
+        try {
+            system = trusting(authorities);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new CertificateException("cannot use the system's CA certificates", e);
+        }
+        check.with(system);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+            throws CertificateException {
+        check(trust -> trust.checkServerTrusted(chain, type, socket));
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+            throws CertificateException {
+        check(trust -> trust.checkServerTrusted(chain, type, engine));
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type)
+            throws CertificateException {
+        check(trust -> trust.checkServerTrusted(chain, type));
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+            throws CertificateException {
+        java.checkClientTrusted(chain, type, socket);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+            throws CertificateException {
+        java.checkClientTrusted(chain, type, engine);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type)
+            throws CertificateException {
+        java.checkClientTrusted(chain, type);
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return java.getAcceptedIssuers();
+    }
+}

@@ -1,0 +1,232 @@
+package tocsin.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import tocsin.http.ScriptedServer.Action;
+import tocsin.notify.Delivery;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+
+/// Connections that servers end, that go silent, or that a reload outdates.
+final class ConnectionsTest {
+    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration SHORT = Duration.ofMillis(500);
+
+    @TempDir private static Path folder;
+    private static SSLContext tls;
+
+    private final Network network = network("SSL_CERT_FILE", folder.resolve("ca.crt"));
+
+    @BeforeAll
+    static void createCertificate() throws Exception {
+        var certificate = TestCertificate.named(folder, "localhost");
+        certificate.write(folder, "ca");
+        tls = certificate.server();
+    }
+
+    @AfterEach
+    void close() {
+        network.close();
+    }
+
+    private static Network network(String variable, Object value) {
+        return TestNetworks.network(Destinations.DEFAULT, Map.of(variable, value.toString()));
+    }
+
+    private HttpSender sender(boolean http2) {
+        return new HttpSender(
+                new HttpSettings(
+                        new HttpSettings.Authorization.None(),
+                        Tls.DEFAULT,
+                        true,
+                        http2,
+                        HttpSettings.Proxy.NONE,
+                        Map.of()),
+                network);
+    }
+
+    private static HttpSender.Request page(ScriptedServer server, String body, Duration timeout) {
+        return HttpSender.Request.json(
+                server.url(), body.getBytes(StandardCharsets.UTF_8), timeout);
+    }
+
+    private static void sendAll(HttpSender sender, ScriptedServer server, int threads, int count)
+            throws Exception {
+        try (var executor = Executors.newFixedThreadPool(threads)) {
+            List<Callable<Answer>> sends =
+                    IntStream.range(0, count)
+                            .<Callable<Answer>>mapToObj(
+                                    i -> () -> sender.send(page(server, "page " + i, LONG)))
+                            .toList();
+            for (Future<Answer> response : executor.invokeAll(sends)) {
+                assertThat(response.get().status()).isEqualTo(200);
+                assertThat(response.get().broken()).isEmpty();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESPOND_LAST", "GO_AWAY", "REFUSE"})
+    void anOrderlyEndOfConnectionsFailsAndRepeatsNothing(Action end) throws Exception {
+        try (var server =
+                new ScriptedServer(tls, (_, request) -> request == 3 ? end : Action.RESPOND)) {
+            sendAll(sender(true), server, 6, 120);
+            assertThat(server.processed()).hasSize(120).doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void aServerThatProcessesNothingLeavesNoDoubt() throws Exception {
+        try (var server = new ScriptedServer(tls, (_, _) -> Action.GO_AWAY)) {
+            assertThatThrownBy(() -> sender(true).send(page(server, "page", LONG)))
+                    .hasMessage("the server closed 8 connections without processing the request")
+                    .isInstanceOfSatisfying(
+                            IOException.class, e -> assertThat(inDoubt(e)).isFalse());
+        }
+    }
+
+    private static boolean inDoubt(IOException failure) {
+        return ((Delivery.TryLater) Answers.trouble(failure)).perhapsTaken();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAQueryIsRepeatedAfterALostConnection(boolean http2) throws Exception {
+        var drops = new AtomicInteger(2);
+        try (var server =
+                new ScriptedServer(
+                        tls,
+                        (_, _) -> drops.getAndDecrement() > 0 ? Action.DROP : Action.RESPOND)) {
+            HttpSender sender = sender(http2);
+            assertThatThrownBy(() -> sender.send(page(server, "page", LONG)))
+                    .hasMessage("the server closed the connection")
+                    .isInstanceOfSatisfying(
+                            IOException.class, e -> assertThat(inDoubt(e)).isTrue());
+            assertThat(sender.query(page(server, "query", LONG)).status()).isEqualTo(200);
+            assertThat(server.processed()).containsExactly("page", "query", "query");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oneTimeoutReplacesAllSilentConnections(boolean http2) throws Exception {
+        var concurrent = new CountDownLatch(5);
+        var silent = new AtomicInteger();
+        try (var server =
+                new ScriptedServer(
+                        tls,
+                        (connection, _) -> {
+                            concurrent.countDown();
+                            concurrent.await();
+                            return connection < silent.get() ? Action.IGNORE : Action.RESPOND;
+                        })) {
+            HttpSender sender = sender(http2);
+            sendAll(sender, server, 5, 5);
+            silent.set(server.connections());
+            assertThatThrownBy(() -> sender.send(page(server, "lost", SHORT)))
+                    .isInstanceOf(SocketTimeoutException.class);
+            assertThat(sender.send(page(server, "page", LONG)).status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void stalledHandshakesDoNotHoldUpLaterRequests() throws Exception {
+        try (var server = new ScriptedServer(tls, (_, _) -> Action.RESPOND)) {
+            server.stallHandshakes(3);
+            HttpSender sender = sender(true);
+            for (int i = 0; i < 3; i++) {
+                assertThatThrownBy(() -> sender.send(page(server, "lost", SHORT)))
+                        .isInstanceOf(SocketTimeoutException.class);
+            }
+            assertThat(sender.send(page(server, "page", LONG)).status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aNewDenyListAppliesToOpenConnections() throws Exception {
+        try (var server = new ScriptedServer(tls, (_, _) -> Action.RESPOND)) {
+            HttpSender sender = sender(true);
+            sender.send(page(server, "before", LONG));
+            network.use(new Destinations(List.of(), List.of(Cidr.parse("127.0.0.0/8"))));
+            assertThatThrownBy(() -> sender.send(page(server, "denied", LONG)))
+                    .isInstanceOf(UnsendableException.class);
+            network.use(Destinations.DEFAULT);
+            sender.send(page(server, "after", LONG));
+            assertThat(server.processed()).containsExactly("before", "after");
+        }
+    }
+
+    @Test
+    void aCaInTheSystemsDirectoriesIsTrustedOnceItIsThere(@TempDir Path certificates)
+            throws Exception {
+        Files.writeString(certificates.resolve("README"), "not a certificate");
+        try (var server = new ScriptedServer(tls, (_, _) -> Action.RESPOND);
+                var own = network("SSL_CERT_DIR", folder.resolve("absent") + ":" + certificates)) {
+            var sender = new HttpSender(HttpSettings.DEFAULT, own);
+            assertThatThrownBy(() -> sender.send(page(server, "early", LONG)))
+                    .isInstanceOf(SSLHandshakeException.class);
+            Files.copy(folder.resolve("ca.crt"), certificates.resolve("company.pem"));
+            assertThat(sender.send(page(server, "page", LONG)).status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aCaFromTheEnvironmentDoesNotVouchForAnotherName() throws Exception {
+        var other =
+                new Tls(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of("other.example"),
+                        false,
+                        List.of());
+        var settings =
+                new HttpSettings(
+                        new HttpSettings.Authorization.None(),
+                        other,
+                        true,
+                        true,
+                        HttpSettings.Proxy.NONE,
+                        Map.of());
+        try (var server = new ScriptedServer(tls, (_, _) -> Action.RESPOND)) {
+            assertThatThrownBy(() ->
+                            new HttpSender(settings, network).send(page(server, "page", LONG)))
+                    .isInstanceOf(SSLHandshakeException.class)
+                    .hasMessageContaining("other.example");
+        }
+    }
+
+    @Test
+    void aServerWithOnlyACbcSuiteIsReached() throws Exception {
+        try (var server = new ScriptedServer(tls, (_, _) -> Action.RESPOND)) {
+            server.offerOnly("TLSv1.2", "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA");
+            assertThat(sender(false).send(page(server, "page", LONG)).status()).isEqualTo(200);
+        }
+    }
+}
