@@ -9,7 +9,10 @@ import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 import tocsin.config.TracingSettings;
+import tocsin.http.Destinations;
+import tocsin.http.FileVersion;
 import tocsin.http.Network;
+import tocsin.http.Secret;
 import tocsin.http.Tls;
 import tocsin.http.TlsContexts;
 import tocsin.url.WebUrl;
@@ -24,30 +27,72 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLEngine;
 
 /// The unary gRPC call of OTLP: a length-prefixed message over HTTP/2, with the status in the
-/// trailers.
+/// trailers. One thread sends at a time.
 final class GrpcTransport implements OtlpExporter.Transport {
     private static final String METHOD =
             "/opentelemetry.proto.collector.trace.v1.TraceService/Export";
 
     private final TracingSettings settings;
     private final Map<String, String> headers;
-    private final HttpClient client;
+    private final Network network;
+    private volatile HttpClient client;
+
+    /// The inputs of [#client]; empty after its connection has failed.
+    private Optional<ClientInputs> inputs;
+
+    /// @param tlsFiles the versions of the TLS files
+    private record ClientInputs(Destinations destinations, List<String> tlsFiles) {}
 
     GrpcTransport(TracingSettings settings, Map<String, String> headers, Network network)
             throws IOException, GeneralSecurityException {
         this.settings = settings;
         this.headers = headers;
+        this.network = network;
+        this.inputs = Optional.of(currentInputs());
+        this.client = start(settings, network);
+    }
+
+    private ClientInputs currentInputs() {
+        Tls tls = settings.tls();
+        return new ClientInputs(
+                network.destinations(),
+                Stream.of(tls.ca(), tls.certificate(), tls.key())
+                        .flatMap(pem -> pem.flatMap(Secret::file).stream())
+                        .map(FileVersion::of)
+                        .toList());
+    }
+
+    /// Replaces the client if its connection has failed, or was opened with other rules or files.
+    private void refreshClient() throws IOException {
+        Optional<ClientInputs> current = Optional.of(currentInputs());
+        if (current.equals(inputs)) {
+            return;
+        }
+        LifeCycle.stop(client);
+        inputs = Optional.empty();
+        try {
+            client = start(settings, network);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("tls_config: " + e.getMessage(), e);
+        }
+        inputs = current;
+    }
+
+    private static HttpClient start(TracingSettings settings, Network network)
+            throws IOException, GeneralSecurityException {
         var connector = new ClientConnector();
         connector.setSelectors(1);
         connector.setSslContextFactory(tls(settings.tls()));
-        client = new HttpClient(new HttpClientTransportOverHTTP2(new HTTP2Client(connector)));
+        var client = new HttpClient(new HttpClientTransportOverHTTP2(new HTTP2Client(connector)));
         client.setFollowRedirects(false);
         client.setSocketAddressResolver((host, port, _, promise) -> {
             try {
@@ -57,6 +102,7 @@ final class GrpcTransport implements OtlpExporter.Transport {
             }
         });
         LifeCycle.start(client);
+        return client;
     }
 
     private static List<InetSocketAddress> resolve(String host, int port, Network network)
@@ -85,6 +131,7 @@ final class GrpcTransport implements OtlpExporter.Transport {
 
     @Override
     public void send(byte[] message) throws IOException, InterruptedException {
+        refreshClient();
         byte[] frame =
                 ByteBuffer.allocate(5 + message.length)
                         .put((byte) (settings.gzip() ? 1 : 0))
@@ -113,6 +160,7 @@ final class GrpcTransport implements OtlpExporter.Transport {
                         "HTTP status " + response.getStatus() + ", gRPC status " + status);
             }
         } catch (ExecutionException | TimeoutException e) {
+            inputs = Optional.empty();
             throw new IOException(e.getMessage(), e);
         }
     }
