@@ -1,6 +1,9 @@
 package tocsin.sns;
 
 import tocsin.http.FileVersion;
+import tocsin.http.HttpSettings;
+import tocsin.http.Secret;
+import tocsin.http.Tls;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -10,6 +13,26 @@ import java.util.Optional;
 record AwsEnvironment(Map<String, String> variables) {
     Optional<String> variable(String name) {
         return Optional.ofNullable(variables.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    /// Trusts the CAs of `AWS_CA_BUNDLE`, unless `tls_config` names its own.
+    HttpSettings withCaBundle(HttpSettings http) {
+        Tls tls = http.tls();
+        Optional<Secret> ca =
+                tls.ca().or(() -> variable("AWS_CA_BUNDLE").map(Path::of).map(Secret::in));
+        return new HttpSettings(
+                http.authorization(),
+                new Tls(
+                        ca,
+                        tls.certificate(),
+                        tls.key(),
+                        tls.serverName(),
+                        tls.insecureSkipVerify(),
+                        tls.versions()),
+                http.followsRedirects(),
+                http.http2(),
+                http.proxy(),
+                http.headers());
     }
 
     Path configFile() {

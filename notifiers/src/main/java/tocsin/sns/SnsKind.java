@@ -26,7 +26,10 @@ public final class SnsKind implements IntegrationKind {
     @Override
     public Notifier read(Fields fields, Defaults defaults) {
         var settings = new Settings(fields, defaults);
-        HttpSender sender = settings.sender();
+        HttpSender sender =
+                defaults.sender(
+                        new AwsEnvironment(defaults.network().rules().environment())
+                                .withCaBundle(settings.http()));
         var texts =
                 new MessageTemplates(
                         settings.text("api_url"),
