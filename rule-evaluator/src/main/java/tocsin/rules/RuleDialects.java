@@ -26,8 +26,8 @@ final class RuleDialects {
                     new Key(
                             "partial_response_strategy",
                             "Thanos",
-                            Set.of("", "warn"),
-                            "remove it, and turn partial responses off in the Thanos querier"),
+                            Set.of("", "warn", "abort"),
+                            "use warn or abort"),
                     new Key("source_tenants", "Mimir", Set.of(), STORAGES),
                     new Key("align_evaluation_time_on_interval", "Mimir", Set.of("false"), REMOVE),
                     new Key(

@@ -8,11 +8,15 @@ import tocsin.yaml.YamlReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Finds the lists of rule groups in a Prometheus rule file, in Mimir's namespace files and in
 /// Kubernetes manifests.
 final class RuleDocuments {
     private static final Set<String> RULE_KINDS = Set.of("PrometheusRule", "VMRule");
+
+    private static final Pattern OPTIONAL_DURATION =
+            Pattern.compile(".*groups\\[\\d+]\\.(interval|rules\\[\\d+]\\.for)");
 
     /// A mapping with the key `groups`.
     ///
@@ -55,7 +59,8 @@ final class RuleDocuments {
             into.add(new Section(fields.text("namespace", ""), fields));
         } else if (RULE_KINDS.contains(kind)) {
             String owner = fields.fields("metadata").map(RuleDocuments::resourceName).orElse("");
-            fields.fields("spec")
+            Fields.of(document.mapScalars(RuleDocuments::emptyDurationAsNull), problems)
+                    .fields("spec")
                     .ifPresentOrElse(
                             spec -> into.add(new Section(owner, spec)),
                             () -> fields.problem("spec", kind + " has no spec"));
@@ -69,6 +74,14 @@ final class RuleDocuments {
                             document.path(),
                             "skipped a resource of kind " + kind));
         }
+    }
+
+    /// Helm charts render unset durations as empty strings, which the Prometheus Operator omits.
+    private static YamlNode.Scalar emptyDurationAsNull(YamlNode.Scalar value) {
+        return value.text().isEmpty() && OPTIONAL_DURATION.matcher(value.path()).matches()
+                ? new YamlNode.Scalar(
+                        value.file(), value.line(), value.path(), "", /* plain= */ true)
+                : value;
     }
 
     private static String resourceName(Fields metadata) {

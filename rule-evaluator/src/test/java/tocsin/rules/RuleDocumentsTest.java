@@ -68,13 +68,33 @@ class RuleDocumentsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"abort", "ABORT", "Warn"})
+    void bothPartialResponseStrategiesLoad(String strategy) {
+        assertThat(read("groups: [{name: g, partial_response_strategy: " + strategy + "}]"))
+                .hasSize(1);
+        assertThat(problems.report()).isEmpty();
+    }
+
+    @ParameterizedTest
     @CsvSource({
-        "partial_response_strategy: abort, Thanos",
+        "partial_response_strategy: retry, Thanos",
         "type: graphite, vmalert",
         "source_tenants: [a], Mimir"
     })
     void otherKeysAreRefusedWithTheirDialect(String key, String dialect) {
         read("groups: [{name: g, " + key + "}]");
         assertThat(problems.all()).singleElement().asString().contains(dialect);
+    }
+
+    @Test
+    void emptyDurationsAreUnsetOnlyInManifests() {
+        String groups = "groups: [{name: g, interval: '', rules: [{alert: A, expr: up, for: ''}]}]";
+        assertThat(read("{kind: PrometheusRule, spec: {" + groups + "}}"))
+                .flatExtracting(RuleGroupSpec::rules)
+                .hasSize(1);
+        assertThat(problems.report()).isEmpty();
+
+        read(groups);
+        assertThat(problems.all()).hasSize(2);
     }
 }

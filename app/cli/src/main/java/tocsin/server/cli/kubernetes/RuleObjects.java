@@ -1,6 +1,7 @@
 package tocsin.server.cli.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.output.Json;
@@ -46,10 +47,25 @@ record RuleObjects(ApiServer api, List<String> namespaces, String selector) {
                         item.at("/metadata/namespace").asText()
                                 + "/"
                                 + item.at("/metadata/name").asText();
-                specs.put(name, item.path("spec").toPrettyString());
+                specs.put(name, withoutEmptyDurations(item.path("spec")).toPrettyString());
             }
             next = page.at("/metadata/continue").asText("");
         } while (!next.isEmpty());
+    }
+
+    /// Helm charts render unset durations as empty strings, which the Prometheus Operator omits.
+    private static JsonNode withoutEmptyDurations(JsonNode spec) {
+        for (JsonNode group : spec.path("groups")) {
+            removeIfEmpty(group, "interval");
+            group.path("rules").forEach(rule -> removeIfEmpty(rule, "for"));
+        }
+        return spec;
+    }
+
+    private static void removeIfEmpty(JsonNode parent, String key) {
+        if (parent instanceof ObjectNode object && "".equals(object.path(key).textValue())) {
+            object.remove(key);
+        }
     }
 
     private JsonNode get(String path) throws IOException {

@@ -74,6 +74,20 @@ class SyncRulesTest {
         assertThat(directory.toFile().list()).hasSize(2);
     }
 
+    @Test
+    void whatTheOperatorDropsDoesNotInvalidateAnObject() throws IOException {
+        String object =
+                page("a", "up", "")
+                        .replace(
+                                "\"rules\"",
+                                "\"interval\": \"\", \"partial_response_strategy\": \"abort\","
+                                        + " \"rules\"")
+                        .replace("\"expr\"", "\"for\": \"\", \"expr\"");
+        assertThat(sync(object).status()).isZero();
+        assertThat(CliRun.of("check", "rules", file("a").toString()).out())
+                .contains("1 rules found");
+    }
+
     private Path file(String name) {
         return directory.resolve("ops_" + name + ".k8s.yml");
     }
