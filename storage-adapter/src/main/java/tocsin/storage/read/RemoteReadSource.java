@@ -9,10 +9,10 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.storage.read.ReadRequest.Query;
 import tocsin.storage.remote.Transport;
+import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -25,7 +25,6 @@ import java.util.concurrent.TimeoutException;
 /// Fetches series by remote read. Connection failures, 5xx and 429 fail over to the next server;
 /// other client errors are final. A failure is never an empty result.
 public final class RemoteReadSource implements SeriesSource {
-    private static final int MAX_EXCERPT = 200;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Map<String, String> HEADERS =
             Map.of(
@@ -112,7 +111,7 @@ public final class RemoteReadSource implements SeriesSource {
                                     patience),
                             List.of());
                 }
-                String reason = "status " + answer.status() + ": " + shown(answer.body());
+                String reason = RemoteErrors.describe(answer.status(), answer.body());
                 if (answer.status() / 100 == 4 && answer.status() != 429) {
                     throw new SourceException(
                             "remote read: " + Transport.shown(server) + ": " + reason);
@@ -122,7 +121,7 @@ public final class RemoteReadSource implements SeriesSource {
                 if (e.getCause() instanceof MemoryLimitException) {
                     throw new SourceException("remote read: " + e.getMessage(), e);
                 }
-                failure(failures, server, String.valueOf(e.getMessage()));
+                failure(failures, server, RemoteErrors.describe(e));
             }
         }
         throw new SourceException("remote read failed on all servers: " + failures);
@@ -158,10 +157,5 @@ public final class RemoteReadSource implements SeriesSource {
     private static void failure(StringBuilder failures, URI server, String reason) {
         failures.append(failures.isEmpty() ? "" : "; ").append(Transport.shown(server));
         failures.append(": ").append(reason);
-    }
-
-    private static String shown(byte[] body) {
-        return new String(body, 0, Math.min(body.length, MAX_EXCERPT), StandardCharsets.UTF_8)
-                .strip();
     }
 }

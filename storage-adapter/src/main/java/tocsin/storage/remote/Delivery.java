@@ -1,7 +1,8 @@
 package tocsin.storage.remote;
 
+import tocsin.storage.remote.internal.RemoteErrors;
+
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 
@@ -30,23 +31,20 @@ sealed interface Delivery {
 
     /// Posts a message and waits for the response.
     static Delivery attempt(Transport transport, RemoteWriteSettings to, byte[] message) {
+        String server = Transport.shown(to.target());
         try {
             Transport.Answer answer = transport.post(to.target(), HEADERS, message, to.timeout());
             int status = answer.status();
             if (status / 100 == 2) {
                 return new Taken();
             }
-            String cause = "status " + status + ": " + shown(answer.body());
+            String cause = server + ": " + RemoteErrors.describe(status, answer.body());
             return status / 100 == 5 || status == 429
                     ? new TryLater(asked(answer.retryAfter()), cause)
                     : new Refused(cause);
         } catch (IOException | RuntimeException e) {
-            return new TryLater(Duration.ZERO, String.valueOf(e));
+            return new TryLater(Duration.ZERO, server + ": " + RemoteErrors.describe(e));
         }
-    }
-
-    private static String shown(byte[] body) {
-        return new String(body, 0, Math.min(body.length, 300), StandardCharsets.UTF_8).strip();
     }
 
     private static Duration asked(String retryAfter) {

@@ -8,55 +8,67 @@ import tocsin.labels.LabelsBuilder;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
+import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// Decodes a response of the instant query API.
 final class QueryAnswer {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int MAX_EXCERPT = 200;
+
+    /// Thanos puts a prefix before a warning for each querier that passes it on.
+    private static final Pattern ANNOTATION =
+            Pattern.compile("(?:remote query warning \\([^)]*+\\): )*+PromQL ");
 
     private QueryAnswer() {}
 
-    static List<Sample> read(Transport.Answer answer, PartialAnswers partial)
+    /// Returns the samples of a response from `server`.
+    ///
+    /// @throws IOException if it is not a response of the API, so that another server may do better
+    /// @throws EvaluationException if the query failed or its result is partial
+    static List<Sample> read(String server, Transport.Answer answer, PartialAnswers partial)
             throws IOException, EvaluationException {
-        JsonNode root;
-        try {
-            root = JSON.readTree(answer.body());
-        } catch (IOException e) {
-            throw new IOException(
-                    "status " + answer.status() + " with invalid JSON: " + shown(answer), e);
-        }
-        if (root == null || !root.path("status").asText().equals("success")) {
-            String type = root == null ? "" : root.path("errorType").asText();
-            String error = root == null ? "" : root.path("error").asText();
-            if (type.isEmpty()) {
-                throw new IOException("status " + answer.status() + ": " + shown(answer));
+        JsonNode root = parse(answer);
+        if (!root.path("status").asText().equals("success")) {
+            String failure = RemoteErrors.describe(answer.status(), answer.body());
+            if (root.path("errorType").asText().isEmpty()) {
+                throw new IOException(failure);
             }
-            throw new EvaluationException(type + ": " + error);
+            throw new EvaluationException(server + ": " + failure);
         }
-        if (root.path("isPartial").asBoolean() && partial == PartialAnswers.FAIL) {
-            throw new EvaluationException("partial response: the server set isPartial");
+        if (partial == PartialAnswers.FAIL) {
+            requireComplete(server, root);
         }
-        complete(root.path("warnings"), partial);
         return result(root.path("data"));
     }
 
-    private static String shown(Transport.Answer answer) {
-        String text = new String(answer.body(), StandardCharsets.UTF_8);
-        return text.length() <= MAX_EXCERPT ? text : text.substring(0, MAX_EXCERPT) + "…";
+    private static JsonNode parse(Transport.Answer answer) throws IOException {
+        try {
+            return JSON.readTree(answer.body());
+        } catch (IOException e) {
+            throw new IOException(
+                    answer.status() / 100 == 2
+                            ? "status "
+                                    + answer.status()
+                                    + " with invalid JSON: "
+                                    + RemoteErrors.reason(answer.body())
+                            : RemoteErrors.describe(answer.status(), answer.body()),
+                    e);
+        }
     }
 
     /// PromQL annotations do not indicate missing data. Any other warning may.
-    private static void complete(JsonNode warnings, PartialAnswers partial)
-            throws EvaluationException {
-        for (JsonNode warning : warnings) {
-            boolean remark = warning.asText().startsWith("PromQL ");
-            if (!remark && partial == PartialAnswers.FAIL) {
-                throw new EvaluationException("possibly partial response: " + warning.asText());
+    private static void requireComplete(String server, JsonNode root) throws EvaluationException {
+        if (root.path("isPartial").asBoolean()) {
+            throw new EvaluationException(server + ": partial response: the server set isPartial");
+        }
+        for (JsonNode warning : root.path("warnings")) {
+            if (!ANNOTATION.matcher(warning.asText()).lookingAt()) {
+                throw new EvaluationException(
+                        server + ": possibly partial response: " + warning.asText());
             }
         }
     }

@@ -1,5 +1,8 @@
 package tocsin.storage.remote;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import tocsin.labels.Matcher;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryLease;
@@ -15,6 +18,7 @@ import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.promql.Selectors;
+import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -23,6 +27,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Expressions evaluated by a server with Prometheus's HTTP API. Syntax is checked locally, so rule
 /// files load without the network.
@@ -30,6 +36,7 @@ import java.util.Map;
 /// Connection failures, 5xx and 429 fail over to the next server; query errors are final. A failure
 /// is never an empty result.
 public final class RemoteExpressions implements Expressions {
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteExpressions.class);
     private static final Map<String, String> HEADERS =
             Map.of(
                     "Content-Type",
@@ -37,9 +44,9 @@ public final class RemoteExpressions implements Expressions {
                     "Accept",
                     "application/json");
 
-    /// Without this parameter, VictoriaMetrics evaluates 30 s before the requested time. Other
-    /// servers ignore it.
-    private static final String NO_CACHE = "&nocache=1";
+    /// Without this parameter, VictoriaMetrics evaluates 30 s before the requested time. Most other
+    /// servers ignore it, but some reject it.
+    private static final String NO_CACHE = "nocache";
 
     /// The size of parsed JSON, as a multiple of its text.
     private static final long PARSED_SIZE = 10;
@@ -48,6 +55,9 @@ public final class RemoteExpressions implements Expressions {
     private final MemoryPool memory;
     private final Transport transport;
     private final ParserOptions syntax;
+
+    /// The servers that reject [#NO_CACHE].
+    private final Set<URI> strictServers = ConcurrentHashMap.newKeySet();
 
     /// Expressions that the servers evaluate.
     public RemoteExpressions(QuerySettings settings, Transport transport, ParserOptions syntax) {
@@ -90,35 +100,33 @@ public final class RemoteExpressions implements Expressions {
 
         @Override
         public List<Sample> evaluate(long atMillis) throws EvaluationException {
-            byte[] form = form(atMillis).getBytes(StandardCharsets.UTF_8);
+            String form = form(atMillis);
             var failures = new StringBuilder();
             for (URI server : settings.servers()) {
                 try {
-                    Transport.Answer answer =
-                            transport.post(
-                                    StorageUrls.resolve(server, "api/v1/query", null),
-                                    HEADERS,
-                                    form,
-                                    settings.timeout());
+                    Transport.Answer answer = query(server, form);
                     if (answer.status() / 100 != 5 && answer.status() != 429) {
-                        return parse(answer);
+                        return parse(server, answer);
                     }
-                    failure(failures, server, "status " + answer.status());
+                    failure(
+                            failures,
+                            server,
+                            RemoteErrors.describe(answer.status(), answer.body()));
                 } catch (IOException e) {
                     if (e.getCause() instanceof MemoryLimitException limit) {
                         throw tooLarge(limit);
                     }
-                    failure(failures, server, String.valueOf(e.getMessage()));
+                    failure(failures, server, RemoteErrors.describe(e));
                 }
             }
             throw new EvaluationException("query failed on all servers: " + failures);
         }
 
-        private List<Sample> parse(Transport.Answer response)
+        private List<Sample> parse(URI server, Transport.Answer response)
                 throws IOException, EvaluationException {
             try (MemoryLease lease = memory.lease()) {
                 lease.grow(PARSED_SIZE * response.body().length);
-                return QueryAnswer.read(response, settings.partial());
+                return QueryAnswer.read(Transport.shown(server), response, settings.partial());
             } catch (MemoryLimitException e) {
                 throw tooLarge(e);
             }
@@ -131,9 +139,40 @@ public final class RemoteExpressions implements Expressions {
                     + BigDecimal.valueOf(atMillis, 3).toPlainString()
                     + "&timeout="
                     + settings.timeout().toMillis()
-                    + "ms"
-                    + NO_CACHE;
+                    + "ms";
         }
+    }
+
+    private Transport.Answer query(URI server, String form) throws IOException {
+        if (strictServers.contains(server)) {
+            return post(server, form);
+        }
+        Transport.Answer first = post(server, form + "&" + NO_CACHE + "=1");
+        if (!mayRejectParameter(first)) {
+            return first;
+        }
+        Transport.Answer second = post(server, form);
+        if (second.status() / 100 == 2 && strictServers.add(server)) {
+            LOG.atInfo()
+                    .addKeyValue("server", Transport.shown(server))
+                    .log("The query server rejects the parameter nocache; queries will omit it");
+        }
+        return second;
+    }
+
+    /// An error in Prometheus's format is about the query, unless it names the parameter.
+    private static boolean mayRejectParameter(Transport.Answer answer) {
+        return (answer.status() == 400 || answer.status() == 422)
+                && (!RemoteErrors.isPrometheusError(answer.body())
+                        || RemoteErrors.reason(answer.body()).contains(NO_CACHE));
+    }
+
+    private Transport.Answer post(URI server, String form) throws IOException {
+        return transport.post(
+                StorageUrls.resolve(server, "api/v1/query", null),
+                HEADERS,
+                form.getBytes(StandardCharsets.UTF_8),
+                settings.timeout());
     }
 
     private static EvaluationException tooLarge(MemoryLimitException cause) {

@@ -32,6 +32,7 @@ import java.util.concurrent.TimeoutException;
 public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteWriteSink.class);
     private static final Duration DESCRIBE = Duration.ofMinutes(1);
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
     private static final int MAX_METADATA = 2_000;
 
     private final RemoteWriteMetrics allMetrics;
@@ -50,6 +51,8 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     private final Set<String> described = new LinkedHashSet<>();
     private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
     private boolean closed;
+    private long nextWarningNanos;
+    private boolean warned;
 
     /// Samples of one shard, as a message.
     private record Part(int shard, List<Sample> samples, byte[] message) {
@@ -72,6 +75,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         this.transport = transport;
         this.allMetrics = metrics;
         this.metrics = metrics.of(settings);
+        this.nextWarningNanos = loop.monotonicNanos();
         this.queue = new WriteQueue(settings.minShards());
         this.sharding = new Sharding(settings.minShards(), settings.maxShards());
     }
@@ -301,6 +305,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         int samples = messages.stream().mapToInt(Queued::samples).sum();
         switch (delivery) {
             case Delivery.Taken() -> {
+                logRecovery();
                 metrics.sent().inc(samples);
                 sharding.sent(samples, took);
                 long newest = messages.stream().mapToLong(Queued::newest).max().orElse(0);
@@ -319,6 +324,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
             case Delivery.Refused(String cause) -> {
                 metrics.failed().inc(samples);
                 LOG.atError()
+                        .addKeyValue("target", settings.name())
                         .addKeyValue("samples", samples)
                         .addKeyValue("err", cause)
                         .log("Remote write target rejected samples; dropping them");
@@ -326,7 +332,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
             }
             case Delivery.TryLater(Duration asked, String cause) -> {
                 metrics.retried().inc(samples);
-                LOG.atDebug().addKeyValue("err", cause).log("Remote write failed; retrying");
+                logFailure(cause);
                 loop.after(
                         lane.fail(asked),
                         () -> {
@@ -334,6 +340,27 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
                             send();
                         });
             }
+        }
+    }
+
+    /// Every shard retries every few seconds, so warnings are spaced.
+    private void logFailure(String cause) {
+        boolean due = loop.monotonicNanos() - nextWarningNanos >= 0;
+        if (due) {
+            nextWarningNanos = loop.monotonicNanos() + WARNING_INTERVAL.toNanos();
+            warned = true;
+        }
+        (due ? LOG.atWarn() : LOG.atDebug())
+                .addKeyValue("target", settings.name())
+                .addKeyValue("pending", queue.pending())
+                .addKeyValue("err", cause)
+                .log("Remote write failed; retrying");
+    }
+
+    private void logRecovery() {
+        if (warned) {
+            warned = false;
+            LOG.atInfo().addKeyValue("target", settings.name()).log("Remote write succeeded again");
         }
     }
 

@@ -99,7 +99,8 @@ class RemoteExpressionsTest {
     @Test
     void aQueryErrorIsNotRetried() {
         answers(400, "{\"status\":\"error\",\"errorType\":\"bad_data\",\"error\":\"no\"}");
-        assertThatThrownBy(() -> evaluate(PartialAnswers.FAIL)).hasMessage("bad_data: no");
+        assertThatThrownBy(() -> evaluate(PartialAnswers.FAIL))
+                .hasMessage("a:9090: status 400: bad_data: no");
         assertThat(asked).hasSize(1);
     }
 
@@ -110,7 +111,7 @@ class RemoteExpressionsTest {
                         + "\"data\":{\"resultType\":\"vector\",\"result\":[]}}";
         answers(200, partial);
         assertThatThrownBy(() -> evaluate(PartialAnswers.FAIL))
-                .hasMessage("possibly partial response: store 3 is away");
+                .hasMessage("a:9090: possibly partial response: store 3 is away");
         answers(200, partial);
         assertThat(evaluate(PartialAnswers.ACCEPT)).isEmpty();
         answers(200, partial.replace("store 3", "PromQL info: x"));
@@ -206,5 +207,80 @@ class RemoteExpressionsTest {
         assertThatThrownBy(() -> expression.evaluate(0))
                 .hasCauseInstanceOf(MemoryLimitException.class);
         assertThat(pool.used()).isZero();
+    }
+
+    private static final String EMPTY =
+            "{'status':'success','warnings':[%s],'data':{'resultType':'vector','result':[]}}";
+
+    private void answersJson(int status, String body) {
+        answers(status, body.replace('\'', '"'));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    503|{'errorType':'timeout','error':'too slow'}|status 503: timeout: too slow
+                    429|{'error':{'code':429,'message':'over quota'}}|status 429: over quota
+                    403|{'message':'token expired'}|status 403: token expired
+                    401|no org id|status 401: no org id
+                    502|``|status 502
+                    """)
+    void anErrorNamesEachServerWithItsStatusAndReason(int status, String body, String expected) {
+        answersJson(status, body);
+        answers(0, "");
+        assertThatThrownBy(() -> evaluate(PartialAnswers.FAIL))
+                .hasMessage(
+                        "query failed on all servers: a:9090: "
+                                + expected
+                                + "; b:9090: connection refused");
+    }
+
+    @Test
+    void aLongReasonKeepsItsEndAndFitsOneLine() {
+        answersJson(
+                422, "{'errorType':'422','error':'" + "query\\n".repeat(999) + "too many series'}");
+        assertThatThrownBy(() -> evaluate(PartialAnswers.FAIL))
+                .message()
+                .hasSizeLessThan(600)
+                .hasLineCount(1)
+                .endsWith("too many series");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'error':{'code':400,'message':'Cannot bind query parameter.'}}",
+                "{'status':'error','errorType':'bad_data','error':'unknown parameter nocache'}",
+                "Bad Request"
+            })
+    void aServerThatRejectsNocacheIsQueriedWithoutIt(String refusal) throws Exception {
+        var settings =
+                new QuerySettings(
+                        List.of(URI.create("http://a")),
+                        Duration.ofSeconds(7),
+                        PartialAnswers.FAIL);
+        var expressions = new RemoteExpressions(settings, this::post, ParserOptions.SERVER);
+        answersJson(400, refusal);
+        answersJson(200, EMPTY.formatted(""));
+        answersJson(200, EMPTY.formatted(""));
+
+        assertThat(expressions.compile("up").evaluate(0)).isEmpty();
+        assertThat(expressions.compile("down").evaluate(0)).isEmpty();
+
+        assertThat(asked).map(form -> form.contains("nocache")).containsExactly(true, false, false);
+    }
+
+    @Test
+    void thanosMayPassOnAnnotationsButNotOtherWarnings() throws Exception {
+        String prefixes = "remote query warning (eu:10901): remote query warning ([::1]:10901): ";
+        answersJson(200, EMPTY.formatted("'" + prefixes + "PromQL info: not a counter'"));
+        assertThat(evaluate(PartialAnswers.FAIL)).isEmpty();
+
+        answersJson(200, EMPTY.formatted("'" + prefixes + "store (x): PromQL engine is down'"));
+        assertThatThrownBy(() -> evaluate(PartialAnswers.FAIL))
+                .hasMessageContaining("possibly partial response");
     }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.storage.remote.StorageUrls;
 import tocsin.storage.remote.Transport;
+import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -132,9 +133,9 @@ public final class Forwarding implements ContainerRequestFilter {
                 }
                 lastError =
                         answer.contentType().startsWith("application/json") ? answer : lastError;
-                note(failures, server, "status " + answer.status());
+                note(failures, server, RemoteErrors.describe(answer.status(), answer.body()));
             } catch (IOException e) {
-                note(failures, server, String.valueOf(e.getMessage()));
+                note(failures, server, RemoteErrors.describe(e));
             }
         }
         if (lastError != null) {

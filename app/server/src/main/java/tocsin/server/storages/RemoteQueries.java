@@ -11,6 +11,7 @@ import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.graph.QueryResult;
 import tocsin.server.ui.graph.QueryResult.Point;
 import tocsin.server.ui.graph.QueryResult.Series;
+import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -74,7 +75,11 @@ public final class RemoteQueries implements Queries.Storage {
             throw failure(
                     "the result is larger than " + MAX_RESPONSE_MIB + " MiB; select fewer series");
         }
-        String unexpected = "the response (status " + status + ") is not a query result";
+        String unexpected =
+                "the response (status "
+                        + status
+                        + ") is not a query result: "
+                        + RemoteErrors.reason(body);
         JsonNode json;
         try {
             json = JSON.readTree(body);
