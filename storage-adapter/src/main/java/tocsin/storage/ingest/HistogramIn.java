@@ -18,11 +18,20 @@ public final class HistogramIn {
 
     private static final int RESET = 1;
 
+    /// Schemas above the finest that can be stored, up to the last reserved one, are reduced.
+    private static final int FINEST_SCHEMA = 8;
+
+    private static final int LAST_RESERVED_SCHEMA = 52;
+
     private boolean floating;
     private long count;
     private double floatCount;
     private double sum;
     private int schema;
+
+    /// How much finer than [#schema] the decoded buckets are.
+    private int excess;
+
     private double zeroThreshold;
     private long zeroCount;
     private double floatZeroCount;
@@ -131,6 +140,10 @@ public final class HistogramIn {
         while (in.next()) {
             histogram.field(in);
         }
+        if (histogram.schema > FINEST_SCHEMA && histogram.schema <= LAST_RESERVED_SCHEMA) {
+            histogram.excess = histogram.schema - FINEST_SCHEMA;
+            histogram.schema = FINEST_SCHEMA;
+        }
         return histogram;
     }
 
@@ -208,33 +221,41 @@ public final class HistogramIn {
         if (floating) {
             return null;
         }
-        return new IntHistogram(
-                resetHint(),
-                schema,
-                zeroThreshold,
-                zeroCount,
-                count,
-                sum,
-                positiveSpans.spans(),
-                positiveDeltas.longs(),
-                negativeSpans.spans(),
-                negativeDeltas.longs(),
-                customValues.doubles());
+        var decoded =
+                new IntHistogram(
+                        resetHint(),
+                        schema,
+                        zeroThreshold,
+                        zeroCount,
+                        count,
+                        sum,
+                        positiveSpans.spans(),
+                        positiveDeltas.longs(),
+                        negativeSpans.spans(),
+                        negativeDeltas.longs(),
+                        customValues.doubles());
+        return excess > 0 && HistogramRules.problem(decoded) == null
+                ? BucketReduction.reduce(decoded, excess)
+                : decoded;
     }
 
     /// Returns the histogram with its float counts.
     public FloatHistogram floats() {
-        return new FloatHistogram(
-                resetHint(),
-                schema,
-                zeroThreshold,
-                floatZeroCount,
-                floatCount,
-                sum,
-                positiveSpans.spans(),
-                positiveCounts.doubles(),
-                negativeSpans.spans(),
-                negativeCounts.doubles(),
-                customValues.doubles());
+        var decoded =
+                new FloatHistogram(
+                        resetHint(),
+                        schema,
+                        zeroThreshold,
+                        floatZeroCount,
+                        floatCount,
+                        sum,
+                        positiveSpans.spans(),
+                        positiveCounts.doubles(),
+                        negativeSpans.spans(),
+                        negativeCounts.doubles(),
+                        customValues.doubles());
+        return excess > 0 && HistogramRules.problem(decoded) == null
+                ? BucketReduction.reduce(decoded, excess)
+                : decoded;
     }
 }

@@ -96,19 +96,15 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
         hash = all;
     }
 
-    boolean hasDuplicates() {
-        return duplicates;
+    /// Returns Prometheus's error message if the labels cannot identify a series, otherwise null.
+    @Nullable String problem() {
+        if (duplicates) {
+            return "invalid labels for series, labels " + this + ", duplicated label";
+        }
+        return indexOfMetricName() >= 0 ? null : "invalid metric name or labels, got " + this;
     }
 
-    boolean isEmpty() {
-        return count == 0;
-    }
-
-    boolean hasMetricName() {
-        return indexOfMetricName() >= 0;
-    }
-
-    /// Requires [#hasMetricName].
+    /// Requires labels without a [#problem].
     String metricName() {
         int at = 4 * indexOfMetricName();
         return new String(bytes, spans[at + 2], spans[at + 3], StandardCharsets.UTF_8);

@@ -27,6 +27,11 @@ final class WriteRequestV1 {
             switch (in.field()) {
                 case 1 -> series(appender);
                 case 3 -> metadata();
+                case 5 ->
+                        throw new CorruptDataException(
+                                "the body is a remote write 2.0 request; send it with the content"
+                                    + " type"
+                                    + " application/x-protobuf;proto=io.prometheus.write.v2.Request");
                 default -> in.skip();
             }
         }
@@ -38,9 +43,10 @@ final class WriteRequestV1 {
         int to = in.end();
         readLabels();
         in.range(from, to);
-        boolean acceptable = !labels.isEmpty() && !labels.hasDuplicates() && labels.hasMetricName();
-        if (!acceptable) {
+        String problem = labels.problem();
+        if (problem != null) {
             metrics.invalidLabels();
+            appender.reasons.add(problem);
         } else if (appender.on(labels)) {
             while (in.next()) {
                 switch (in.field()) {

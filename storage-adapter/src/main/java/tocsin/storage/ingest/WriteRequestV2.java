@@ -38,10 +38,13 @@ final class WriteRequestV2 {
         readSymbols();
         in.range(0, message.length);
         while (in.next()) {
-            if (in.field() == 5) {
-                series(appender);
-            } else {
-                in.skip();
+            switch (in.field()) {
+                case 1 ->
+                        throw new CorruptDataException(
+                                "the body is a remote write 1.0 request; send it with the content"
+                                        + " type application/x-protobuf");
+                case 5 -> series(appender);
+                default -> in.skip();
             }
         }
     }
@@ -92,17 +95,15 @@ final class WriteRequestV2 {
                     + symbolCount
                     + " symbols";
         }
-        if (labels.hasDuplicates()) {
-            return "invalid labels for series, labels " + labels + ", duplicated label";
-        }
-        return labels.hasMetricName() ? null : "invalid metric name or labels, got " + labels;
+        return labels.problem();
     }
 
     private void contents(RequestAppender appender, int to) throws IOException {
         int from = in.position();
         boolean any = false;
         while (in.next()) {
-            any |= in.field() == 2 || in.field() == 3;
+            // Prometheus sends each exemplar in an entry of its own.
+            any |= in.field() == 2 || in.field() == 3 || in.field() == 4;
             in.skip();
         }
         in.range(from, to);

@@ -8,10 +8,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.memory.MemoryBudget;
+import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.SampleSink;
 import tocsin.storage.Mutants;
@@ -29,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -168,7 +172,6 @@ class RemoteWriteTest {
                                 series("__name__", "up", "job", "käse", "empty", "")
                                         .message(2, sample(1, NOW))
                                         .message(2, sample(2, NOW + 1000)))
-                        .message(1, series("job", "nameless").message(2, sample(1, NOW)))
                         .message(3, new Proto().varint(1, 2).text(2, "up").text(4, "Is it?"))
                         .done();
 
@@ -412,5 +415,104 @@ class RemoteWriteTest {
                                 .isNotInstanceOf(WriteOutcome.Failed.class));
         byte[] claimsMuch = new Proto().raw(1 << 3 | 2).raw(1L << 40).done();
         assertThat(receiver.writeV1(claimsMuch)).isInstanceOf(Refused.class);
+    }
+
+    @Test
+    void versionOneReportsSeriesWithInvalidLabels() throws Exception {
+        byte[] message =
+                new Proto()
+                        .message(1, series("job", "nameless").message(2, sample(1, NOW)))
+                        .message(
+                                1,
+                                series("__name__", "m", "a", "1", "a", "2")
+                                        .message(2, sample(2, NOW)))
+                        .message(1, series("__name__", "m").message(2, sample(3, NOW)))
+                        .done();
+
+        assertThat(((Refused) receiver.writeV1(message)).reasons())
+                .containsExactly(
+                        "invalid metric name or labels, got {job=\"nameless\"}",
+                        "invalid labels for series, labels {__name__=\"m\", a=\"1\", a=\"2\"},"
+                                + " duplicated label");
+        assertThat(values("m")).containsExactly(3.0);
+    }
+
+    @Test
+    void aBodyOfTheOtherVersionIsRefused() {
+        byte[] first =
+                new Proto().message(1, series("__name__", "m").message(2, sample(1, NOW))).done();
+
+        assertThat(((Refused) receiver.writeV2(first)).reasons().getFirst())
+                .contains("remote write 1.0");
+        assertThat(((Refused) receiver.writeV1(started("a", "b"))).reasons().getFirst())
+                .contains("remote write 2.0");
+    }
+
+    @Test
+    void anExemplarMayComeInAnEntryOfItsOwn() {
+        var exemplar = new Proto().message(1, refs(1)).f64(2, 1).varint(3, NOW);
+        byte[] message =
+                naming("abc", 1)
+                        .message(5, named(0))
+                        .message(5, new Proto().bytes(1, new byte[] {1, 2}).message(4, exemplar))
+                        .done();
+        byte[] empty = naming("abc", 0).message(5, new Proto().bytes(1, new byte[] {1, 2})).done();
+
+        assertThat(receiver.writeV2(message)).isEqualTo(new Written(1, 0, 1));
+        assertThat(receiver.writeV2(empty)).isInstanceOf(Refused.class);
+    }
+
+    /// One observation in each of the buckets -4, -3, 0, 1, 4, 5 and 17, on both sides.
+    private static byte[] fineHistogram(int schema, boolean floats, int buckets) {
+        var histogram = floats ? new Proto().f64(2, 14) : new Proto().varint(1, 14);
+        histogram.varint(4, 2L * schema).varint(15, NOW);
+        for (int side : new int[] {8, 11}) {
+            for (int[] span : new int[][] {{7, 2}, {4, 2}, {4, 2}, {22, 1}}) {
+                histogram.message(side, new Proto().varint(1, span[0]).varint(2, span[1]));
+            }
+            for (int i = 0; i < buckets; i++) {
+                var _ =
+                        floats
+                                ? histogram.f64(side + 2, 1)
+                                : histogram.varint(side + 1, i == 0 ? 2 : 0);
+            }
+        }
+        return new Proto().message(1, series("__name__", "h").message(4, histogram)).done();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10, false, '[-1, 2] [4, 1] [1.0, 2.0, 2.0, 1.0, 1.0]'",
+        "10, true, '[-1, 2] [4, 1] [1.0, 2.0, 2.0, 1.0, 1.0]'",
+        "52, false, '[0] [2] [3.0, 4.0]'",
+        "40, true, '[0] [2] [3.0, 4.0]'"
+    })
+    void reservedSchemasAreReduced(int schema, boolean floats, String expected) throws Exception {
+        assertThat(receiver.writeV1(fineHistogram(schema, floats, 7)))
+                .isEqualTo(new Written(0, 1, 0));
+
+        var samples = new SampleBuffer();
+        try (var selector = store.prepare(List.of(Matcher.equal(Labels.METRIC_NAME, "h")))) {
+            selector.select(0, NOW).series().getFirst().read(0, NOW, samples);
+        }
+        FloatHistogram stored = samples.histogram(0);
+        assertThat(stored.schema()).isEqualTo(8);
+        assertThat(
+                        String.join(
+                                " ",
+                                Arrays.toString(stored.positiveSpans().offsets()),
+                                Arrays.toString(stored.positiveSpans().lengths()),
+                                Arrays.toString(stored.positiveBuckets())))
+                .isEqualTo(expected);
+        assertThat(stored.negativeSpans()).isEqualTo(stored.positiveSpans());
+        assertThat(stored.negativeBuckets()).isEqualTo(stored.positiveBuckets());
+    }
+
+    @Test
+    void otherSchemasAndInvalidFineHistogramsAreRefused() {
+        assertThat(((Refused) receiver.writeV1(fineHistogram(53, false, 7))).reasons().getFirst())
+                .contains("invalid schema");
+        assertThat(((Refused) receiver.writeV1(fineHistogram(10, false, 6))).reasons().getFirst())
+                .contains("spans need 7 buckets");
     }
 }

@@ -7,6 +7,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
+import org.eclipse.jetty.http.HttpField;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.server.api.prometheus.RemoteWrite.Outcome;
@@ -16,9 +17,9 @@ import tocsin.server.http.ErrorShape;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// `POST /api/v1/write`: remote write 1.0 and 2.0.
 @Path("/api/v1/write")
@@ -39,7 +40,7 @@ public final class WriteResource {
             @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String type,
             InputStream body)
             throws IOException {
-        if (encoding != null && !encoding.isEmpty() && !encoding.equals("snappy")) {
+        if (encoding != null && !encoding.isEmpty() && !encoding.equalsIgnoreCase("snappy")) {
             return plain(
                     415,
                     encoding
@@ -59,30 +60,21 @@ public final class WriteResource {
         }
     }
 
-    /// The protocol of a media type; 1.0 by default. As in Prometheus, spaces around parameters are
-    /// not trimmed.
+    /// The protocol of a media type, in any spelling that RFC 9110 allows; 1.0 by default.
     private static Optional<Protocol> protocol(String type) {
-        List<String> parts = Arrays.asList(type.split(";", -1));
-        if (type.isEmpty()) {
+        if (type.isBlank()) {
             return Optional.of(Protocol.V1);
         }
-        if (!parts.getFirst().equals("application/x-protobuf")) {
+        var parameters = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        if (!"application/x-protobuf"
+                .equalsIgnoreCase(HttpField.getValueParameters(type.strip(), parameters))) {
             return Optional.empty();
         }
-        for (String parameter : parts.subList(1, parts.size())) {
-            List<String> pair = Arrays.asList(parameter.split("=", -1));
-            if (pair.size() != 2) {
-                return Optional.empty();
-            }
-            if (pair.getFirst().equals("proto")) {
-                return switch (pair.getLast()) {
-                    case "prometheus.WriteRequest" -> Optional.of(Protocol.V1);
-                    case "io.prometheus.write.v2.Request" -> Optional.of(Protocol.V2);
-                    default -> Optional.empty();
-                };
-            }
-        }
-        return Optional.of(Protocol.V1);
+        return switch (parameters.getOrDefault("proto", "prometheus.WriteRequest")) {
+            case "prometheus.WriteRequest" -> Optional.of(Protocol.V1);
+            case "io.prometheus.write.v2.Request" -> Optional.of(Protocol.V2);
+            case null, default -> Optional.empty();
+        };
     }
 
     private static Response answer(Protocol protocol, Outcome outcome) {

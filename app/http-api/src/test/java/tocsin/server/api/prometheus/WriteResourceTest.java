@@ -79,18 +79,20 @@ class WriteResourceTest {
         assertThat(protocols).containsExactly(Protocol.V1);
     }
 
-    /// As upstream, a space before `proto` makes it an unknown parameter.
     @ParameterizedTest
     @CsvSource({
         "'',V1",
         "application/x-protobuf,V1",
         "application/x-protobuf;proto=prometheus.WriteRequest,V1",
-        "application/x-protobuf; proto=io.prometheus.write.v2.Request,V1",
+        "application/x-protobuf; proto=io.prometheus.write.v2.Request,V2",
+        "Application/X-Protobuf ;\tPROTO=io.prometheus.write.v2.Request;,V2",
+        "application/x-protobuf; proto=\"io.prometheus.write.v2.Request\",V2",
+        "application/x-protobuf; proto=other,",
         "application/x-protobuf;a=b;proto=io.prometheus.write.v2.Request,V2",
         "application/x-protobuf;proto=other,",
         "application/x-protobuf;proto,",
         "application/json,",
-        "' application/x-protobuf',"
+        "' application/x-protobuf',V1"
     })
     void theContentTypeSelectsTheProtocol(String type, @Nullable Protocol expected)
             throws IOException {
