@@ -79,7 +79,9 @@ public final class PromConventions
         MultivaluedMap<String, Object> headers = response.getHeaders();
         addHeaders(request.getHeaderString("Origin") != null, headers::add);
         String encoding = encoding(request.getHeaderString(HttpHeaders.ACCEPT_ENCODING));
-        if (response.hasEntity() && !encoding.isEmpty()) {
+        if (response.hasEntity()
+                && !encoding.isEmpty()
+                && !headers.containsKey(HttpHeaders.CONTENT_ENCODING)) {
             headers.putSingle(HttpHeaders.CONTENT_ENCODING, encoding);
             request.setProperty(ENCODING, encoding);
         }

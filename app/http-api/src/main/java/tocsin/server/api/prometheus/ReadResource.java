@@ -2,6 +2,7 @@ package tocsin.server.api.prometheus;
 
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 
@@ -17,6 +18,8 @@ import java.util.List;
 /// `POST /api/v1/read`: remote read.
 @Path("/api/v1/read")
 public final class ReadResource {
+    /// Prometheus compares this text with the header, including the space that a parsed media type
+    /// would lose.
     private static final String FRAMES =
             "application/x-streamed-protobuf; proto=prometheus.ChunkedReadResponse";
 
@@ -47,7 +50,7 @@ public final class ReadResource {
                             .build();
             case RemoteRead.Outcome.Chunks(var frames) -> {
                 StreamingOutput stream = frames::writeTo;
-                yield Response.ok(stream).type(FRAMES).build();
+                yield Response.ok(stream).header(HttpHeaders.CONTENT_TYPE, FRAMES).build();
             }
             case RemoteRead.Outcome.Refused(String reason) -> plain(400, reason);
             case RemoteRead.Outcome.Failed(String reason) -> plain(500, reason);
