@@ -13,8 +13,9 @@ import java.util.Arrays;
 /// OpenTelemetry's bucket 0 starts at 1 and Prometheus's ends there, so indexes differ by one. A
 /// scale above the highest schema is reduced by merging adjacent buckets.
 final class OtlpBuckets {
+    static final int COARSEST = -4;
+
     private static final int FINEST = 8;
-    private static final int COARSEST = -4;
     private static final double ZERO_THRESHOLD = 1e-128;
 
     /// A longer run of empty buckets starts a new span.
@@ -76,6 +77,22 @@ final class OtlpBuckets {
                 Spans.NONE,
                 new long[0],
                 point.bounds());
+    }
+
+    /// An empty histogram with the schema of another, as at the start of a counter.
+    static IntHistogram zero(IntHistogram like) {
+        return new IntHistogram(
+                CounterResetHint.COUNTER_RESET,
+                like.schema(),
+                like.zeroThreshold(),
+                0,
+                0,
+                0,
+                Spans.NONE,
+                new long[0],
+                Spans.NONE,
+                new long[0],
+                like.customValues());
     }
 
     private static OtlpBuckets merged(OtlpPoint.Buckets of, int down) throws RefusedPointException {

@@ -94,6 +94,11 @@ record OtlpMetric(
         return kind == Kind.SUM && isMonotonic;
     }
 
+    /// Whether its points are changes since the previous point.
+    boolean isDelta() {
+        return temporality == DELTA && kind != Kind.GAUGE && kind != Kind.SUMMARY;
+    }
+
     boolean isRatio() {
         return kind == Kind.GAUGE && unit.equals("1");
     }
@@ -110,18 +115,20 @@ record OtlpMetric(
     }
 
     /// Rejects a metric that cannot be stored as series.
-    void check() throws RefusedPointException {
+    void check(boolean convertsDeltas) throws RefusedPointException {
         boolean hasTemporality =
                 switch (kind) {
                     case SUM, HISTOGRAM, EXPONENTIAL -> true;
                     case GAUGE, SUMMARY -> false;
                     case UNKNOWN -> throw new RefusedPointException("unknown metric type");
                 };
-        if (hasTemporality && temporality != CUMULATIVE) {
+        if (isDelta() && !convertsDeltas) {
             throw new RefusedPointException(
-                    (temporality == DELTA ? "delta temporality" : "no temporality")
-                            + ", only cumulative can be stored: set the exporter's temporality"
-                            + " preference to cumulative");
+                    "delta temporality: set the exporter's temporality preference to cumulative, or"
+                            + " start Tocsin with --enable-feature=otlp-deltatocumulative");
+        }
+        if (hasTemporality && temporality != CUMULATIVE && !isDelta()) {
+            throw new RefusedPointException("no temporality; it must be cumulative or delta");
         }
     }
 }

@@ -1,5 +1,7 @@
 package tocsin.storage.otlp;
 
+import tocsin.storage.head.SeriesLimits;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +81,10 @@ final class OtlpNames {
     /// The metric name, without a `_bucket`, `_sum` or `_count` suffix.
     String metric(OtlpMetric metric) throws RefusedPointException {
         String name = metric.name();
+        if (name.length() + metric.unit().length() > SeriesLimits.MOST_CHARACTERS) {
+            throw new RefusedPointException(
+                    "a name of more than " + SeriesLimits.MOST_CHARACTERS + " characters");
+        }
         if (!rules.escapesNames()) {
             String whole = rules.addsSuffixes() ? suffixed(metric) : name;
             if (whole.isEmpty()) {

@@ -11,10 +11,15 @@ sealed interface OtlpPoint {
 
     /// The fields common to all points.
     ///
+    /// @param startNanos the start of the period that the value covers; 0 if it is absent
     /// @param nanos the timestamp; 0 if it is absent
     /// @param isEnd whether the "no recorded value" flag is set
     record Basis(
-            List<OtlpAttribute> attributes, long nanos, boolean isEnd, List<Exemplar> exemplars) {}
+            List<OtlpAttribute> attributes,
+            long startNanos,
+            long nanos,
+            boolean isEnd,
+            List<Exemplar> exemplars) {}
 
     /// A gauge or sum point.
     record Single(Basis basis, OptionalDouble value) implements OtlpPoint {}

@@ -24,6 +24,7 @@ final class OtlpPointReader {
     private final ProtoIn in;
     private final List<OtlpAttribute> attributes = new ArrayList<>();
     private final List<Exemplar> exemplars = new ArrayList<>();
+    private long startNanos;
     private long nanos;
     private int flags;
     private boolean tooMany;
@@ -36,7 +37,7 @@ final class OtlpPointReader {
     OtlpPoint read(OtlpMetric.Kind kind) throws CorruptDataException, RefusedPointException {
         OtlpPoint point =
                 switch (kind) {
-                    case GAUGE, SUM -> number();
+                    case GAUGE, SUM -> number(kind);
                     case HISTOGRAM -> histogram();
                     case EXPONENTIAL -> exponential();
                     case SUMMARY -> summary();
@@ -50,13 +51,14 @@ final class OtlpPointReader {
 
     private Basis basis() {
         boolean isEnd = (flags & NO_RECORDED_VALUE) != 0;
-        return new Basis(List.copyOf(attributes), nanos, isEnd, List.copyOf(exemplars));
+        return new Basis(List.copyOf(attributes), startNanos, nanos, isEnd, List.copyOf(exemplars));
     }
 
-    private OtlpPoint number() throws CorruptDataException {
+    private OtlpPoint number(OtlpMetric.Kind kind) throws CorruptDataException {
         OptionalDouble value = OptionalDouble.empty();
         while (in.next()) {
             switch (in.field()) {
+                case 2 -> startNanos = in.fixed64();
                 case 3 -> nanos = in.fixed64();
                 case 4 -> value = OptionalDouble.of(in.f64());
                 case 5 -> exemplar();
@@ -65,6 +67,9 @@ final class OtlpPointReader {
                 case 8 -> flags = (int) in.varint();
                 default -> in.skip();
             }
+        }
+        if (kind == OtlpMetric.Kind.GAUGE) {
+            startNanos = 0; // A gauge does not start from zero.
         }
         return new OtlpPoint.Single(basis(), value);
     }
@@ -76,6 +81,7 @@ final class OtlpPointReader {
         var bounds = new Longs();
         while (in.next()) {
             switch (in.field()) {
+                case 2 -> startNanos = in.fixed64();
                 case 3 -> nanos = in.fixed64();
                 case 4 -> count = in.fixed64();
                 case 5 -> sum = OptionalDouble.of(in.f64());
@@ -101,6 +107,7 @@ final class OtlpPointReader {
         while (in.next()) {
             switch (in.field()) {
                 case 1 -> OtlpAttribute.readInto(attributes, in);
+                case 2 -> startNanos = in.fixed64();
                 case 3 -> nanos = in.fixed64();
                 case 4 -> count = in.fixed64();
                 case 5 -> sum = OptionalDouble.of(in.f64());
@@ -140,6 +147,7 @@ final class OtlpPointReader {
         var values = new Longs();
         while (in.next()) {
             switch (in.field()) {
+                case 2 -> startNanos = in.fixed64();
                 case 3 -> nanos = in.fixed64();
                 case 4 -> count = in.fixed64();
                 case 5 -> sum = in.f64();

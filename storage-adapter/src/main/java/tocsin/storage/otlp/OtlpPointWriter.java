@@ -1,5 +1,7 @@
 package tocsin.storage.otlp;
 
+import org.jspecify.annotations.Nullable;
+
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
 import tocsin.storage.chunk.IntHistogram;
@@ -25,13 +27,40 @@ final class OtlpPointWriter {
     private final ReplicaFilter replicas;
     private final OtlpTranslation rules;
     private final long latest;
+    private final boolean zerosAtStarts;
     private String problem = "";
 
-    OtlpPointWriter(Batch batch, ReplicaFilter replicas, OtlpTranslation rules, long nowMillis) {
+    /// The stored labels of the batch's current series.
+    private Labels selected = Labels.EMPTY;
+
+    /// Where the current point's series get a zero; 0 for nowhere.
+    private long zeroAt;
+
+    /// Takes the samples of the current point, if it is a delta.
+    private DeltaBatch.@Nullable Point delta;
+
+    OtlpPointWriter(
+            Batch batch,
+            ReplicaFilter replicas,
+            OtlpTranslation rules,
+            long nowMillis,
+            boolean zerosAtStarts) {
+        this.zerosAtStarts = zerosAtStarts;
         this.replicas = replicas;
         this.batch = batch;
         this.rules = rules;
         this.latest = nowMillis + FUTURE_MILLIS;
+    }
+
+    /// Hands the samples of a delta point to `into`, and returns its timestamp.
+    long writeDelta(String name, OtlpResource resource, OtlpPoint point, DeltaBatch.Point into)
+            throws RefusedPointException, IOException {
+        delta = into;
+        try {
+            return write(name, resource, point);
+        } finally {
+            delta = null;
+        }
     }
 
     /// Stores a point.
@@ -49,6 +78,8 @@ final class OtlpPointWriter {
             throw new RefusedPointException("out of bounds: timestamp is too far in the future");
         }
         problem = "";
+        long start = OtlpPointReader.millis(basis.startNanos());
+        zeroAt = zerosAtStarts && start < at && !basis.isEnd() ? start : 0;
         Map<String, String> labels = resource.labels(basis.attributes());
         switch (point) {
             case OtlpPoint.Single single -> single(name, labels, at, single);
@@ -140,6 +171,7 @@ final class OtlpPointWriter {
                 OtlpResource.named(name + "_count", labels),
                 at,
                 isEnd ? StaleMarker.VALUE : unsigned(point.count()));
+        zeroAt = 0; // Quantiles are not counters.
         for (int i = 0; i < point.quantiles().length; i++) {
             String quantile = OtlpAttribute.plain(point.quantiles()[i]);
             put(
@@ -152,7 +184,8 @@ final class OtlpPointWriter {
     /// Selects a series in the batch, unless it comes from a standby replica.
     private boolean select(Optional<Labels> stored) throws RefusedSeriesException, IOException {
         if (stored.isPresent()) {
-            batch.on(LabelKey.of(stored.get()));
+            selected = stored.get();
+            batch.on(LabelKey.of(selected));
         }
         return stored.isPresent();
     }
@@ -165,6 +198,13 @@ final class OtlpPointWriter {
                     replicas.declinedStaleMarker(series, at);
                 }
                 return;
+            }
+            if (delta != null && !StaleMarker.is(value)) {
+                delta.add(selected, at, new Total(value, null));
+                return;
+            }
+            if (batch.takesStart(zeroAt)) {
+                batch.add(zeroAt, 0.0);
             }
             note(batch.add(at, value), series);
         } catch (RefusedSeriesException e) {
@@ -183,7 +223,14 @@ final class OtlpPointWriter {
             if (!select(replicas.apply(series, at))) {
                 return;
             }
-            note(batch.add(at, histogram), series);
+            if (delta != null && !histogram.isStale()) {
+                delta.add(selected, at, new Total(0, histogram.toFloat()));
+            } else {
+                if (batch.takesStart(zeroAt)) {
+                    batch.add(zeroAt, OtlpBuckets.zero(histogram));
+                }
+                note(batch.add(at, histogram), series);
+            }
         } catch (RefusedSeriesException e) {
             note(String.valueOf(e.getMessage()));
         }
@@ -223,6 +270,7 @@ final class OtlpPointWriter {
     /// reported to the client.
     void targetInfo(Labels series, long from, long to, long interval, int limit)
             throws IOException {
+        zeroAt = 0;
         long first = Math.max(from, to - interval * (limit - 1));
         for (long at = first; at < to; at += interval) {
             put(series, at, 1);

@@ -1,26 +1,48 @@
 package tocsin.storage.otlp;
 
+import org.jspecify.annotations.Nullable;
+
+import tocsin.cluster.PeerChannel;
+import tocsin.memory.MemoryPool;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.ha.HaTracker;
 import tocsin.storage.ha.ReplicaFilter;
+import tocsin.storage.head.Batch;
 import tocsin.storage.ingest.Metadata;
 import tocsin.storage.local.LocalStore;
 
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Stores decompressed OTLP requests. Valid points are stored, and rejected ones are reported.
 /// Prometheus instead rejects a whole request for one out-of-order point, and only logs that it
 /// drops delta metrics.
 public final class OtlpReceiver {
+    /// The mesh capability of members that convert deltas together.
+    public static final String DELTA_CAPABILITY = "otlp-deltas";
+
     private final LocalStore store;
     private final InstantSource clock;
     private final Supplier<OtlpTranslation> rules;
     private final OtlpMetrics metrics;
     private final Metadata metadata;
-    private final Supplier<ReplicaFilter> filters;
+    private final Features features;
+
+    /// The optional behaviour.
+    ///
+    /// @param deltas the lock for running totals; null if deltas are rejected
+    /// @param peers null if this member converts on its own
+    private record Features(
+            Supplier<ReplicaFilter> filters,
+            boolean zerosAtStarts,
+            @Nullable Lock deltas,
+            @Nullable DeltaPeers peers) {}
 
     /// Creates a receiver for a store.
     ///
@@ -31,7 +53,13 @@ public final class OtlpReceiver {
             Supplier<OtlpTranslation> rules,
             OtlpMetrics metrics,
             Metadata metadata) {
-        this(store, clock, rules, metrics, metadata, () -> ReplicaFilter.NONE);
+        this(
+                store,
+                clock,
+                rules,
+                metrics,
+                metadata,
+                new Features(() -> ReplicaFilter.NONE, false, null, null));
     }
 
     private OtlpReceiver(
@@ -40,8 +68,8 @@ public final class OtlpReceiver {
             Supplier<OtlpTranslation> rules,
             OtlpMetrics metrics,
             Metadata metadata,
-            Supplier<ReplicaFilter> filters) {
-        this.filters = filters;
+            Features features) {
+        this.features = features;
         this.store = store;
         this.clock = clock;
         this.rules = rules;
@@ -51,21 +79,98 @@ public final class OtlpReceiver {
 
     /// Returns a receiver that deduplicates HA pairs.
     public OtlpReceiver withHaTracker(HaTracker tracker) {
-        return new OtlpReceiver(store, clock, rules, metrics, metadata, tracker::timedFilter);
+        return with(
+                new Features(
+                        tracker::timedFilter,
+                        features.zerosAtStarts(),
+                        features.deltas(),
+                        features.peers()));
+    }
+
+    /// Returns a receiver that stores a zero at each counter's start time, for
+    /// `created-timestamp-zero-ingestion`.
+    public OtlpReceiver withZerosAtStarts() {
+        return with(new Features(features.filters(), true, features.deltas(), features.peers()));
+    }
+
+    /// Returns a receiver that adds up delta points, for `otlp-deltatocumulative`.
+    public OtlpReceiver withDeltaConversion() {
+        return with(
+                new Features(
+                        features.filters(), features.zerosAtStarts(), new ReentrantLock(), null));
+    }
+
+    /// Returns a receiver that adds up delta points together with the members that replicate its
+    /// store, and starts serving them. Call it after the other options.
+    ///
+    /// @param channel reaches the members that have [#DELTA_CAPABILITY]
+    /// @param settled whether this member has found its peers, or has stopped waiting for them
+    /// @param memory for forwarded requests
+    /// @param executor runs the requests of peers, which block
+    public OtlpReceiver withDeltaConversion(
+            String self,
+            PeerChannel channel,
+            BooleanSupplier settled,
+            MemoryPool memory,
+            Executor executor) {
+        var peers = new DeltaPeers(self, channel, settled, memory, metrics);
+        OtlpReceiver receiver =
+                with(
+                        new Features(
+                                features.filters(),
+                                features.zerosAtStarts(),
+                                new ReentrantLock(),
+                                peers));
+        peers.serve(receiver::writeHere, new StoredTotals(store), executor);
+        return receiver;
+    }
+
+    private OtlpReceiver with(Features other) {
+        return new OtlpReceiver(store, clock, rules, metrics, metadata, other);
     }
 
     /// Stores an `ExportMetricsServiceRequest`, and blocks until it is committed.
     public OtlpOutcome write(byte[] message) {
+        DeltaPeers peers = features.peers();
+        return peers != null && OtlpRequestReader.hasDeltas(message)
+                ? peers.route(message, this::writeHere)
+                : writeHere(message);
+    }
+
+    private @Nullable DeltaBatch deltas(Batch batch) {
+        Lock lock = features.deltas();
+        DeltaPeers peers = features.peers();
+        return lock == null
+                ? null
+                : new DeltaBatch(
+                        batch,
+                        new StoredTotals(store),
+                        lock,
+                        peers == null ? DeltaBatch.PeerTotals.NONE : peers.totals(),
+                        features.zerosAtStarts());
+    }
+
+    private OtlpOutcome writeHere(byte[] message) {
         OtlpTranslation now = rules.get();
         var batch = store.batch();
-        var writer = new OtlpPointWriter(batch, filters.get(), now, clock.instant().toEpochMilli());
-        var reader = new OtlpRequestReader(message, now, writer, metadata);
+        var writer =
+                new OtlpPointWriter(
+                        batch,
+                        features.filters().get(),
+                        now,
+                        clock.millis(),
+                        features.zerosAtStarts());
+        DeltaBatch deltas = deltas(batch);
+        var reader = new OtlpRequestReader(message, now, writer, deltas, metadata);
         String broken = "";
         try {
             try {
                 reader.read();
             } catch (CorruptDataException e) {
                 broken = String.valueOf(e.getMessage());
+            }
+            if (deltas != null) {
+                deltas.flush();
             }
             batch.commit();
         } catch (IOException e) {

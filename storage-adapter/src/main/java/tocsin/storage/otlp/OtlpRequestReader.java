@@ -1,5 +1,7 @@
 package tocsin.storage.otlp;
 
+import org.jspecify.annotations.Nullable;
+
 import tocsin.labels.Labels;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
@@ -10,8 +12,8 @@ import tocsin.storage.otlp.OtlpResource.Scope;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Walks the resources, scopes, metrics and points of an `ExportMetricsServiceRequest`. Fields may
 /// come in any order, so each message is read twice: first its attributes, then its children.
@@ -20,20 +22,28 @@ final class OtlpRequestReader {
     private static final int MAX_TARGET_INFO = 300;
 
     private static final int GAUGE = 2;
+    private static final int MAX_SHOWN_NAME = 256;
 
     private final ProtoIn in;
     private final OtlpTranslation rules;
     private final OtlpNames names;
     private final OtlpPointWriter writer;
+    private final @Nullable DeltaBatch deltas;
     private final Metadata metadata;
     private final Reasons reasons = new Reasons();
-    private long stored;
+    private long seen;
     private long rejected;
     private long earliest;
     private long newest;
 
+    /// Creates a reader; without `deltas`, it rejects delta points.
     OtlpRequestReader(
-            byte[] message, OtlpTranslation rules, OtlpPointWriter writer, Metadata metadata) {
+            byte[] message,
+            OtlpTranslation rules,
+            OtlpPointWriter writer,
+            @Nullable DeltaBatch deltas,
+            Metadata metadata) {
+        this.deltas = deltas;
         this.in = new ProtoIn(message);
         this.rules = rules;
         this.names = new OtlpNames(rules);
@@ -53,8 +63,33 @@ final class OtlpRequestReader {
         }
     }
 
+    /// Whether a request has a delta metric, before any point at which it is malformed.
+    static boolean hasDeltas(byte[] message) {
+        try {
+            return hasDeltas(new ProtoIn(message), 0);
+        } catch (CorruptDataException _) {
+            return false; // Reading the request reports it.
+        }
+    }
+
+    /// Searches a request (depth 0), a resource (1) or a scope (2).
+    private static boolean hasDeltas(ProtoIn in, int depth) throws CorruptDataException {
+        while (in.next()) {
+            if (in.field() != (depth == 0 ? 1 : 2)) {
+                in.skip();
+                continue;
+            }
+            int outer = in.enter();
+            if (depth == 2 ? OtlpMetric.read(in).isDelta() : hasDeltas(in, depth + 1)) {
+                return true;
+            }
+            in.leave(outer);
+        }
+        return false;
+    }
+
     long stored() {
-        return stored;
+        return seen - rejected;
     }
 
     long rejected() {
@@ -77,7 +112,7 @@ final class OtlpRequestReader {
                 in.skip();
             }
         }
-        var resource = new OtlpResource(attributes, Map.of(), rules);
+        var resource = new OtlpResource(attributes, rules);
         earliest = Long.MAX_VALUE;
         newest = Long.MIN_VALUE;
         in.range(from, to);
@@ -177,7 +212,7 @@ final class OtlpRequestReader {
         String name = "";
         String problem = problemOfScope;
         try {
-            metric.check();
+            metric.check(deltas != null);
             name = names.metric(metric);
             metadata.put(name, metric.type(), metric.description(), names.unit(metric));
         } catch (RefusedPointException e) {
@@ -191,6 +226,7 @@ final class OtlpRequestReader {
                 continue;
             }
             points++;
+            seen++;
             int outer = in.enter();
             if (problem.isEmpty()) {
                 point(metric, name, resource);
@@ -206,20 +242,47 @@ final class OtlpRequestReader {
 
     private void point(OtlpMetric metric, String name, OtlpResource resource) throws IOException {
         int end = in.end();
+        var rejection = new Rejection(metric);
         try {
             OtlpPoint point = new OtlpPointReader(in).read(metric.kind());
-            long at = writer.write(name, resource, point);
+            long at =
+                    deltas != null && metric.isDelta()
+                            ? writer.writeDelta(
+                                    name, resource, point, deltas.point(point.basis(), rejection))
+                            : writer.write(name, resource, point);
             earliest = Math.min(earliest, at);
             newest = Math.max(newest, at);
-            stored++;
         } catch (RefusedPointException e) {
-            rejected++;
-            refuse(metric, String.valueOf(e.getMessage()));
+            rejection.accept(String.valueOf(e.getMessage()));
         }
         in.range(end, end);
     }
 
     private void refuse(OtlpMetric metric, String why) {
-        reasons.add("metric \"" + metric.name() + "\": " + why);
+        String name = metric.name();
+        reasons.add(
+                "metric \""
+                        + name.substring(0, Math.min(name.length(), MAX_SHOWN_NAME))
+                        + "\": "
+                        + why);
+    }
+
+    /// Counts a point as rejected once, however many of its samples are.
+    private final class Rejection implements Consumer<String> {
+        private final OtlpMetric metric;
+        private boolean counted;
+
+        Rejection(OtlpMetric metric) {
+            this.metric = metric;
+        }
+
+        @Override
+        public void accept(String reason) {
+            if (!counted) {
+                counted = true;
+                rejected++;
+                refuse(metric, reason);
+            }
+        }
     }
 }

@@ -6,30 +6,72 @@ import tocsin.storage.head.SeriesLimits;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The labels that all points of a resource and scope share.
-///
-/// @param attributes the resource attributes
-/// @param scope the translated scope labels; empty unless they are promoted
-record OtlpResource(
-        List<OtlpAttribute> attributes, Map<String, String> scope, OtlpTranslation rules) {
+/// The labels that all points of a resource and scope share. They are translated once, so that the
+/// work for a point does not grow with the number of the resource's attributes.
+final class OtlpResource {
     private static final String NAME = "service.name";
     private static final String NAMESPACE = "service.namespace";
     private static final String INSTANCE = "service.instance.id";
 
+    private final List<OtlpAttribute> attributes;
+    private final OtlpTranslation rules;
+    private final OtlpNames names;
+    private final Shared shared;
+    private final Map<String, String> scope;
+
     /// An instrumentation scope.
     record Scope(String name, String version, String schema, List<OtlpAttribute> attributes) {}
 
-    OtlpResource {
-        attributes = List.copyOf(attributes);
+    /// The labels from the resource's attributes.
+    ///
+    /// @param identity `job` and `instance`
+    /// @param problem why no point can have these labels; empty if it can
+    private record Shared(
+            Map<String, String> promoted, Map<String, String> identity, String problem) {}
+
+    OtlpResource(List<OtlpAttribute> attributes, OtlpTranslation rules) {
+        this.attributes = List.copyOf(attributes);
+        this.rules = rules;
+        names = new OtlpNames(rules);
+        scope = Map.of();
+        shared = translate();
     }
 
-    private OtlpNames names() {
-        return new OtlpNames(rules);
+    private OtlpResource(OtlpResource resource, Map<String, String> scope) {
+        attributes = resource.attributes;
+        rules = resource.rules;
+        names = resource.names;
+        shared = resource.shared;
+        this.scope = scope;
+    }
+
+    private Shared translate() {
+        var promoted = new TreeMap<String, String>();
+        try {
+            for (OtlpAttribute each : sorted(attributes)) {
+                if (rules.promotes(each.name())) {
+                    promoted.putIfAbsent(names.label(each.name()), each.text());
+                }
+            }
+            dropEmptyAndLimit(promoted);
+            return new Shared(promoted, identity(), "");
+        } catch (RefusedPointException e) {
+            return new Shared(Map.of(), identity(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void dropEmptyAndLimit(Map<String, String> labels) throws RefusedPointException {
+        labels.values().removeIf(String::isEmpty);
+        if (labels.size() > SeriesLimits.MOST_LABELS) {
+            throw new RefusedPointException(
+                    labels.size() + " labels, at most " + SeriesLimits.MOST_LABELS);
+        }
     }
 
     /// Returns a copy for the points of a scope.
@@ -42,22 +84,22 @@ record OtlpResource(
         labels.put("otel_scope_version", part.version());
         labels.put("otel_scope_schema_url", part.schema());
         for (OtlpAttribute each : part.attributes()) {
-            labels.put(names().label("otel_scope_" + each.name()), each.text());
+            labels.put(names.label("otel_scope_" + each.name()), each.text());
         }
-        return new OtlpResource(attributes, labels, rules);
+        dropEmptyAndLimit(labels);
+        return new OtlpResource(this, labels);
     }
 
     /// The labels of a point, without the metric name. Values of attributes with colliding names
     /// are joined.
     Map<String, String> labels(List<OtlpAttribute> own) throws RefusedPointException {
-        Map<String, String> labels = joined(own);
-        for (OtlpAttribute each : sorted(attributes)) {
-            if (rules.promotes(each.name())) {
-                labels.putIfAbsent(names().label(each.name()), each.text());
-            }
+        if (!shared.problem().isEmpty()) {
+            throw new RefusedPointException(shared.problem());
         }
+        Map<String, String> labels = joined(own);
+        shared.promoted().forEach(labels::putIfAbsent);
         labels.putAll(scope);
-        identify(labels);
+        labels.putAll(shared.identity());
         refuseTooLarge(labels);
         return labels;
     }
@@ -76,10 +118,18 @@ record OtlpResource(
 
     private Map<String, String> joined(List<OtlpAttribute> own) throws RefusedPointException {
         var labels = new TreeMap<String, String>();
+        var collisions = new HashMap<String, StringBuilder>();
         for (OtlpAttribute each : sorted(own)) {
-            labels.merge(
-                    names().label(each.name()), each.text(), (one, other) -> one + ";" + other);
+            String name = names.label(each.name());
+            String first = labels.putIfAbsent(name, each.text());
+            if (first != null) {
+                collisions
+                        .computeIfAbsent(name, _ -> new StringBuilder(first))
+                        .append(';')
+                        .append(each.text());
+            }
         }
+        collisions.forEach((name, values) -> labels.put(name, values.toString()));
         return labels;
     }
 
@@ -92,12 +142,14 @@ record OtlpResource(
         return sorted;
     }
 
-    private void identify(Map<String, String> labels) {
+    private Map<String, String> identity() {
+        var labels = new HashMap<String, String>();
         Optional<String> name = attribute(NAME);
         Optional<String> namespace = attribute(NAMESPACE);
         name.ifPresent(
                 job -> labels.put("job", namespace.map(space -> space + "/" + job).orElse(job)));
         attribute(INSTANCE).ifPresent(instance -> labels.put("instance", instance));
+        return labels;
     }
 
     private Optional<String> attribute(String name) {
@@ -122,7 +174,7 @@ record OtlpResource(
             }
         }
         Map<String, String> labels = joined(included);
-        identify(labels);
+        labels.putAll(shared.identity());
         boolean known = labels.containsKey("job") || labels.containsKey("instance");
         return any && known ? Optional.of(named("target_info", labels)) : Optional.empty();
     }

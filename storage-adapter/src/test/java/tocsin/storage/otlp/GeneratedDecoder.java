@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.IntToLongFunction;
@@ -52,7 +51,9 @@ final class GeneratedDecoder {
             byte[] message, LocalStore store, OtlpTranslation rules, Metadata metadata, long now)
             throws IOException, RefusedPointException {
         var batch = store.batch();
-        var writer = new OtlpPointWriter(batch, ReplicaFilter.NONE, rules, now);
+        var writer =
+                new OtlpPointWriter(
+                        batch, ReplicaFilter.NONE, rules, now, /* zerosAtStarts= */ false);
         var decoder = new GeneratedDecoder(rules, writer, metadata);
         for (var resource :
                 ExportMetricsServiceRequest.parseFrom(message).getResourceMetricsList()) {
@@ -62,9 +63,7 @@ final class GeneratedDecoder {
     }
 
     private void resource(ResourceMetrics all) throws IOException, RefusedPointException {
-        var resource =
-                new OtlpResource(
-                        attributes(all.getResource().getAttributesList()), Map.of(), rules);
+        var resource = new OtlpResource(attributes(all.getResource().getAttributesList()), rules);
         earliest = Long.MAX_VALUE;
         newest = Long.MIN_VALUE;
         for (ScopeMetrics part : all.getScopeMetricsList()) {
@@ -123,7 +122,7 @@ final class GeneratedDecoder {
                         temporality,
                         0,
                         0);
-        described.check();
+        described.check(/* convertsDeltas= */ false);
         String name = names.metric(described);
         metadata.put(name, described.type(), described.description(), names.unit(described));
         for (OtlpPoint point : points) {
@@ -226,7 +225,7 @@ final class GeneratedDecoder {
             double value = each.hasAsInt() ? (double) each.getAsInt() : each.getAsDouble();
             exemplars.add(new Exemplar(labels.build(), value, each.getTimeUnixNano() / 1_000_000));
         }
-        return new OtlpPoint.Basis(attributes(attributes), nanos, (flags & 1) != 0, exemplars);
+        return new OtlpPoint.Basis(attributes(attributes), 0, nanos, (flags & 1) != 0, exemplars);
     }
 
     private static String hex(ByteString id) {

@@ -7,6 +7,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.labels.MatchType;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 class OtlpReceiverTest {
     private static final long NOW = 1_767_268_800_000L;
@@ -94,15 +96,15 @@ class OtlpReceiverTest {
         return out().message(1, out().message(1, resource).message(2, scope)).toBytes();
     }
 
-    private static ProtoOut fixed(ProtoOut to, int field, long value) {
+    static ProtoOut fixed(ProtoOut to, int field, long value) {
         return to.f64(field, Double.longBitsToDouble(value));
     }
 
-    private static ProtoOut metric(String name, String unit, int kind, ProtoOut data) {
+    static ProtoOut metric(String name, String unit, int kind, ProtoOut data) {
         return out().text(1, name).text(2, "Help of " + name).text(3, unit).message(kind, data);
     }
 
-    private static ProtoOut number(long millis, double value, String... attributes) {
+    static ProtoOut number(long millis, double value, String... attributes) {
         var point = fixed(out(), 3, millis * 1_000_000).f64(4, value);
         for (int i = 0; i < attributes.length; i += 2) {
             point.message(7, attribute(attributes[i], attributes[i + 1]));
@@ -110,7 +112,7 @@ class OtlpReceiverTest {
         return point;
     }
 
-    private static ProtoOut sum(int temporality, ProtoOut... points) {
+    static ProtoOut sum(int temporality, ProtoOut... points) {
         var data = out();
         for (ProtoOut point : points) {
             data.message(1, point);
@@ -310,8 +312,9 @@ class OtlpReceiverTest {
 
         assertThat(why(request).lines())
                 .containsExactly(
-                        "7: metric \"d\": delta temporality, only cumulative can be stored: set the"
-                                + " exporter's temporality preference to cumulative",
+                        "7: metric \"d\": delta temporality: set the exporter's temporality"
+                                + " preference to cumulative, or start Tocsin with"
+                                + " --enable-feature=otlp-deltatocumulative",
                         "metric \"...\": the name has no letters or digits",
                         "metric \"v\": a data point without a value",
                         "metric \"z\": a data point without a time",
@@ -419,5 +422,56 @@ class OtlpReceiverTest {
         }
         assertThat(why("no protobuf at all".getBytes(StandardCharsets.UTF_8)))
                 .startsWith("unreadable: proto: ");
+    }
+
+    /// Each took hours when its cost was quadratic.
+    @Test
+    @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void manyAttributesTakeLinearTime() {
+        var colliding = number(NOW, 1);
+        var resource = out();
+        var points = new ProtoOut[60_000];
+        for (int i = 0; i < points.length; i++) {
+            colliding.message(7, attribute("a", "x".repeat(400)));
+            resource.message(1, attribute("r" + (i * 7919) % points.length, "x"));
+            points[i] = number(NOW - points.length + i, 1);
+        }
+        var scope = out().message(2, metric("n", "", 5, gauge(points)));
+
+        assertThat(why(out().message(1, out().message(1, resource).message(2, scope)).toBytes()))
+                .isEmpty();
+        assertThat(why(request(metric("m", "", 5, gauge(colliding)))))
+                .isEqualTo("1: metric \"m\": labels of more than 65536 characters");
+        assertThat(why(request(metric("m".repeat(1_000_000), "", 5, gauge(points)))))
+                .endsWith("a name of more than 65536 characters")
+                .hasSizeLessThan(400);
+    }
+
+    @Test
+    void countersGetAZeroAtTheirStartIfEnabled() throws Exception {
+        assertThat(why(request(metric("first", "", 5, gauge(number(NOW, 1)))))).isEmpty();
+        long start = (NOW - 3000) * 1_000_000;
+        byte[] request =
+                request(
+                        metric("g", "", 5, gauge(fixed(number(NOW, 5), 2, start))),
+                        metric("c", "", 7, sum(CUMULATIVE, fixed(number(NOW, 5), 2, start))),
+                        metric("e", "", 10, sum(CUMULATIVE, fixed(exponential(1), 2, start))));
+
+        new OtlpReceiver(
+                        store,
+                        () -> Instant.ofEpochMilli(NOW),
+                        () -> OtlpTranslation.DEFAULT,
+                        new OtlpMetrics(new PrometheusRegistry()),
+                        metadata)
+                .withZerosAtStarts()
+                .write(request);
+
+        assertThat(stored("c_total|g"))
+                .containsExactly(
+                        series("c_total", "") + " -3000 0.0",
+                        series("c_total", "") + " 0 5.0",
+                        series("g", "") + " 0 5.0");
+        assertThat(stored("e")).hasSize(2);
+        assertThat(stored("target_info")).hasSize(1);
     }
 }

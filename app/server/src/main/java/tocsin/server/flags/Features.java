@@ -3,6 +3,7 @@ package tocsin.server.flags;
 import tocsin.labels.MatcherParser;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Set;
 
 /// The values of `--enable-feature`. Upstream features without a meaning here are accepted too, so
@@ -27,19 +28,51 @@ final class Features {
                     "promql-binop-fill-modifiers",
                     "promql-delayed-name-removal",
                     "use-start-timestamps",
-                    "type-and-unit-labels");
+                    "type-and-unit-labels",
+                    "otlp-deltatocumulative");
+
+    /// Prometheus's features that are always on here, or that tune parts which Tocsin lacks.
+    private static final Set<String> WITHOUT_EFFECT =
+            Set.of(
+                    "concurrent-rule-eval",
+                    "delayed-compaction",
+                    "exemplar-storage",
+                    "extra-scrape-metrics",
+                    "fast-startup",
+                    "histograms-st-encoding",
+                    "memory-snapshot-on-shutdown",
+                    "metadata-wal-records",
+                    "native-histograms",
+                    "old-ui",
+                    "ooo-native-histograms",
+                    "st-synthesis",
+                    "use-uncached-io",
+                    "xor2-encoding");
+
+    /// Prometheus's features that would change what users see, with what to do instead.
+    private static final Map<String, String> UNSUPPORTED =
+            Map.of(
+                    "auto-reload-config", "set --config.auto-reload-interval",
+                    "otlp-native-delta-ingestion", "use otlp-deltatocumulative",
+                    "promql-per-step-stats", "query statistics have totals only",
+                    "search-api", "use /api/v1/labels and /api/v1/label/NAME/values",
+                    "st-storage", "use created-timestamp-zero-ingestion");
 
     private Features() {}
 
     /// Parses a comma-separated list.
     ///
-    /// @throws IllegalArgumentException if a name is unknown
+    /// @throws IllegalArgumentException if a name is unknown or unsupported
     static Set<String> read(String list) {
         if (list.isEmpty()) {
             return Set.of();
         }
         for (String name : list.split(",", -1)) {
-            if (!KNOWN.contains(name)) {
+            if (UNSUPPORTED.containsKey(name)) {
+                throw new IllegalArgumentException(
+                        "--enable-feature=" + name + " is not supported; " + UNSUPPORTED.get(name));
+            }
+            if (!KNOWN.contains(name) && !WITHOUT_EFFECT.contains(name)) {
                 throw new IllegalArgumentException(
                         "Unknown option '" + name + "' for --enable-feature");
             }

@@ -67,10 +67,11 @@ public class ServerFlags {
                         + " classic-mode, utf8-strict-mode, event-recorder.",
                 "PromQL: promql-experimental-functions, promql-extended-range-selectors,"
                         + " promql-binop-fill-modifiers, promql-delayed-name-removal,"
-                        + " use-start-timestamps, type-and-unit-labels,"
-                        + " created-timestamp-zero-ingestion.",
+                        + " use-start-timestamps, type-and-unit-labels.",
+                "Ingestion: created-timestamp-zero-ingestion, otlp-deltatocumulative.",
                 "No effect: auto-gomemlimit and auto-gomaxprocs (the JVM follows container limits),"
-                        + " promql-duration-expr (always on)."
+                    + " promql-duration-expr (always on), and Prometheus's features for its storage"
+                    + " engine, scraping and UI."
             })
     String features = "";
 

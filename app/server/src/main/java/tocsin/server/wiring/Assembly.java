@@ -15,6 +15,7 @@ import tocsin.http.Network;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
 import tocsin.server.api.alertmanager.AlertBounds;
+import tocsin.server.api.prometheus.OtlpWrite;
 import tocsin.server.api.prometheus.ProcessView;
 import tocsin.server.flags.HostPort;
 import tocsin.server.flags.Options;
@@ -107,6 +108,7 @@ public final class Assembly {
         StorePart store = StorePart.open(options, home, budget, lifecycle, registry);
         MeshPart mesh = MeshPart.open(options, home, lifecycle, registry);
         var ingestion = new SampleIngestion(options, store, mesh, lifecycle, registry);
+        Optional<OtlpWrite> otlp = ingestion.openOtlp(options, config::own, store, mesh, registry);
         var storages =
                 StoragesPart.open(
                         options, config::own, external, store, ingestion, lifecycle, registry);
@@ -130,7 +132,8 @@ public final class Assembly {
         LoopMetrics.register(registry, lifecycle.open(LoopThread.class));
         Replays replays = lifecycle.opened("replays", new Replays());
         var reloading = new Reloading();
-        HttpRoutes.Settings settings = routeSettings(options, config, registry, watch(lifecycle));
+        HttpRoutes.Settings settings =
+                routeSettings(options, config, otlp, registry, watch(lifecycle));
         var routes =
                 new HttpRoutes(
                         registry, config, store, ingestion, storages, mesh, pipeline, silences,
@@ -180,7 +183,11 @@ public final class Assembly {
     }
 
     private static HttpRoutes.Settings routeSettings(
-            Options options, ConfigPart config, PrometheusRegistry registry, ClientWatch clients) {
+            Options options,
+            ConfigPart config,
+            Optional<OtlpWrite> otlp,
+            PrometheusRegistry registry,
+            ClientWatch clients) {
         var process =
                 new ProcessView(
                         Version.PROMETHEUS,
@@ -194,10 +201,8 @@ public final class Assembly {
                 options.matchers(),
                 bounds(options.alerts().size()),
                 process,
-                options.web().otlpReceiver()
-                        ? Optional.of(
-                                () -> OtlpRules.of(config.own().otlp(), options.query().lookback()))
-                        : Optional.empty(),
+                otlp,
+                options.query(),
                 clients);
     }
 

@@ -18,11 +18,14 @@ import tocsin.server.api.alertmanager.SilenceResource;
 import tocsin.server.api.alertmanager.SilencesResource;
 import tocsin.server.api.alertmanager.StatusResource;
 import tocsin.server.api.prometheus.AdminResource;
+import tocsin.server.api.prometheus.BlocksResource;
 import tocsin.server.api.prometheus.ExemplarsResource;
 import tocsin.server.api.prometheus.FeaturesResource;
+import tocsin.server.api.prometheus.FederateResource;
 import tocsin.server.api.prometheus.FormatResource;
 import tocsin.server.api.prometheus.MessageMemory;
 import tocsin.server.api.prometheus.OtlpResource;
+import tocsin.server.api.prometheus.OtlpWrite;
 import tocsin.server.api.prometheus.ParseResource;
 import tocsin.server.api.prometheus.ProcessView;
 import tocsin.server.api.prometheus.PromConventions;
@@ -52,6 +55,7 @@ import tocsin.server.api.tocsin.ShadowResource;
 import tocsin.server.backup.BackupResource;
 import tocsin.server.backup.BackupSource;
 import tocsin.server.explain.ExplainService;
+import tocsin.server.flags.Options;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.Errors;
 import tocsin.server.http.MetricsPage;
@@ -65,7 +69,6 @@ import tocsin.server.ui.actions.SlackResource;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.Received;
-import tocsin.storage.otlp.OtlpTranslation;
 import tocsin.version.Version;
 
 import java.net.URI;
@@ -75,7 +78,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /// All HTTP resources of a member: the Alertmanager, Prometheus and Tocsin APIs, and the web UI.
 record HttpRoutes(
@@ -98,14 +100,16 @@ record HttpRoutes(
     ///
     /// @param adminApi whether samples may be deleted, and snapshots taken
     /// @param matchers how matchers are read
-    /// @param otlp how metrics of OpenTelemetry become series, where they are taken
+    /// @param otlp stores OTLP requests; empty if the receiver is disabled
+    /// @param query the lookback and the features
     /// @param clients detects disconnected clients
     record Settings(
             boolean adminApi,
             MatcherParser.Mode matchers,
             AlertBounds bounds,
             ProcessView process,
-            Optional<Supplier<OtlpTranslation>> otlp,
+            Optional<OtlpWrite> otlp,
+            Options.Query query,
             ClientWatch clients) {}
 
     /// All resources.
@@ -217,8 +221,12 @@ record HttpRoutes(
                 new ExemplarsResource(store.exemplars(), storages.queries()::parse),
                 new RulesResource(rules::groups, Parser::selector),
                 new WriteResource(ingestion.remoteWrite(), messages),
-                new OtlpResource(
-                        settings.otlp().map(rules -> ingestion.otlp(rules, registry)), messages),
+                new OtlpResource(settings.otlp(), messages),
+                new FederateResource(
+                        store.federation(
+                                () -> config.own().externalLabels(), settings.query().lookback()),
+                        Parser::selector),
+                new BlocksResource(store::blocks),
                 new ReadResource(store.remoteRead(() -> config.own().externalLabels()), messages),
                 new AdminResource(
                         settings.adminApi() ? Optional.of(ingestion.admin()) : Optional.empty(),
@@ -226,6 +234,7 @@ record HttpRoutes(
                 new TargetsResource(alertmanagers::view),
                 new FeaturesResource(
                         storages.queries().language(),
+                        settings.query().features(),
                         settings.adminApi(),
                         settings.otlp().isPresent()),
                 new PromStatusResource(settings.process(), store.store()));

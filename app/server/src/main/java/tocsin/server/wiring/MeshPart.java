@@ -35,6 +35,7 @@ import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.ClusterMetrics;
 import tocsin.server.shadow.MemberModes;
+import tocsin.storage.otlp.OtlpReceiver;
 import tocsin.storage.replication.SampleReplication;
 
 import java.io.IOException;
@@ -235,6 +236,9 @@ public final class MeshPart {
         capabilities.addAll(MemberModes.capabilities(options.shadow().enabled()));
         if (options.replication().enabled()) {
             capabilities.add(SampleReplication.CAPABILITY);
+        }
+        if (OtlpIngestion.sharesDeltas(options)) {
+            capabilities.add(OtlpReceiver.DELTA_CAPABILITY);
         }
         return capabilities;
     }

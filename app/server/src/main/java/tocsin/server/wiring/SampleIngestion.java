@@ -6,8 +6,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.cluster.PeerChannel;
+import tocsin.config.TocsinFile;
 import tocsin.labels.Matcher;
 import tocsin.loop.LoopThread;
+import tocsin.memory.MemoryUse;
 import tocsin.mesh.wire.Lane;
 import tocsin.rules.SampleCoverage;
 import tocsin.server.api.prometheus.OtlpWrite;
@@ -23,9 +25,7 @@ import tocsin.storage.ingest.RemoteWriteReceiver;
 import tocsin.storage.ingest.WriteOutcome;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.otlp.OtlpMetrics;
-import tocsin.storage.otlp.OtlpOutcome;
 import tocsin.storage.otlp.OtlpReceiver;
-import tocsin.storage.otlp.OtlpTranslation;
 import tocsin.storage.replication.ReplicationSettings;
 import tocsin.storage.replication.SampleReplication;
 
@@ -42,11 +42,13 @@ import java.util.function.Supplier;
 final class SampleIngestion implements SampleCoverage {
     private static final Logger LOG = LoggerFactory.getLogger(SampleIngestion.class);
     private static final int LOOP_LIMIT = 100_000;
+    private static final String ZEROS_AT_STARTS = "created-timestamp-zero-ingestion";
     private final LocalStore store;
     private final Metadata metadata;
     private final HaTracker pairs;
     private final RemoteWriteReceiver receiver;
     private final Optional<SampleReplication> replication;
+    private volatile boolean settled;
 
     SampleIngestion(
             Options options,
@@ -79,7 +81,7 @@ final class SampleIngestion implements SampleCoverage {
                                 metadata)
                         .withHaTracker(pairs);
         receiver =
-                options.query().features().contains("created-timestamp-zero-ingestion")
+                options.query().features().contains(ZEROS_AT_STARTS)
                         ? plain.withZerosAtStarts()
                         : plain;
         replication = replicate(options, store, mesh, registry);
@@ -117,6 +119,7 @@ final class SampleIngestion implements SampleCoverage {
     }
 
     void membershipSettled() {
+        settled = true;
         replication.ifPresent(SampleReplication::membershipSettled);
     }
 
@@ -134,16 +137,44 @@ final class SampleIngestion implements SampleCoverage {
                         });
     }
 
-    OtlpWrite otlp(Supplier<OtlpTranslation> rules, PrometheusRegistry registry) {
-        var otlp =
+    /// Opens the OTLP endpoint, if it is enabled. Peers forward to it as soon as they see this
+    /// member, so this must follow the mesh closely.
+    Optional<OtlpWrite> openOtlp(
+            Options options,
+            Supplier<TocsinFile.Read> own,
+            StorePart part,
+            MeshPart mesh,
+            PrometheusRegistry registry) {
+        if (!options.web().otlpReceiver()) {
+            return Optional.empty();
+        }
+        OtlpReceiver otlp =
                 new OtlpReceiver(
                                 store,
                                 InstantSource.system(),
-                                rules,
+                                () -> OtlpRules.of(own.get().otlp(), options.query().lookback()),
                                 new OtlpMetrics(registry),
                                 metadata)
                         .withHaTracker(pairs);
-        return message -> outcome(otlp.write(message));
+        if (options.query().features().contains(ZEROS_AT_STARTS)) {
+            otlp = otlp.withZerosAtStarts();
+        }
+        Optional<PeerChannel> peers =
+                OtlpIngestion.sharesDeltas(options)
+                        ? mesh.channel(OtlpReceiver.DELTA_CAPABILITY, Lane.BULK)
+                        : Optional.empty();
+        if (peers.isPresent()) {
+            otlp =
+                    otlp.withDeltaConversion(
+                            mesh.self(),
+                            peers.get(),
+                            () -> settled,
+                            part.memory().pool(MemoryUse.REQUESTS),
+                            part.io());
+        } else if (OtlpIngestion.convertsDeltas(options)) {
+            otlp = otlp.withDeltaConversion();
+        }
+        return Optional.of(new OtlpIngestion(otlp));
     }
 
     TsdbAdmin admin() {
@@ -171,18 +202,6 @@ final class SampleIngestion implements SampleCoverage {
             public String snapshot(boolean withHead) throws IOException {
                 return store.snapshot(withHead, Instant.now());
             }
-        };
-    }
-
-    private static OtlpWrite.Outcome outcome(OtlpOutcome outcome) {
-        return switch (outcome) {
-            case OtlpOutcome.Read read -> new OtlpWrite.Outcome.Read(read.answer());
-            case OtlpOutcome.Unreadable(String reason) ->
-                    new OtlpWrite.Outcome.Unreadable(
-                            OtlpOutcome.status(OtlpOutcome.INVALID_ARGUMENT, reason));
-            case OtlpOutcome.Failed(String reason) ->
-                    new OtlpWrite.Outcome.Failed(
-                            OtlpOutcome.status(OtlpOutcome.UNAVAILABLE, reason));
         };
     }
 

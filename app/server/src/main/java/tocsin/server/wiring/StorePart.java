@@ -9,6 +9,7 @@ import tocsin.memory.MemoryBudget;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleSink;
 import tocsin.server.api.prometheus.ExemplarSource;
+import tocsin.server.api.prometheus.Federation;
 import tocsin.server.api.prometheus.ListedSeries;
 import tocsin.server.api.prometheus.MetadataSource;
 import tocsin.server.api.prometheus.RemoteRead;
@@ -16,6 +17,7 @@ import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.SelfScrape;
+import tocsin.storage.block.BlockMeta;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.head.Exemplars;
 import tocsin.storage.ingest.Metadata;
@@ -25,12 +27,16 @@ import tocsin.storage.local.StoreSettings;
 import tocsin.storage.match.ValueTest;
 import tocsin.storage.read.ReadRefusedException;
 import tocsin.storage.read.RemoteReadServer;
+import tocsin.storage.read.internal.Exposition;
+import tocsin.storage.read.internal.FederatedSample;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -146,6 +152,46 @@ public final class StorePart {
                 return new RemoteRead.Outcome.Failed(String.valueOf(e.getMessage()));
             }
         };
+    }
+
+    /// The federation endpoint.
+    ///
+    /// @param external the labels to add to every series
+    /// @param lookback how old a series' newest sample may be
+    Federation federation(Supplier<Labels> external, Duration lookback) {
+        return (selectors, accepted) -> {
+            long now = loop.now().toEpochMilli();
+            List<FederatedSample> samples =
+                    FederatedSample.select(
+                            store, selectors, now - lookback.toMillis(), now, ListedSeries.MEMORY);
+            Exposition format = Exposition.negotiate(accepted);
+            return new Federation.Page(
+                    format.contentType(), out -> format.write(samples, external.get(), out));
+        };
+    }
+
+    List<Map<String, Object>> blocks() {
+        return store.blocks().stream().map(StorePart::fields).toList();
+    }
+
+    private static Map<String, Object> fields(BlockMeta block) {
+        BlockMeta.Stats stats = block.stats();
+        return Map.of(
+                "ulid", block.ulid(),
+                "minTime", block.minTime(),
+                "maxTime", block.maxTime(),
+                "stats",
+                        Map.of(
+                                "numSamples",
+                                stats.samples(),
+                                "numSeries",
+                                stats.series(),
+                                "numChunks",
+                                stats.chunks(),
+                                "numTombstones",
+                                stats.tombstones()),
+                "compaction", Map.of("level", block.level(), "sources", block.sources()),
+                "version", 1);
     }
 
     /// The metric metadata from senders.

@@ -8,6 +8,7 @@ import tocsin.server.flags.CommandLineReader.Request;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 class CommandLineReaderTest {
     private static Options served(String... arguments) {
@@ -82,6 +83,34 @@ class CommandLineReaderTest {
                 .containsExactlyInAnyOrder("classic-mode", "promql-experimental-functions");
         assertThat(served().query().features()).isEmpty();
         assertThat(refused("--enable-feature=nope")).contains("Unknown option 'nope'");
+    }
+
+    @Test
+    void everyFeatureOfPrometheusIsAcceptedOrRefusedWithAdvice() {
+        String accepted =
+                """
+                concurrent-rule-eval created-timestamp-zero-ingestion delayed-compaction
+                exemplar-storage extra-scrape-metrics fast-startup histograms-st-encoding
+                memory-snapshot-on-shutdown metadata-wal-records native-histograms old-ui
+                ooo-native-histograms otlp-deltatocumulative promql-binop-fill-modifiers
+                promql-delayed-name-removal promql-duration-expr promql-experimental-functions
+                promql-extended-range-selectors st-synthesis type-and-unit-labels
+                use-start-timestamps use-uncached-io xor2-encoding
+                """;
+        assertThat(
+                        served("--enable-feature=" + accepted.strip().replaceAll("\\s+", ","))
+                                .query()
+                                .features())
+                .hasSize(23);
+        for (String name :
+                List.of(
+                        "auto-reload-config",
+                        "otlp-native-delta-ingestion",
+                        "promql-per-step-stats",
+                        "search-api",
+                        "st-storage")) {
+            assertThat(refused("--enable-feature=" + name)).contains(name + " is not supported; ");
+        }
     }
 
     @Test

@@ -10,7 +10,9 @@ import tocsin.promql.ast.Functions;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.parse.ParserOptions;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// `/features`: the capabilities of this server.
@@ -18,11 +20,11 @@ import java.util.TreeMap;
 public final class FeaturesResource {
     private static final String API =
             "exclude_alerts format_query label_values_match labels_limit parse_query post_queries"
-                    + " query_exemplars query_stats query_warnings remote_read"
-                    + " remote_write_receiver rules_pagination series_limit";
+                + " query_exemplars query_stats query_warnings remote_read remote_write_receiver"
+                + " rules_pagination series_limit time_range_labels time_range_series";
     private static final String RULES =
-            "alert_annotations concurrent_evaluation keep_firing_for labels_on_groups limit"
-                    + " query_offset";
+            "alert_annotations concurrent_evaluation concurrent_rule_eval keep_firing_for"
+                    + " labels_on_groups limit query_offset";
     private static final String LANGUAGE =
             "at_modifier bool by group_left group_right ignoring negative_offset offset on"
                     + " per_query_lookback_delta subqueries without";
@@ -36,16 +38,25 @@ public final class FeaturesResource {
 
     /// Creates the resource.
     ///
+    /// @param enabled the values of `--enable-feature`
     /// @param adminApi whether samples may be deleted
     /// @param otlp whether the OTLP receiver is enabled
-    public FeaturesResource(ParserOptions options, boolean adminApi, boolean otlp) {
+    public FeaturesResource(
+            ParserOptions options, Set<String> enabled, boolean adminApi, boolean otlp) {
         language(options);
         all("api", API);
         all("rules", RULES);
-        all("tsdb", "exemplars native_histograms out_of_order");
+        all("tsdb", "exemplar_storage exemplars native_histograms out_of_order");
         all("templating_functions", TEMPLATES);
         category("api").put("admin", adminApi);
         category("otlp_receiver").put("otlp", otlp);
+        category("api").put("otlp_write_receiver", otlp);
+        category("otlp_receiver")
+                .put("delta_conversion", otlp && enabled.contains("otlp-deltatocumulative"));
+        category("otlp_receiver").put("native_delta_ingestion", false);
+        category("promql")
+                .put("delayed_name_removal", enabled.contains("promql-delayed-name-removal"));
+        category("promql").put("type_and_unit_labels", enabled.contains("type-and-unit-labels"));
         category("scrape").put("scrape", false);
         category("service_discovery_providers");
         category("prometheus").put("alertmanager", true);
@@ -65,11 +76,15 @@ public final class FeaturesResource {
         for (Aggregator aggregator : Aggregator.values()) {
             operators.put(aggregator.word(), experimental || !aggregator.isExperimental());
         }
+        all("promql_operators", "@ =~ !~");
         all("promql", LANGUAGE);
         Map<String, Boolean> language = category("promql");
         language.put("anchored", options.extendedSelectors());
         language.put("smoothed", options.extendedSelectors());
-        language.put("fill_modifiers", options.fillModifiers());
+        for (String name : List.of("fill", "fill_left", "fill_right", "fill_modifiers")) {
+            language.put(name, options.fillModifiers());
+        }
+        language.put("per_step_stats", false);
         language.put("duration_expr", options.durationExpressions());
     }
 

@@ -8,21 +8,25 @@ import jakarta.ws.rs.core.Response;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.server.api.prometheus.OtlpWrite.Encoding;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/// `POST /api/v1/otlp/v1/metrics`: OpenTelemetry metrics in protobuf. Rejected points are reported
-/// as a partial success.
+/// `POST /api/v1/otlp/v1/metrics`: OpenTelemetry metrics in protobuf or JSON. Rejected points are
+/// reported as a partial success.
 @Path("/api/v1/otlp/v1/metrics")
 public final class OtlpResource {
     private static final String PROTOBUF = "application/x-protobuf";
+    private static final String JSON = "application/json";
 
     private final Optional<OtlpWrite> storage;
     private final MessageMemory memory;
@@ -44,44 +48,55 @@ public final class OtlpResource {
             return plain(
                     404, "otlp write receiver needs to be enabled with --web.enable-otlp-receiver");
         }
-        String sent = encoding == null ? "" : encoding;
-        String problem = problem(type == null ? "" : type, sent);
+        String sent = encoding == null ? "" : encoding.toLowerCase(Locale.ROOT);
+        String mediaType =
+                type == null ? "" : type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+        String problem = problem(mediaType, sent);
         if (!problem.isEmpty()) {
             return plain(400, problem);
         }
+        Encoding format = mediaType.equals(JSON) ? Encoding.JSON : Encoding.PROTOBUF;
+        boolean gzip = sent.equals("gzip");
         try (MessageMemory.Lease lease = memory.lease()) {
-            byte[] message = lease.read(sent.isEmpty() ? body : new GZIPInputStream(body));
-            return answer(storage.get().write(message));
+            byte[] message = lease.read(gzip ? new GZIPInputStream(body) : body);
+            return answer(storage.get().write(format, message, lease::take), mediaType);
         } catch (BoundedInput.TooLong e) {
             return plain(413, String.valueOf(e.getMessage()));
         } catch (ZipException e) {
-            return plain(400, "gzip: " + e.getMessage());
+            return answer(storage.get().unreadable(format, "gzip: " + e.getMessage()), mediaType);
+        } catch (EOFException _) {
+            return answer(
+                    storage.get().unreadable(format, "the request body ends early"), mediaType);
         }
     }
 
-    private static Response answer(OtlpWrite.Outcome outcome) {
-        return switch (outcome) {
-            case OtlpWrite.Outcome.Read read -> answer(200, read);
-            case OtlpWrite.Outcome.Unreadable unreadable -> answer(400, unreadable);
-            // OTLP senders retry 503, but not 500.
-            case OtlpWrite.Outcome.Failed failed -> answer(503, failed);
-        };
+    private static Response answer(OtlpWrite.Outcome outcome, String mediaType) {
+        int status =
+                switch (outcome) {
+                    case OtlpWrite.Outcome.Read _ -> 200;
+                    case OtlpWrite.Outcome.Unreadable _ -> 400;
+                    // OTLP senders retry 503, but not 500.
+                    case OtlpWrite.Outcome.Failed _ -> 503;
+                };
+        return Response.status(status).entity(outcome.body()).type(mediaType).build();
     }
 
     /// Returns Prometheus's error message, or the empty string.
     private static String problem(String type, String encoding) {
-        if (!type.equals(PROTOBUF)) {
-            return "unsupported content type: " + type + ", supported: [" + PROTOBUF + "]";
+        if (!type.equals(PROTOBUF) && !type.equals(JSON)) {
+            return "unsupported content type: "
+                    + type
+                    + ", supported: ["
+                    + JSON
+                    + ", "
+                    + PROTOBUF
+                    + "]";
         }
-        return encoding.isEmpty() || encoding.equals("gzip")
+        return encoding.isEmpty() || encoding.equals("identity") || encoding.equals("gzip")
                 ? ""
                 : "unsupported compression: "
                         + encoding
                         + ". Only \"gzip\" or no compression supported";
-    }
-
-    private static Response answer(int status, OtlpWrite.Outcome outcome) {
-        return Response.status(status).entity(outcome.body()).type(PROTOBUF).build();
     }
 
     private static Response plain(int status, String text) {

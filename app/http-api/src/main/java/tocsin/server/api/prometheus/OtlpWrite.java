@@ -1,10 +1,24 @@
 package tocsin.server.api.prometheus;
 
+import java.util.function.LongConsumer;
+
 /// Stores OTLP requests. Blocks until the samples are committed.
-@FunctionalInterface
 public interface OtlpWrite {
     /// Stores a decompressed `ExportMetricsServiceRequest`.
-    Outcome write(byte[] message);
+    ///
+    /// @param memory reserves more bytes for the request
+    Outcome write(Encoding encoding, byte[] message, LongConsumer memory);
+
+    /// The result of a request that could not be decompressed.
+    Outcome unreadable(Encoding encoding, String reason);
+
+    /// The encoding of a request, and of its response.
+    enum Encoding {
+        /// Binary protobuf.
+        PROTOBUF,
+        /// OTLP's variant of protobuf's JSON mapping.
+        JSON
+    }
 
     /// The result of a request.
     sealed interface Outcome {

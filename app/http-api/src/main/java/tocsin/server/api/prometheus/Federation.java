@@ -1,0 +1,18 @@
+package tocsin.server.api.prometheus;
+
+import tocsin.labels.Matcher;
+import tocsin.promql.source.SourceException;
+
+import java.util.List;
+
+/// Serves the newest samples to a scraper.
+@FunctionalInterface
+public interface Federation {
+    /// Selects the series that match any selector. Blocks.
+    ///
+    /// @param accepted the items of the `Accept` header, best first
+    Page select(List<List<Matcher>> selectors, List<String> accepted) throws SourceException;
+
+    /// The selected samples in an exposition format.
+    record Page(String contentType, RemoteRead.Body body) {}
+}

@@ -1,0 +1,54 @@
+package tocsin.server.wiring;
+
+import tocsin.server.api.prometheus.OtlpWrite;
+import tocsin.server.flags.Options;
+import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.otlp.OtlpOutcome;
+import tocsin.storage.otlp.OtlpReceiver;
+import tocsin.storage.otlp.internal.OtlpJson;
+
+import java.util.function.LongConsumer;
+
+/// Connects the OTLP endpoint to its receiver, in both encodings.
+record OtlpIngestion(OtlpReceiver receiver) implements OtlpWrite {
+    static boolean convertsDeltas(Options options) {
+        return options.web().otlpReceiver()
+                && options.query().features().contains("otlp-deltatocumulative");
+    }
+
+    /// Without replication, senders write to every member, and each keeps its own totals.
+    static boolean sharesDeltas(Options options) {
+        return convertsDeltas(options) && options.replication().enabled();
+    }
+
+    @Override
+    public Outcome write(Encoding encoding, byte[] message, LongConsumer memory) {
+        try {
+            byte[] protobuf =
+                    encoding == Encoding.JSON ? OtlpJson.toProtobuf(message, memory) : message;
+            return switch (receiver.write(protobuf)) {
+                case OtlpOutcome.Read read ->
+                        new Outcome.Read(
+                                encoding == Encoding.JSON
+                                        ? OtlpJson.response(read.rejected(), read.why())
+                                        : read.answer());
+                case OtlpOutcome.Unreadable(String reason) -> unreadable(encoding, reason);
+                case OtlpOutcome.Failed(String reason) ->
+                        new Outcome.Failed(status(encoding, OtlpOutcome.UNAVAILABLE, reason));
+            };
+        } catch (CorruptDataException e) {
+            return unreadable(encoding, String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public Outcome unreadable(Encoding encoding, String reason) {
+        return new Outcome.Unreadable(status(encoding, OtlpOutcome.INVALID_ARGUMENT, reason));
+    }
+
+    private static byte[] status(Encoding encoding, int code, String reason) {
+        return encoding == Encoding.JSON
+                ? OtlpJson.status(code, reason)
+                : OtlpOutcome.status(code, reason);
+    }
+}
