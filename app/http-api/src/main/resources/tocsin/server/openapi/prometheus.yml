@@ -324,11 +324,19 @@ paths:
       responses:
         "200": {description: OK, content: {application/x-protobuf: {}, application/x-streamed-protobuf: {}}}
         default: {$ref: "#/components/responses/PrometheusError"}
+  /federate:
+    get:
+      summary: Get the newest sample of each matching series, for federation
+      parameters:
+        - {name: "match[]", in: query, description: Series selectors, schema: {type: array, items: {type: string}}, example: [ALERTS]}
+      responses:
+        "200": {description: OK, content: {text/plain: {}, application/vnd.google.protobuf: {}}}
+        default: {description: An error, content: {text/plain: {}}}
   /api/v1/otlp/v1/metrics:
     post:
       summary: Ingest OpenTelemetry metrics
       description: Requires --web.enable-otlp-receiver.
-      requestBody: {required: true, description: An ExportMetricsServiceRequest, content: {application/x-protobuf: {}}}
+      requestBody: {required: true, description: An ExportMetricsServiceRequest, content: {application/x-protobuf: {}, application/json: {}}}
       responses: {"200": {description: OK}, default: {$ref: "#/components/responses/PrometheusError"}}
   /api/v1/admin/tsdb/delete_series:
     post:
@@ -507,6 +515,24 @@ paths:
                       labelValueCountByLabelName: {$ref: "#/components/schemas/Counts"}
                       memoryInBytesByLabelName: {$ref: "#/components/schemas/Counts"}
                       seriesCountByLabelValuePair: {$ref: "#/components/schemas/Counts"}
+        default: {$ref: "#/components/responses/PrometheusError"}
+  /api/v1/status/tsdb/blocks:
+    get:
+      summary: List the blocks of the embedded store
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [status, data]
+                properties:
+                  status: {type: string, enum: [success]}
+                  data:
+                    type: object
+                    required: [blocks]
+                    properties: {blocks: {type: array, items: {type: object, description: The block's meta.json}}}
         default: {$ref: "#/components/responses/PrometheusError"}
   /api/v1/status/walreplay:
     get:
