@@ -17,6 +17,10 @@ final class TemplateTexts {
     private static final Pattern STRICT =
             Pattern.compile(".*(webhook_configs\\[\\d+]\\.url|slack_configs\\[\\d+]\\.blocks.*)");
 
+    private static final Pattern SECRET =
+            Pattern.compile(
+                    "(token|token_id|secret|secrets\\[\\d+]|password|key|credentials|api_url|webhook_url)$");
+
     private final Templates templates;
     private final Problems problems;
     private final List<String> warnings = new ArrayList<>();
@@ -53,11 +57,18 @@ final class TemplateTexts {
                     .ifPresent(name -> warn(scalar, "template \"" + name + "\" not defined"));
         } catch (TemplateException e) {
             if (STRICT.matcher(scalar.path()).matches()) {
-                problems.add(scalar, "invalid template syntax: " + e.getMessage());
+                problems.add(scalar, "invalid template syntax: " + cause(scalar, e));
             } else {
-                warn(scalar, String.valueOf(e.getMessage()));
+                warn(scalar, cause(scalar, e));
             }
         }
+    }
+
+    /// The parser quotes the text near an error.
+    private static String cause(YamlNode.Scalar scalar, TemplateException error) {
+        return SECRET.matcher(scalar.path()).find()
+                ? "the text after {{ is invalid; it is not shown, because it may be a secret"
+                : String.valueOf(error.getMessage());
     }
 
     private void warn(YamlNode.Scalar scalar, String why) {

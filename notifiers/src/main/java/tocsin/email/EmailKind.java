@@ -117,7 +117,7 @@ public final class EmailKind implements IntegrationKind {
             default -> {
                 if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > LAST_PORT) {
                     throw new IllegalArgumentException(
-                            "address \"" + smarthost + "\": expected a port, found " + text);
+                            "address \"" + smarthost + "\": expected a port");
                 }
                 yield Integer.parseInt(text);
             }

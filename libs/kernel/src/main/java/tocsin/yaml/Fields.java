@@ -95,7 +95,7 @@ public final class Fields {
         try {
             return Optional.of(parse.apply(scalar.text()));
         } catch (IllegalArgumentException e) {
-            problems.add(scalar, String.valueOf(e.getMessage()));
+            problems.add(scalar, Quotable.message(String.valueOf(e.getMessage()), scalar.text()));
             return Optional.empty();
         }
     }
@@ -196,7 +196,12 @@ public final class Fields {
 
     /// Adds a problem at a key's value, or at the mapping when the key is absent.
     public void problem(String key, String message) {
-        problems.add(mapping.find(key).orElse(mapping), message);
+        YamlNode at = mapping.find(key).orElse(mapping);
+        problems.add(
+                at,
+                at.isNull() && Quotable.isJoined(key)
+                        ? message.replace(key, Quotable.key(key, false))
+                        : message);
     }
 
     /// Accepts a key that has no effect, and warns if it is set to anything but `false`.
@@ -217,20 +222,29 @@ public final class Fields {
         mapping.entries()
                 .forEach((key, entry) -> {
                     if (!known.contains(key)) {
-                        problems.add(
-                                new Problems.Problem(
-                                        entry.value().file(),
-                                        entry.line(),
-                                        entry.value().path(),
-                                        "unknown field \""
-                                                + key
-                                                + "\" in "
-                                                + what
-                                                + Spelling.nearest(key, known)
-                                                        .map(near ->
-                                                                "; did you mean \"" + near + "\"?")
-                                                        .orElse("")));
+                        problems.add(unknown(key, entry, what));
                     }
                 });
+    }
+
+    private Problems.Problem unknown(String key, YamlNode.Entry entry, String what) {
+        YamlNode value = entry.value();
+        String shown = Quotable.unknownKey(key, !value.isNull());
+        String path = shown.equals(key) ? value.path() : mapping.path();
+        String hint =
+                known.stream()
+                                .anyMatch(name ->
+                                        key.startsWith(name + ":")
+                                                || key.startsWith(name + "=")
+                                                || key.startsWith(name + " "))
+                        ? "; write a colon and a space between a key and its value"
+                        : Spelling.nearest(key, known)
+                                .map(near -> "; did you mean \"" + near + "\"?")
+                                .orElse("");
+        return new Problems.Problem(
+                value.file(),
+                entry.line(),
+                path,
+                "unknown field \"" + shown + "\" in " + what + hint);
     }
 }

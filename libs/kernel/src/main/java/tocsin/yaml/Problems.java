@@ -19,6 +19,11 @@ public final class Problems {
     /// @param field the dotted path of the field, empty for none: `route.routes[0].group_wait`
     /// @param message what is wrong and what was expected
     public record Problem(String file, int line, String field, String message) {
+        /// Hides the password of any URL that the message quotes.
+        public Problem {
+            message = Quotable.withoutUrlPasswords(message);
+        }
+
         @Override
         public String toString() {
             String place = line > 0 ? file + ":" + line : file;

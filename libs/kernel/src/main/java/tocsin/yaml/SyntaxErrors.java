@@ -4,12 +4,15 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Turns the parser's exceptions into problems that name the line and the likely cause. The line is
 /// never quoted, because it may hold a secret.
 final class SyntaxErrors {
     private static final Pattern UNQUOTED_TEMPLATE = Pattern.compile("(^|[:-]\\s)\\s*\\{\\{");
+
+    private static final Pattern UNDEFINED = Pattern.compile("found undefined (alias|tag handle)");
 
     private SyntaxErrors() {}
 
@@ -18,15 +21,23 @@ final class SyntaxErrors {
         String cause = String.valueOf(error.getMessage());
         if (error instanceof MarkedYamlEngineException marked) {
             line = marked.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-            cause =
-                    marked.getProblem()
-                            + hint(text.lines().skip(line - 1).findFirst().orElse(""), marked);
+            cause = cause(text.lines().skip(line - 1).findFirst().orElse(""), marked);
         } else if (error instanceof ReaderException unreadable) {
             int c = unreadable.getCodePoint();
             line = (int) text.substring(0, text.indexOf(c) + 1).lines().count();
             cause = "the control character U+%04X is not allowed".formatted(c);
         }
         return new Problems.Problem(file, line, "", "not valid YAML: " + cause);
+    }
+
+    /// The parser quotes the name of an alias or tag, which is how it reads a secret that starts
+    /// with `*` or `!`.
+    private static String cause(String line, MarkedYamlEngineException error) {
+        String problem = String.valueOf(error.getProblem());
+        Matcher undefined = UNDEFINED.matcher(problem);
+        return undefined.lookingAt() && Quotable.setsSecret(line)
+                ? undefined.group() + "; a text that begins with * or ! needs quotes"
+                : problem + hint(line, error);
     }
 
     private static String hint(String line, MarkedYamlEngineException error) {

@@ -187,10 +187,15 @@ public final class YamlReader {
                 merge(convert(tuple.getValueNode(), path, depth + 1), merged);
                 continue;
             }
+            boolean bare =
+                    tuple.getValueNode() instanceof ScalarNode text
+                            && text.getValue().isEmpty()
+                            && text.getScalarStyle() == ScalarStyle.PLAIN;
+            String shown = Quotable.key(name, !bare);
             YamlNode value =
                     convert(
                             tuple.getValueNode(),
-                            path.isEmpty() ? name : path + "." + name,
+                            path.isEmpty() ? shown : path + "." + shown,
                             depth + 1);
             if (entries.put(name, new YamlNode.Entry(keyLine, value)) != null) {
                 problems.add(
@@ -198,7 +203,7 @@ public final class YamlReader {
                                 file,
                                 keyLine,
                                 value.path(),
-                                "key \"" + name + "\" already set in map"));
+                                "key \"" + shown + "\" already set in map"));
             }
         }
         merged.forEach(entries::putIfAbsent);
