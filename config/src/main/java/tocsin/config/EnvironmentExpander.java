@@ -25,6 +25,9 @@ final class EnvironmentExpander {
     private static final Pattern REFERENCE =
             Pattern.compile("\\$\\$\\{|\\$\\{([A-Za-z_]\\w*+)([^}]*+)(}?)");
 
+    /// A byte order mark, and a final line break of any system.
+    private static final Pattern FILE_MARKS = Pattern.compile("\\A\\ufeff|(\\r?\\n|\\r)\\z");
+
     /// Shorter values would match ordinary text.
     private static final int MIN_REDACTED_LENGTH = 4;
 
@@ -80,8 +83,9 @@ final class EnvironmentExpander {
         if (!hasDefault && !environment.containsKey(name)) {
             problems.add(at, "environment variable " + name + " is not set");
         }
-        // A Kubernetes secret that was created from a file usually ends with a line break.
-        String value = environment.getOrDefault(name, "").replaceFirst("\\r?\\n\\z", "");
+        // A Kubernetes secret that was created from a file usually ends with a line break. A shell
+        // that sources a Windows file leaves only its carriage return.
+        String value = FILE_MARKS.matcher(environment.getOrDefault(name, "")).replaceAll("");
         used.put(name, value);
         return value.isEmpty() && hasDefault ? modifier.substring(2) : value;
     }

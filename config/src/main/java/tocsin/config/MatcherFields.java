@@ -11,6 +11,7 @@ import tocsin.yaml.YamlNode;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The three ways to write matchers: `matchers`, and the older `match` and `match_re`.
 final class MatcherFields {
@@ -33,6 +34,7 @@ final class MatcherFields {
                 .forEach((name, value) -> {
                     if (isName(fields, equal, name)) {
                         all.add(Matcher.of(MatchType.EQUAL, name, value));
+                        warnOfPasted(fields, equal, name, value);
                     }
                 });
         String regex = prefix + "match_re";
@@ -40,6 +42,7 @@ final class MatcherFields {
                 .forEach((name, value) -> {
                     if (isName(fields, regex, name)) {
                         add(all, fields, regex, name, value);
+                        warnOfPasted(fields, regex, name, value);
                         fields.fields(regex)
                                 .filter(map -> map.node(name).isEmpty())
                                 .ifPresent(map ->
@@ -61,12 +64,24 @@ final class MatcherFields {
             fields.problems().add(item, "expected a matcher such as team=\"a\"");
             return List.of();
         }
+        Optional<String> pasted = MatcherParser.suspiciousCharacter(scalar.text());
         try {
-            return parser.list(scalar.text());
+            List<Matcher> matchers = parser.list(scalar.text());
+            pasted.ifPresent(cause -> fields.problems().warn(item, cause));
+            return matchers;
         } catch (IllegalArgumentException e) {
-            fields.problems().add(item, String.valueOf(e.getMessage()));
+            fields.problems()
+                    .add(item, e.getMessage() + pasted.map(cause -> "; " + cause).orElse(""));
             return List.of();
         }
+    }
+
+    private static void warnOfPasted(Fields fields, String key, String name, String value) {
+        MatcherParser.suspiciousCharacter(value)
+                .ifPresent(cause ->
+                        fields.fields(key)
+                                .flatMap(map -> map.node(name))
+                                .ifPresent(at -> fields.problems().warn(at, cause)));
     }
 
     /// Whether labels may have this name.

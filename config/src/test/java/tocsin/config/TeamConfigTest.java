@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.http.Destinations;
 import tocsin.http.Network;
@@ -168,5 +170,76 @@ final class TeamConfigTest {
                     .contains("running configuration")
                     .doesNotContain("hunter2");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"prod\r", "prod\r\n", "prod\n", "\ufeffprod"})
+    void theMarksOfAFileAreNoPartOfAVariable(String value) throws IOException {
+        environment.put("ENV", value);
+
+        assertThat(
+                        read("""
+                        expand_env: true
+                        route: {receiver: prod}
+                        receivers: [{name: '${ENV}'}]
+                        """)
+                                .pipeline()
+                                .receivers()
+                                .getFirst()
+                                .name())
+                .isEqualTo("prod");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "matchers: [env=\u201cprod\u201d]",
+                "match: {env: \u2018prod\u2019}",
+                "matchers: ['env=\"prod\u200b\"']",
+                "match_re: {env: prod\u00a0}"
+            })
+    void aPastedCharacterInAMatcherIsReported(String matcher) throws IOException {
+        assertThat(
+                        read("route: {receiver: a, routes: [{"
+                                        + matcher
+                                        + "}]}\nreceivers: [{name: a}]")
+                                .warnings())
+                .anyMatch(warning -> warning.contains("U+") && warning.contains("counts as text"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pagerduty_configs: [{routing_key:planted}]",
+                "pagerduty_configs: [{routing_key: a, send_resolved: true service_key:planted}]",
+                "pagerduty_configs: [{routing_key: *planted}]",
+                "pagerduty_configs: [{routing_key: !planted!x y}]",
+                "pagerduty_configs: [{routing_key: 'a{{planted'}]",
+                "slack_configs: [{api_url:https://hooks.example/planted}]",
+                "slack_configs: [{https://hooks.example/planted}]",
+                "slack_configs: [{api_url: 'htps://hooks.example/planted'}]",
+                "slack_configs: [{api_url: 'https://hooks.example:planted/'}]",
+                "webhook_configs: [{url: 'http://a', http_config: {basic_auth: {password:"
+                        + " a,Planted1}}}]",
+                "webhook_configs: [{url: 'http://a', http_config: {proxy_url: 'htp://u:planted@a"
+                        + " b'}}]",
+                "webhook_configs: [{url: 'http://a', http_config: {authorization: {type: Bearer"
+                        + " planted, credentials:planted}}}]",
+                "webhook_configs: [{url: 'http://a', http_config: {http_headers:"
+                        + " {X-Key:planted}}}]",
+                "webhook_configs: [{url: 'http://a', http_config: {oauth2: {client_id: a,"
+                        + " token_url: 'htp://u:planted@a b'}}}]",
+                "email_configs: [{to: a@b, from: a@b, smarthost: 'smtp://u:planted@mail'}]",
+                "telegram_configs: [{bot_token: a, chat_id: '123456789:plantedAAbbCCddEEff'}]"
+            })
+    void aMistypedSecretIsNotQuoted(String receiver) throws IOException {
+        String text = "route: {receiver: a}\nreceivers: [{name: a, " + receiver + "}]";
+
+        String report =
+                reader().read(write("main.yml", text), text, problems)
+                        .map(read -> String.join("\n", read.warnings()))
+                        .orElseGet(problems::report);
+
+        assertThat(report).contains("main.yml:2").doesNotContainIgnoringCase("planted");
     }
 }

@@ -5,6 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.List;
+import java.util.Optional;
 
 /// Parses matchers in one of Alertmanager's three modes.
 ///
@@ -37,6 +38,17 @@ public final class MatcherParser {
     /// Whether a label name is valid in this mode.
     public boolean accepts(String name) {
         return mode == Mode.CLASSIC ? LabelNames.isLegacy(name) : LabelNames.isUtf8(name);
+    }
+
+    /// Describes a curly quote or invisible character that would silently become part of a name or
+    /// value. Text between straight quotes is taken as intended.
+    public static Optional<String> pastedCharacter(String text) {
+        return PastedCharacters.find(text, false);
+    }
+
+    /// Like [#pastedCharacter], but also finds invisible characters between straight quotes.
+    public static Optional<String> suspiciousCharacter(String text) {
+        return PastedCharacters.find(text, true);
     }
 
     private interface Grammar {

@@ -1,6 +1,7 @@
 package tocsin.template;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
@@ -29,7 +30,8 @@ import java.util.Optional;
 /// Renders a template at the command line, as `amtool template render` does: with the templates of
 /// files, and with data of a JSON file or of an example.
 public final class TemplateRender {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final long MAX_DATA_BYTES = 32 << 20;
 
     private TemplateRender() {}

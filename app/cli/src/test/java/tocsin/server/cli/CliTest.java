@@ -173,6 +173,26 @@ class CliTest {
         assertThat(imported).isEqualTo(new CliRun(0, FakeAlerting.ID + "\n", ""));
         assertThat(alerting.silences.get(FakeAlerting.ID).comment()).isEqualTo("why");
         assertThat(ask("silence", "import").err()).contains("couldn't unmarshal");
+        assertThat(importing(json + json).out()).isEqualTo((FakeAlerting.ID + "\n").repeat(2));
+        assertThat(importing(json + "{}").err()).contains("expected a list of silences on line");
+    }
+
+    private CliRun importing(String json) {
+        return CliRun.of(
+                ConfigDefaults.of(List.of()),
+                json,
+                "silence",
+                "import",
+                "-w",
+                "1",
+                "--alertmanager.url=" + url());
+    }
+
+    @Test
+    void aCurlyQuoteInAMatcherIsAnError() {
+        assertThat(ask("silence", "add", "-c", "why", "env=\u201cprod\u201d").err())
+                .contains("curly quote");
+        assertThat(alerting.silences).isEmpty();
     }
 
     @Test

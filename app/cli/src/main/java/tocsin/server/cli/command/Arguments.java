@@ -23,6 +23,12 @@ public final class Arguments {
 
     /// Parses one matcher from each argument. If the first is not a matcher, it is an alert name.
     public static List<Matcher> matchers(List<String> arguments, MatcherParser parser) {
+        for (String text : arguments) {
+            MatcherParser.pastedCharacter(text)
+                    .ifPresent(cause -> {
+                        throw new CommandException(Quoting.quote(text) + ": " + cause);
+                    });
+        }
         var matchers = new ArrayList<Matcher>();
         for (String text : named(arguments, parser)) {
             try {
@@ -42,7 +48,10 @@ public final class Arguments {
         try {
             parser.one(texts.getFirst());
         } catch (IllegalArgumentException e) {
-            texts.set(0, "alertname=" + Quoting.quote(texts.getFirst()));
+            texts.set(
+                    0,
+                    "alertname="
+                            + Quoting.quote(texts.getFirst().replaceFirst("[\\r\\n]+\\z", "")));
         }
         return texts;
     }

@@ -1,6 +1,8 @@
 package tocsin.server.cli.silence;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -53,7 +55,7 @@ public final class SilenceImport implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonNode silences = read();
+        List<JsonNode> silences = read();
         AlertmanagerApi api = globals.api();
         int failures = 0;
         try (ExecutorService pool = Executors.newFixedThreadPool(Math.max(1, workers))) {
@@ -72,14 +74,28 @@ public final class SilenceImport implements Callable<Integer> {
         return 0;
     }
 
-    private JsonNode read() {
+    /// Reads every list, because the output of several queries may have been appended to one file.
+    private List<JsonNode> read() {
         try {
             String text =
                     file == null ? CommandFiles.text(globals.streams().in()) : TextFiles.read(file);
-            JsonNode silences = Json.MAPPER.readTree(text);
-            if (!silences.isArray()) {
-                throw new CommandException(
-                        "couldn't unmarshal input data, is it JSON?: expected a list of silences");
+            var silences = new ArrayList<JsonNode>();
+            try (JsonParser parser = Json.MAPPER.createParser(text)) {
+                JsonToken next = parser.nextToken();
+                do {
+                    if (next != JsonToken.START_ARRAY) {
+                        throw new CommandException(
+                                "couldn't unmarshal input data, is it JSON?: expected a list of"
+                                        + " silences"
+                                        + (silences.isEmpty()
+                                                ? ""
+                                                : " on line "
+                                                        + parser.currentLocation().getLineNr()));
+                    }
+                    JsonNode list = Json.MAPPER.readTree(parser);
+                    list.forEach(silences::add);
+                    next = parser.nextToken();
+                } while (next != null);
             }
             return silences;
         } catch (JsonProcessingException e) {

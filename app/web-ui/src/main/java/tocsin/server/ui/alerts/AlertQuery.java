@@ -2,9 +2,9 @@ package tocsin.server.ui.alerts;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.labels.MatcherText;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
+import tocsin.server.ui.page.TypedMatchers;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,7 +85,7 @@ public final class AlertQuery {
     }
 
     boolean hasTerm(Matcher matcher) {
-        return Search.terms(parameter("filter")).contains(MatcherText.of(matcher));
+        return Search.terms(parameter("filter")).contains(TypedMatchers.text(matcher));
     }
 
     AlertQuery withTerm(Matcher matcher) {
@@ -94,8 +94,8 @@ public final class AlertQuery {
 
     AlertQuery toggleTerm(Matcher matcher) {
         var terms = new ArrayList<>(Search.terms(parameter("filter")));
-        if (!terms.remove(MatcherText.of(matcher))) {
-            terms.add(MatcherText.of(matcher));
+        if (!terms.remove(TypedMatchers.text(matcher))) {
+            terms.add(TypedMatchers.text(matcher));
         }
         return select("filter", String.join(", ", terms));
     }
@@ -153,7 +153,7 @@ public final class AlertQuery {
 
     /// Matchers in the syntax of the search box and the silence form.
     public static String text(List<Matcher> matchers) {
-        return matchers.stream().map(MatcherText::of).collect(Collectors.joining(", "));
+        return matchers.stream().map(TypedMatchers::text).collect(Collectors.joining(", "));
     }
 
     static String text(Labels labels) {

@@ -3,7 +3,6 @@ package tocsin.server.ui.explain;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.labels.MatcherText;
 import tocsin.pipeline.Explanation;
 import tocsin.server.explain.AlertReport;
 import tocsin.server.explain.ExplainReport;
@@ -13,6 +12,7 @@ import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
+import tocsin.server.ui.page.TypedMatchers;
 
 import java.util.List;
 
@@ -61,7 +61,7 @@ record ReportView(
 
     static String explainLink(String alertName) {
         return Link.to("explain")
-                .with("filter", MatcherText.of(Matcher.equal(Labels.ALERT_NAME, alertName)))
+                .with("filter", TypedMatchers.text(Matcher.equal(Labels.ALERT_NAME, alertName)))
                 .toString();
     }
 

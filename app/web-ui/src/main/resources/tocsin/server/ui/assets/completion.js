@@ -15,7 +15,9 @@ function termAt(before) {
 }
 
 function matcherText({ label, value }, operator) {
-  const name = /^[^\s,{}=!~"'`\\]+$/.test(label) ? label : JSON.stringify(label);
+  // Only the grammar that a quoted name selects has escapes for control characters.
+  const plain = /^[^\s,{}=!~"'`\\]+$/.test(label) && !/[\0-\t\v-\x1f]/.test(value ?? "");
+  const name = plain ? label : JSON.stringify(label);
   if (value === undefined) return name + operator;
   return name + operator + JSON.stringify(operator.endsWith("~") ? value.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&") : value);
 }
