@@ -37,8 +37,9 @@ record Discord(
     private static final int GREEN = 0x2ECC71;
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(Notification notification, Renderer plain)
             throws IOException, InterruptedException {
+        Renderer render = plain.escaping(Markup.CHAT, "discord.default.message", "__subject");
         String description = render.fit(render.text(message), MESSAGE);
         var embed =
                 new JsonObject()

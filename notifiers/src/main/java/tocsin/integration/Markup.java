@@ -6,8 +6,9 @@ public interface Markup {
     /// Text that needs no escaping.
     Markup PLAIN = text -> text;
 
-    /// Chat text, in which `@name` would notify people. A zero-width space prevents that.
-    Markup CHAT = text -> text.replace("@", "@\u200b");
+    /// Chat text, in which `@name` or `<!channel>` would notify people. A zero-width space prevents
+    /// that.
+    Markup CHAT = Mentions::disarm;
 
     /// Escapes plain text so that it is displayed literally.
     String escape(String text);

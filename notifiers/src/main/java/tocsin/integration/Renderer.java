@@ -6,6 +6,7 @@ import tocsin.integration.Degradation.Cause;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.notify.Notification;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -18,6 +19,8 @@ public final class Renderer implements Words {
     private final Defaults defaults;
     private final BiConsumer<Cause, String> listener;
     private final AlertSummary summary;
+    private final Markup markup;
+    private final List<String> escapedTemplates;
     private @Nullable Words words;
 
     /// [Words#text] or [Words#html].
@@ -26,6 +29,17 @@ public final class Renderer implements Words {
     }
 
     Renderer(Notification notification, Defaults defaults, BiConsumer<Cause, String> listener) {
+        this(notification, defaults, listener, Markup.PLAIN, List.of());
+    }
+
+    private Renderer(
+            Notification notification,
+            Defaults defaults,
+            BiConsumer<Cause, String> listener,
+            Markup markup,
+            List<String> escapedTemplates) {
+        this.markup = markup;
+        this.escapedTemplates = escapedTemplates;
         this.notification = notification;
         this.defaults = defaults;
         this.listener = listener;
@@ -42,7 +56,44 @@ public final class Renderer implements Words {
 
     /// A renderer for other alerts within the same attempt.
     public Renderer about(Notification other) {
-        return new Renderer(other, defaults, listener);
+        return new Renderer(other, defaults, listener, markup, escapedTemplates);
+    }
+
+    /// A renderer that escapes the output of built-in templates wherever a field contains it, so
+    /// that a label cannot become a mention. What users' own templates write is unchanged, and so
+    /// is [#exact].
+    ///
+    /// The templates cannot do this themselves: they share parts, which users may redefine.
+    ///
+    /// @param templates their names; one that invokes another comes before it
+    public Renderer escaping(Markup chat, String... templates) {
+        var escaping = new Renderer(notification, defaults, listener, chat, List.of(templates));
+        escaping.words = words();
+        return escaping;
+    }
+
+    /// Empty if the template fails, as it does above the size limit. No field can then contain it.
+    private String builtIn(Mode mode, String name) {
+        try {
+            return mode.render(words().builtIn(), MessageField.invoking(name));
+        } catch (WordingException _) {
+            return "";
+        }
+    }
+
+    private String escapeBuiltIn(Mode mode, String text) {
+        if (markup.escape(text).equals(text)) {
+            return text;
+        }
+        String result = text;
+        for (String name : escapedTemplates) {
+            String builtIn = builtIn(mode, name);
+            String escaped = markup.escape(builtIn);
+            if (!escaped.equals(builtIn)) {
+                result = result.replace(builtIn, escaped);
+            }
+        }
+        return result;
     }
 
     /// Reports that the message differs from what was configured.
@@ -89,7 +140,7 @@ public final class Renderer implements Words {
     /// Renders a field that must not be blank.
     public String required(MessageField field) {
         String text = text(field);
-        return text.isBlank() ? replaceEmpty(Words::text, field, Markup.PLAIN) : text;
+        return text.isBlank() ? replaceEmpty(Words::text, field, markup) : text;
     }
 
     /// Renders an HTML field that must have visible text.
@@ -127,7 +178,7 @@ public final class Renderer implements Words {
 
     private Optional<String> attempt(Mode mode, Words templates, String template, String prefix) {
         try {
-            return Optional.of(mode.render(templates, template));
+            return Optional.of(escapeBuiltIn(mode, mode.render(templates, template)));
         } catch (WordingException e) {
             report(Cause.TEMPLATE_ERROR, prefix + e.getMessage());
             return Optional.empty();
@@ -136,12 +187,12 @@ public final class Renderer implements Words {
 
     /// The status, the alert names and a link, as plain text.
     public String summary() {
-        return summary.within(SUMMARY, Markup.PLAIN);
+        return summary.within(SUMMARY, markup);
     }
 
     /// Fits a plain message body into a limit.
     public String fit(String body, TextLimit limit) {
-        return fit(body, limit, Markup.PLAIN);
+        return fit(body, limit, markup);
     }
 
     /// Fits a message body into a limit. A truncated body ends with the alert names and a link,

@@ -70,8 +70,9 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements Provider 
     record Priority(String priority, boolean requestedAck, boolean persistent) {}
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(Notification notification, Renderer plain)
             throws WordingException, IOException, InterruptedException {
+        Renderer render = plain.escaping(Markup.CHAT, "mattermost.default.text", "__subject");
         String channel = render.exact(post.channel()).strip();
         var attachments = new ArrayList<Map<String, @Nullable Object>>();
         for (Attachment each : post.attachments()) {

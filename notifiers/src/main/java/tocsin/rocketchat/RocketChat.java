@@ -10,6 +10,7 @@ import tocsin.http.Secret;
 import tocsin.integration.Cut;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
+import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
@@ -64,8 +65,9 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Mess
     record Action(String text, String url, String message) {}
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(Notification notification, Renderer plain)
             throws WordingException, IOException, InterruptedException {
+        Renderer render = plain.escaping(Markup.CHAT, "__subject");
         String channel = render.exact(texts.channel()).strip();
         byte[] body =
                 new JsonObject()

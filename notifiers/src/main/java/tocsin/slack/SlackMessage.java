@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.integration.Cut;
 import tocsin.integration.HtmlMarkup;
 import tocsin.integration.JsonObject;
+import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The templates of a message.
@@ -34,6 +36,7 @@ record SlackMessage(
     private static final TextLimit TEXT = new TextLimit(40_000, Unit.CHARACTERS);
     private static final TextLimit UPDATED_TEXT = new TextLimit(4_000, Unit.BYTES);
 
+    private static final Pattern MENTION_OR_LINK = Pattern.compile("<[!@#/\\p{L}\\p{N}]");
     private static final List<String> MARKDOWN_IN = List.of("fallback", "pretext", "text");
 
     /// The one attachment.
@@ -81,9 +84,10 @@ record SlackMessage(
     /// @param isUpdate whether it is for `chat.update`, which accepts less text
     JsonObject body(
             Notification notification,
-            Renderer render,
+            Renderer plain,
             List<Map<String, Object>> blocks,
             boolean isUpdate) {
+        Renderer render = plain.escaping(SlackMessage::disarm, "__subject");
         TextLimit limit = isUpdate ? UPDATED_TEXT : TEXT;
         String messageText = render.fit(render.text(text), limit, SlackMessage::escape);
         JsonObject body =
@@ -107,7 +111,7 @@ record SlackMessage(
         List<Map<String, Object>> all = Stream.concat(blocks.stream(), actions.stream()).toList();
         String preview =
                 messageText.isBlank()
-                        ? limit.cut(escape(render.required(attachment.fallback())))
+                        ? limit.cut(escape(plain.required(attachment.fallback())))
                         : messageText;
         return layout.colored()
                 ? body.with(
@@ -195,8 +199,14 @@ record SlackMessage(
         };
     }
 
-    /// Slack escapes the same three characters as HTML.
+    /// Slack escapes the same three characters as HTML. A bare `@channel` is a mention with
+    /// `link_names`.
     private static String escape(String text) {
-        return HtmlMarkup.INSTANCE.escape(text);
+        return Markup.CHAT.escape(HtmlMarkup.INSTANCE.escape(text));
+    }
+
+    /// Text without a mention or link stays exactly as Alertmanager sends it.
+    private static String disarm(String text) {
+        return MENTION_OR_LINK.matcher(text).find() ? escape(text) : Markup.CHAT.escape(text);
     }
 }

@@ -49,8 +49,9 @@ record Telegram(
                     Pattern.CASE_INSENSITIVE);
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(Notification notification, Renderer unescaped)
             throws IOException, InterruptedException {
+        Renderer render = unescaped.escaping(Markup.CHAT, "telegram.default.message", "__subject");
         boolean html = parseMode.equals("HTML");
         String text = html ? render.requiredHtml(message) : render.required(message);
         // The limit applies to the visible text.

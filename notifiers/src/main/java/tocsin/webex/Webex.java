@@ -3,6 +3,7 @@ package tocsin.webex;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.integration.JsonObject;
+import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
@@ -21,8 +22,9 @@ record Webex(HttpSender sender, URI url, String roomId, MessageField message) im
     private static final TextLimit MESSAGE = new TextLimit(7439, Unit.BYTES);
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(Notification notification, Renderer plain)
             throws WordingException, IOException, InterruptedException {
+        Renderer render = plain.escaping(Markup.CHAT, "webex.default.message", "__subject");
         byte[] body =
                 new JsonObject()
                         .with("markdown", render.fit(render.required(message), MESSAGE))

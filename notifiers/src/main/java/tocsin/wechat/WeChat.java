@@ -10,6 +10,7 @@ import tocsin.http.Secret;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
+import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Provider;
 import tocsin.integration.Renderer;
@@ -83,8 +84,9 @@ final class WeChat implements Provider {
     }
 
     @Override
-    public Delivery send(Notification notification, Renderer render)
+    public Delivery send(Notification notification, Renderer plain)
             throws WordingException, IOException, InterruptedException {
+        Renderer render = plain.escaping(Markup.CHAT, "__tocsin_message", "__subject");
         Token cached = token.get();
         String corp = render.exact(texts.corpId()).strip();
         if (cached == null || !clock.instant().isBefore(cached.until())) {
