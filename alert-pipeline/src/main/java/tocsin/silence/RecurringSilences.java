@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /// Stores recurring silences, and creates an ordinary silence for the current and the next window
 /// of each. Every member does so with the same IDs, so there is no leader to fail. Confined to the
@@ -39,6 +40,7 @@ public final class RecurringSilences {
     private int checksWithFile;
 
     private boolean started;
+    private CompletionStage<?> lastChange = CompletableFuture.completedFuture(true);
 
     /// The result of a change.
     public enum Result {
@@ -81,7 +83,7 @@ public final class RecurringSilences {
             checksWithFile--;
             applyFile();
         }
-        reconcile(all());
+        reconcile(all(), "");
     }
 
     /// Sets the definitions of `tocsin.yml`. They replace those of the file that any member loaded
@@ -90,7 +92,7 @@ public final class RecurringSilences {
         configured = List.copyOf(definitions);
         if (started) {
             applyFile();
-            reconcile(all());
+            reconcile(all(), "");
         }
     }
 
@@ -115,8 +117,19 @@ public final class RecurringSilences {
                 .whenComplete((_, error) -> {
                     if (error != null) {
                         checksWithFile = 1;
+                    } else {
+                        reconcile(stored(entry), "");
                     }
                 });
+    }
+
+    /// The current version of an entry, unless it is deleted.
+    private List<RecurringEntry> stored(RecurringEntry entry) {
+        return map
+                .get(entry.definition().name())
+                .filter(each -> each.status() != Status.DELETED)
+                .stream()
+                .toList();
     }
 
     /// All recurring silences, sorted by name.
@@ -130,6 +143,17 @@ public final class RecurringSilences {
     ///
     /// @param replace whether it may replace one with the same name
     public CompletionStage<Result> save(RecurringSilence definition, boolean replace) {
+        return inTurn(() -> saveNow(definition, replace));
+    }
+
+    /// Runs a user's change after the previous one, which is visible only once it is durable.
+    private CompletionStage<Result> inTurn(Supplier<CompletionStage<Result>> change) {
+        CompletionStage<Result> result = lastChange.thenCompose(_ -> change.get());
+        lastChange = result.handle((_, _) -> true);
+        return result;
+    }
+
+    private CompletionStage<Result> saveNow(RecurringSilence definition, boolean replace) {
         Status status =
                 map.get(definition.name()).map(RecurringEntry::status).orElse(Status.DELETED);
         if (isStored(definition, Status.API)) {
@@ -149,9 +173,15 @@ public final class RecurringSilences {
     private CompletionStage<Result> store(RecurringSilence definition) {
         RecurringEntry entry = revise(definition, Status.API);
         return put(entry)
-                .thenCompose(_ -> reconcile(List.of(entry)))
+                .thenCompose(_ -> follow(List.of(entry), ""))
                 .thenCompose(_ -> announce(entry))
                 .thenApply(_ -> Result.DONE);
+    }
+
+    /// Never fails, because the definition is already stored. After a disk error, the next check
+    /// reconciles again.
+    private CompletionStage<Boolean> follow(List<RecurringEntry> entries, String user) {
+        return reconcile(entries, user).handle((_, error) -> error == null);
     }
 
     private CompletionStage<Void> announce(RecurringEntry entry) {
@@ -164,6 +194,15 @@ public final class RecurringSilences {
 
     /// Deletes a recurring silence and expires its occurrences.
     public CompletionStage<Result> delete(String name) {
+        return delete(name, "");
+    }
+
+    /// Like [#delete(String)], and records the user in the expired occurrences.
+    public CompletionStage<Result> delete(String name, String user) {
+        return inTurn(() -> deleteNow(name, user));
+    }
+
+    private CompletionStage<Result> deleteNow(String name, String user) {
         RecurringEntry entry = map.get(name).orElse(null);
         if (entry == null || entry.status() == Status.DELETED) {
             return CompletableFuture.completedFuture(Result.NOT_FOUND);
@@ -172,7 +211,7 @@ public final class RecurringSilences {
             return CompletableFuture.completedFuture(Result.READ_ONLY);
         }
         return put(revise(entry.definition(), Status.DELETED))
-                .thenCompose(_ -> reconcile(List.of()))
+                .thenCompose(_ -> follow(List.of(), user))
                 .thenApply(_ -> Result.DONE);
     }
 
@@ -193,13 +232,14 @@ public final class RecurringSilences {
 
     /// Creates the occurrences of `entries`, then expires all superseded ones. In this order an
     /// edit leaves no gap.
-    private CompletionStage<Void> reconcile(List<RecurringEntry> entries) {
+    private CompletionStage<Void> reconcile(List<RecurringEntry> entries, String user) {
         var writes = new ArrayList<CompletableFuture<?>>();
         entries.forEach(entry -> writes.add(schedule(entry).toCompletableFuture()));
         if (map.size() > 0) {
             silences.all().stream()
                     .filter(this::isSuperseded)
-                    .forEach(each -> writes.add(silences.expire(each.id()).toCompletableFuture()));
+                    .forEach(each ->
+                            writes.add(silences.expire(each.id(), user).toCompletableFuture()));
         }
         return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
     }

@@ -3,6 +3,7 @@ package tocsin.silence;
 import tocsin.labels.Matcher;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,6 +21,9 @@ public record Silence(
         String comment,
         Map<String, String> annotations,
         boolean expired) {
+
+    /// The annotation that names the authenticated user who expired a silence.
+    public static final String EXPIRED_BY = "expired_by";
 
     /// Copies the collections.
     public Silence {
@@ -61,8 +65,13 @@ public record Silence(
                 id, matchers, start, end, updatedAt, createdBy, comment, annotations, true);
     }
 
-    Silence updated(Instant at) {
-        return new Silence(
-                id, matchers, startsAt, endsAt, at, createdBy, comment, annotations, expired);
+    /// A copy that a user expired now. The name is empty without authentication.
+    Silence expiredBy(String user, Instant now) {
+        var noted = new HashMap<>(annotations);
+        if (!user.isEmpty()) {
+            noted.put(EXPIRED_BY, user);
+        }
+        return new Silence(id, matchers, startsAt, endsAt, now, createdBy, comment, noted, expired)
+                .endedAt(now);
     }
 }

@@ -14,9 +14,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -44,6 +46,9 @@ public final class Silences {
 
     /// The versions that [#adopt] wrote, until they are superseded.
     private final Map<String, Silence> adopted = new HashMap<>();
+
+    /// The new silences that wait for the disk. They count towards the limit.
+    private final Set<String> creating = new HashSet<>();
 
     private SilencePolicy policy = SilencePolicy.NONE;
     private Function<Silence, CompletionStage<Void>> onCreated =
@@ -73,6 +78,7 @@ public final class Silences {
     }
 
     private void changed(String id, Optional<Silence> after) {
+        creating.remove(id);
         index.remove(id);
         matching.changed(id);
         after.ifPresent(silence -> index.put(silence, ++lastSequence));
@@ -93,7 +99,13 @@ public final class Silences {
             adopted.put(silence.id(), silence);
             writes.put(silence.id(), silence);
         }
-        return writes.done().thenApply(_ -> newer.size());
+        return writes.done()
+                .whenComplete((_, error) -> {
+                    if (error != null) {
+                        newer.forEach(each -> adopted.remove(each.id(), each));
+                    }
+                })
+                .thenApply(_ -> newer.size());
     }
 
     private boolean isNewer(Silence silence) {
@@ -204,6 +216,11 @@ public final class Silences {
 
     /// Creates or updates a silence by Alertmanager's rules. Completes when the write is durable.
     public CompletionStage<SilenceAnswer> put(SilenceRequest request) {
+        return put(request, "");
+    }
+
+    /// Like [#put(SilenceRequest)], for a user who is recorded if the request replaces a silence.
+    public CompletionStage<SilenceAnswer> put(SilenceRequest request, String user) {
         Instant now = loop.now();
         Instant start = request.startsAt().orElse(now);
         Optional<String> problem =
@@ -224,12 +241,13 @@ public final class Silences {
         if (updated.isPresent()) {
             return store(silence(updated.get().id(), request, start, now));
         }
-        return replace(known, request, start.isBefore(now) ? now : start, now);
+        return replace(known, request, start.isBefore(now) ? now : start, user);
     }
 
     private CompletionStage<SilenceAnswer> replace(
-            Optional<Silence> known, SilenceRequest request, Instant start, Instant now) {
-        int there = limits.silences() > 0 ? all().size() : 0;
+            Optional<Silence> known, SilenceRequest request, Instant start, String user) {
+        Instant now = loop.now();
+        int there = limits.silences() > 0 ? all().size() + creating.size() : 0;
         if (limits.silences() > 0 && there + 1 > limits.silences()) {
             return CompletableFuture.completedFuture(
                     new Invalid(
@@ -241,10 +259,16 @@ public final class Silences {
         if (tooLarge.isPresent()) {
             return CompletableFuture.completedFuture(new Invalid(tooLarge.get()));
         }
-        CompletionStage<?> before =
-                known.isPresent() ? expire(known.get().id()) : CompletableFuture.completedFuture(1);
-        return before.thenCombine(store(created), (_, answer) -> answer)
-                .thenCompose(answer -> onCreated.apply(created).thenApply(_ -> answer));
+        // One batch, so that a refusal cannot leave the old silence expired without the new one.
+        ReplicatedMap.Writes<String, Silence> writes = map.writes();
+        creating.add(created.id());
+        writes.put(created.id(), created);
+        known.filter(old -> !isExpired(old, now))
+                .ifPresent(old -> writes.put(old.id(), old.expiredBy(user, now)));
+        return writes.done()
+                .whenComplete((_, _) -> creating.remove(created.id()))
+                .thenCompose(_ -> onCreated.apply(created))
+                .thenApply(_ -> new Stored(created.id()));
     }
 
     private CompletionStage<SilenceAnswer> store(Silence silence) {
@@ -266,6 +290,9 @@ public final class Silences {
 
     private static Silence silence(
             String id, SilenceRequest request, Instant startsAt, Instant now) {
+        // A silence that is recreated from an expired one brings that one's annotations.
+        var annotations = new HashMap<>(request.annotations());
+        annotations.remove(Silence.EXPIRED_BY);
         return new Silence(
                 id,
                 request.matchers(),
@@ -274,12 +301,17 @@ public final class Silences {
                 now,
                 request.createdBy(),
                 request.comment(),
-                request.annotations(),
+                annotations,
                 false);
     }
 
     /// Expires a silence unless it has ended. Completes with whether the ID exists.
     public CompletionStage<Boolean> expire(String id) {
+        return expire(id, "");
+    }
+
+    /// Like [#expire(String)], and records the user in [Silence#EXPIRED_BY] unless it is empty.
+    public CompletionStage<Boolean> expire(String id, String user) {
         Optional<Silence> known = get(id);
         if (known.isEmpty()) {
             return CompletableFuture.completedFuture(false);
@@ -288,7 +320,7 @@ public final class Silences {
         if (known.get().state(now) == Silence.State.EXPIRED) {
             return CompletableFuture.completedFuture(true);
         }
-        return map.put(id, known.get().updated(now).endedAt(now)).thenApply(_ -> true);
+        return map.put(id, known.get().expiredBy(user, now)).thenApply(_ -> true);
     }
 
     /// Whether the API still shows a silence. The map keeps it longer.

@@ -56,6 +56,10 @@ final class LogWriter<K> {
 
     private record Refused<K>(List<K> keys, Exception failure) implements Answer<K> {}
 
+    /// The result of [#appendAhead].
+    private record Ahead<K>(K key, @Nullable Exception failure, Consumer<Optional<Exception>> then)
+            implements Answer<K> {}
+
     /// The result of retrying a numbered failure.
     private record Again<K>(K key, long refusal, @Nullable Exception failure)
             implements Answer<K> {}
@@ -80,6 +84,17 @@ final class LogWriter<K> {
         if (batch.size() == LARGEST_BATCH) {
             send(_ -> {});
         }
+    }
+
+    /// Logs records that are not applied yet, and calls back on the loop with the error, if any.
+    /// They are never retried. After an error, the current record of `key` probes the disk instead.
+    void appendAhead(K key, List<byte[]> records, Consumer<Optional<Exception>> then) {
+        log.append(
+                records,
+                failure -> {
+                    answers.add(new Ahead<>(key, failure, then));
+                    later(this::hear);
+                });
     }
 
     /// Submits the batch.
@@ -110,6 +125,17 @@ final class LogWriter<K> {
                     keys.forEach(this::isRefused);
                     isTroubled(failure);
                 }
+                case Ahead<K>(K key, var failure, var then) -> {
+                    if (failure != null) {
+                        isRefused(key);
+                        isTroubled(failure);
+                    }
+                    then.accept(
+                            Optional.ofNullable(failure)
+                                    .map(cause ->
+                                            new NotDurableException(
+                                                    log.trouble().orElse(cause.toString()))));
+                }
                 case Again<K>(K key, long refusal, var failure) -> {
                     inFlight--;
                     if (failure == null) {
@@ -133,7 +159,9 @@ final class LogWriter<K> {
             LOG.atError()
                     .addKeyValue("map", map)
                     .addKeyValue("err", String.valueOf(failure.getMessage()))
-                    .log("Writing to disk failed; changes will stay in memory and be retried");
+                    .log(
+                            "Writing to disk failed; accepted changes will stay in memory and be"
+                                    + " retried");
         }
     }
 

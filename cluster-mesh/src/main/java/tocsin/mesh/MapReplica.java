@@ -17,17 +17,22 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 
 /// One member's copy of a map. Confined to the map's loop.
 ///
 /// A write is merged, logged and sent to live peers, which acknowledge it once it is on their disk.
 /// Members also compare digests when they meet, and every few seconds.
+///
+/// In a map that refuses writes without a disk, a local write is logged first, and merged and sent
+/// only once it is durable.
 final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(MapReplica.class);
 
@@ -129,12 +134,15 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
     @Override
     public CompletionStage<WriteResult> write(K key, V value) {
-        Optional<String> refusal = refusal();
-        if (refusal.isPresent()) {
-            return CompletableFuture.completedFuture(new WriteResult.Failed(refusal.get()));
+        if (schema.isRefusedWithoutDisk()) {
+            return writeAhead(List.of(Map.entry(key, value)))
+                    .thenCompose(first -> result(key, first));
         }
         store.write(key, value);
-        Confirmation first = replicate(List.of(key));
+        return result(key, replicate(List.of(key)));
+    }
+
+    private CompletionStage<WriteResult> result(K key, Confirmation first) {
         if (!schema.isContended()) {
             return first.result();
         }
@@ -144,40 +152,64 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
                         _ -> (first.mayHideConflicts() ? replicate(List.of(key)) : first).result());
     }
 
-    private Optional<String> refusal() {
-        return schema.isRefusedWithoutDisk() ? store.trouble() : Optional.empty();
+    /// Completes once the disk has answered, however long that takes: a write that was reported as
+    /// failed must not be applied later.
+    private CompletionStage<Confirmation> writeAhead(List<Map.Entry<K, V>> writes) {
+        var answered = new CompletableFuture<Confirmation>();
+        Consumer<Optional<Exception>> then =
+                failure -> {
+                    Confirmation confirmation = confirmation();
+                    if (failure.isPresent()) {
+                        confirmation.failed(failure.get());
+                    } else {
+                        await(writes.stream().map(Map.Entry::getKey).toList(), confirmation);
+                        pumpSoon();
+                        confirmation.durable();
+                    }
+                    answered.complete(confirmation);
+                };
+        store.trouble()
+                .ifPresentOrElse(
+                        cause -> then.accept(Optional.of(new NotDurableException(cause))),
+                        () -> store.writeAhead(writes, then));
+        return answered;
     }
 
     @Override
     public Writes<K, V> writes() {
-        return new Together();
+        return schema.isRefusedWithoutDisk() ? new DurableWrites() : new ImmediateWrites();
     }
 
-    private final class Together implements Writes<K, V> {
+    private final class ImmediateWrites implements Writes<K, V> {
         private final List<K> keys = new ArrayList<>();
-        private Optional<String> refused = Optional.empty();
 
         @Override
         public void put(K key, V value) {
-            Optional<String> trouble = refusal();
-            if (trouble.isPresent()) {
-                refused = trouble;
-                return;
-            }
             store.write(key, value);
             keys.add(key);
         }
 
         @Override
         public CompletionStage<Void> done() {
-            if (refused.isPresent()) {
-                queues.enqueue(keys, confirmation());
-                pumpSoon();
-                return CompletableFuture.failedFuture(new NotDurableException(refused.get()));
-            }
             return keys.isEmpty()
                     ? CompletableFuture.completedFuture(null)
                     : replicate(keys).stage();
+        }
+    }
+
+    private final class DurableWrites implements Writes<K, V> {
+        private final List<Map.Entry<K, V>> writes = new ArrayList<>();
+
+        @Override
+        public void put(K key, V value) {
+            writes.add(Map.entry(key, value));
+        }
+
+        @Override
+        public CompletionStage<Void> done() {
+            return writes.isEmpty()
+                    ? CompletableFuture.completedFuture(null)
+                    : writeAhead(writes).thenCompose(Confirmation::stage);
         }
     }
 
@@ -189,12 +221,17 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
     private Confirmation replicate(List<K> keys) {
         Confirmation confirmation = confirmation();
-        queues.enqueue(keys, confirmation);
-        waiting.add(confirmation);
+        await(keys, confirmation);
         store.whenDurable(
                 failure -> failure.ifPresentOrElse(confirmation::failed, confirmation::durable));
         pumpSoon();
         return confirmation;
+    }
+
+    /// Queues keys for the live peers, whose answers go to the confirmation.
+    private void await(List<K> keys, Confirmation confirmation) {
+        queues.enqueue(keys, confirmation);
+        waiting.add(confirmation);
     }
 
     /// Sends at the end of the turn, to batch its writes.

@@ -16,6 +16,7 @@ import tocsin.replica.Versioned;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -38,6 +39,9 @@ final class ReplicaStore<K, V> {
     private long newest;
     private long changes;
 
+    /// The batches of [#writeAhead] that the disk has not answered.
+    private int unapplied;
+
     /// Callers read one key several times in a row, and hashing it means encoding it.
     private @Nullable K lastRead;
 
@@ -54,7 +58,7 @@ final class ReplicaStore<K, V> {
         this.metrics = with.metrics();
         this.contents = new Contents<>(schema, Long.MIN_VALUE);
         this.encoder = new EntryEncoder<>(schema);
-        this.logWriter = new LogWriter<>(schema.name(), loop, log, metrics, this::encoded);
+        this.logWriter = new LogWriter<>(schema.name(), loop, log, metrics, this::toRetry);
         var recovery = new Recovery<>(schema, this::recover);
         log.recover(recovery);
         recovery.finish();
@@ -172,18 +176,55 @@ final class ReplicaStore<K, V> {
         StoredEntry<K, V> before = contents.get(place, key);
         long above = before == null ? 0 : before.hlc();
         Stamp stamp = clock.next(loop.now().toEpochMilli(), above);
-        merge(before, place, key, new Versioned<>(value, stamp));
+        merge(before, place, key, new Versioned<>(value, stamp), true);
+    }
+
+    /// Logs local writes as one batch, and applies them only once they are durable. If the disk
+    /// refuses them, no reader, watcher or peer has seen them.
+    ///
+    /// @param writes not empty
+    /// @param then called on the loop with the error, if any
+    void writeAhead(List<Map.Entry<K, V>> writes, Consumer<Optional<Exception>> then) {
+        List<Entry.Written<K, V>> entries = writes.stream().map(this::stamped).toList();
+        logged += entries.size();
+        unapplied++;
+        logWriter.appendAhead(
+                entries.getFirst().key(),
+                entries.stream()
+                        .map(each -> Entry.encode(schema, each.key(), each.value()))
+                        .toList(),
+                failure -> {
+                    unapplied--;
+                    if (failure.isEmpty()) {
+                        entries.forEach(each -> merge(each.key(), each.value(), false));
+                    }
+                    then.accept(failure);
+                });
+    }
+
+    private Entry.Written<K, V> stamped(Map.Entry<K, V> write) {
+        StoredEntry<K, V> before = find(write.getKey());
+        Stamp stamp = clock.next(loop.now().toEpochMilli(), before == null ? 0 : before.hlc());
+        return new Entry.Written<>(write.getKey(), new Versioned<>(write.getValue(), stamp));
     }
 
     /// Merges and logs an entry, and returns whether anything changed.
     boolean merge(K key, Versioned<V> incoming) {
+        return merge(key, incoming, true);
+    }
+
+    private boolean merge(K key, Versioned<V> incoming, boolean logs) {
         long place = encoder.begin(key);
-        return merge(contents.get(place, key), place, key, incoming);
+        return merge(contents.get(place, key), place, key, incoming, logs);
     }
 
     /// Requires that the encoder has begun with this key, whose hash is `place`.
     private boolean merge(
-            @Nullable StoredEntry<K, V> before, long place, K key, Versioned<V> incoming) {
+            @Nullable StoredEntry<K, V> before,
+            long place,
+            K key,
+            Versioned<V> incoming,
+            boolean logs) {
         if (before == null && isOver(key, incoming.value())) {
             return false;
         }
@@ -200,7 +241,9 @@ final class ReplicaStore<K, V> {
             contents.replace(before, stored);
         }
         changes++;
-        append(known, encoder.bytes());
+        if (logs) {
+            append(known, encoder.bytes());
+        }
         notifyListeners(
                 known,
                 Optional.ofNullable(before).map(StoredEntry::value),
@@ -258,6 +301,15 @@ final class ReplicaStore<K, V> {
         return encoder.bytes();
     }
 
+    /// A key whose first write was refused has no entry. A record that drops nothing stands in for
+    /// it, so that the log notices when the disk has recovered.
+    private byte[] toRetry(K key) {
+        byte[] entry = encoded(key);
+        return entry.length == 0 && schema.isRefusedWithoutDisk()
+                ? Entry.encodeDropped(schema, key, 0)
+                : entry;
+    }
+
     /// All entries, encoded lazily on any thread.
     Iterable<byte[]> snapshot() {
         List<StoredEntry<K, V>> all = List.copyOf(contents.all());
@@ -295,7 +347,8 @@ final class ReplicaStore<K, V> {
     /// Whether half of the log is superseded. During a storm of new alerts, compaction would free
     /// nothing.
     private boolean isHalfOver() {
-        return logged >= 2L * contents.size();
+        // A snapshot would lack the writes that are logged but not applied.
+        return unapplied == 0 && logged >= 2L * contents.size();
     }
 
     /// Removes expired entries, once a minute.

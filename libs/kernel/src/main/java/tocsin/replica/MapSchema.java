@@ -38,7 +38,8 @@ public interface MapSchema<K, V> {
     }
 
     /// Whether writes are rejected while the disk fails. An alert is still useful in memory, but a
-    /// silence whose creation failed must not mute anything.
+    /// silence whose creation failed must not mute anything. Such a write is therefore visible only
+    /// once it is durable.
     default boolean isRefusedWithoutDisk() {
         return false;
     }

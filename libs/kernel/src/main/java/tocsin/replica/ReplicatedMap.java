@@ -8,8 +8,8 @@ import java.util.function.BiPredicate;
 
 /// A map that all members share. Its methods and watchers run on the loop that opened it.
 ///
-/// A write is visible locally at once. Its timestamp exceeds all seen for the key, so a slow clock
-/// cannot lose it.
+/// A write is visible locally at once, or once it is durable if [MapSchema#isRefusedWithoutDisk].
+/// Its timestamp exceeds all seen for the key, so a slow clock cannot lose it.
 ///
 /// @param <K> the key
 /// @param <V> the value, immutable
@@ -41,7 +41,8 @@ public interface ReplicatedMap<K, V> {
                                 : new WriteResult.Failed(String.valueOf(error.getMessage())));
     }
 
-    /// Starts a batch of writes with one acknowledgement. Each is visible at once.
+    /// Starts a batch of writes with one acknowledgement. A map that refuses writes refuses all or
+    /// none.
     default Writes<K, V> writes() {
         return new Writes<>() {
             private CompletableFuture<Void> all = CompletableFuture.completedFuture(null);

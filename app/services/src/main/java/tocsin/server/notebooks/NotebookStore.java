@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /// The notebooks of the cluster. Methods may be called from any thread.
 ///
@@ -30,6 +31,7 @@ public final class NotebookStore {
     private final ReplicatedMap<String, List<Revision>> map;
     private final EventLoop loop;
     private final String member;
+    private CompletionStage<?> lastWrite = CompletableFuture.completedFuture(true);
 
     /// Opens the map. Call this on `loop`.
     public NotebookStore(Replication replication, EventLoop loop, String member) {
@@ -73,8 +75,15 @@ public final class NotebookStore {
     /// Saves a notebook, or deletes it if `notebook` is empty.
     public CompletableFuture<Outcome> write(
             String id, String baseVersion, Optional<Notebook> notebook, String author) {
-        return loop.ask(() -> writeOnLoop(id, baseVersion, notebook, author))
+        return loop.ask(() -> inTurn(() -> writeOnLoop(id, baseVersion, notebook, author)))
                 .thenCompose(written -> written);
+    }
+
+    /// Runs a write after the previous one, whose version is visible only once it is durable.
+    private CompletionStage<Outcome> inTurn(Supplier<CompletionStage<Outcome>> write) {
+        CompletionStage<Outcome> outcome = lastWrite.thenCompose(_ -> write.get());
+        lastWrite = outcome.handle((_, _) -> true);
+        return outcome;
     }
 
     private CompletionStage<Outcome> writeOnLoop(
