@@ -22,7 +22,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -33,6 +36,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 public final class Certificates implements Trust {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
     static final String PROTOCOL = "TLSv1.3";
+
+    private static final long RECHECK_SECONDS = 5;
 
     /// A certificate with such a URI is valid only for the member that it names.
     private static final String MEMBER = "tocsin:member:";
@@ -146,6 +151,7 @@ public final class Certificates implements Trust {
     public Optional<SslHandler> client(Channel channel, String host, int port)
             throws GeneralSecurityException {
         Contexts contexts = contexts();
+        closeIfDistrusted(channel, contexts.material(), Material::serverAuthorities);
         String expected = contexts.material().serverName().orElse(host);
         return Optional.of(
                 contexts.client().newHandler(channel.alloc(), expected, port, HANDSHAKES));
@@ -154,7 +160,43 @@ public final class Certificates implements Trust {
     @Override
     public Optional<SslHandler> server(Channel channel) throws GeneralSecurityException {
         Contexts contexts = contexts();
+        closeIfDistrusted(channel, contexts.material(), Material::clientAuthorities);
         return Optional.of(contexts.server().newHandler(channel.alloc(), HANDSHAKES));
+    }
+
+    /// Closes a connection once a CA that its handshake trusted is removed. A peer that is still
+    /// trusted connects again.
+    private void closeIfDistrusted(
+            Channel channel, Material used, Function<Material, List<X509Certificate>> authorities) {
+        Future<?> checks =
+                channel.eventLoop()
+                        .scheduleWithFixedDelay(
+                                () -> {
+                                    if (!authorities
+                                            .apply(latest(used))
+                                            .containsAll(authorities.apply(used))) {
+                                        LOG.atInfo()
+                                                .addKeyValue("peer", channel.remoteAddress())
+                                                .log(
+                                                        "Closing a cluster connection, because a CA"
+                                                                + " was removed");
+                                        var _ = channel.close();
+                                    }
+                                },
+                                RECHECK_SECONDS,
+                                RECHECK_SECONDS,
+                                TimeUnit.SECONDS);
+        var _ = channel.closeFuture().addListener(_ -> checks.cancel(false));
+    }
+
+    private Material latest(Material otherwise) {
+        try {
+            return source.read();
+        } catch (GeneralSecurityException e) {
+            // The next new connection logs a warning.
+            LOG.debug("Reading the cluster TLS certificates failed", e);
+            return otherwise;
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslHandler;
 
@@ -355,5 +356,26 @@ final class WireTest {
         public void refused(String reason) {
             refusals.add(reason);
         }
+    }
+
+    @Test
+    void aConnectionIsClosedOnceItsCaIsRemoved() throws Exception {
+        Material before = material("before");
+        var now = new AtomicReference<>(before);
+        var trust = new Certificates(now::get);
+        var incoming = new EmbeddedChannel();
+        var outgoing = new EmbeddedChannel();
+        trust.server(incoming);
+        trust.client(outgoing, "localhost", 1);
+
+        assertThat(List.of(incoming, outgoing)).allMatch(WireTest::isOpenLater);
+        now.set(material("after"));
+        assertThat(List.of(incoming, outgoing)).noneMatch(WireTest::isOpenLater);
+    }
+
+    private static boolean isOpenLater(EmbeddedChannel channel) {
+        channel.advanceTimeBy(6, TimeUnit.SECONDS);
+        channel.runScheduledPendingTasks();
+        return channel.isOpen();
     }
 }

@@ -90,6 +90,7 @@ final class MeshTls implements Certificates.Source {
             server.problem(
                     "client_allowed_sans", "needs client_auth_type RequireAndVerifyClientCert");
         }
+        warnOfOpenAccess(server);
         if (clientCertificate.isPresent() != clientKey.isPresent()) {
             client.problem("cert_file", "a certificate and its key must be set together");
         }
@@ -106,6 +107,25 @@ final class MeshTls implements Certificates.Source {
         }
         server.done("tls_server_config");
         client.done("tls_client_config");
+    }
+
+    private void warnOfOpenAccess(Fields server) {
+        if (!verified || asked != ClientAuth.REQUIRE) {
+            server.problems()
+                    .warn(
+                            server.node(),
+                            "members are not authenticated; set client_auth_type to"
+                                    + " RequireAndVerifyClientCert");
+        } else if (!clientAuthorities.isPresent()) {
+            server.problems()
+                    .warn(
+                            server.node(),
+                            "without client_ca_file, a certificate of any public CA can join");
+        }
+        if (server.has("client_allowed_sans") && allowedNames.isEmpty()) {
+            server.problems()
+                    .warn(server.node(), "client_allowed_sans is empty, so it restricts nothing");
+        }
     }
 
     private static void versions(Fields fields) {

@@ -33,7 +33,13 @@ final class MeshTrust {
         if (!security.secretFiles().isEmpty()) {
             return sharedSecret(security.secretFiles());
         }
-        if (security.clearText() || listen.isLoopbackAddress()) {
+        if (listen.isLoopbackAddress() && !security.clearText()) {
+            return Trust.CLEAR_TEXT;
+        }
+        if (security.clearText()) {
+            LOG.warn(
+                    "Cluster traffic is not encrypted, and members are not authenticated; set"
+                            + " --cluster.secret-file or --cluster.tls-config");
             return Trust.CLEAR_TEXT;
         }
         LOG.warn(

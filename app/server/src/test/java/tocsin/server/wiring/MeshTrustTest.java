@@ -2,8 +2,14 @@ package tocsin.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 import tocsin.mesh.wire.SharedSecret;
 import tocsin.mesh.wire.Trust;
@@ -54,5 +60,24 @@ final class MeshTrustTest {
     private static Options.MeshSecurity security(Optional<Path> secret, boolean clearText) {
         return new Options.MeshSecurity(
                 Optional.empty(), secret.stream().toList(), clearText, false);
+    }
+
+    @Test
+    void clearTextWithoutASecretLogsAWarning() throws Exception {
+        var log = (Logger) LoggerFactory.getLogger(MeshTrust.class);
+        var events = new ListAppender<ILoggingEvent>();
+        events.start();
+        log.setLevel(Level.WARN);
+        log.addAppender(events);
+        try {
+            MeshTrust.of(security(Optional.empty(), true), InetAddress.getByName("0.0.0.0"));
+        } finally {
+            log.detachAppender(events);
+            log.setLevel(null);
+        }
+        assertThat(events.list)
+                .singleElement()
+                .asString()
+                .contains("members are not authenticated");
     }
 }
