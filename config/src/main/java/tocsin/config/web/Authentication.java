@@ -5,12 +5,15 @@ import tocsin.http.HttpSettings;
 import tocsin.http.Secret;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The authentication methods that Tocsin adds to upstream's `basic_auth_users`.
 ///
@@ -24,6 +27,8 @@ public record Authentication(
     /// The minimum length of a bearer token or session secret.
     public static final int MIN_SECRET_LENGTH = 16;
 
+    private static final Pattern SECRET_LIKE = Pattern.compile("[^.]{" + MIN_SECRET_LENGTH + ",}");
+
     static final Authentication NONE =
             new Authentication(false, List.of(), Optional.empty(), Optional.empty());
 
@@ -36,12 +41,22 @@ public record Authentication(
     ///
     /// @throws IOException if its file cannot be read, or it is short enough to guess
     public static String revealStrong(Secret secret) throws IOException {
+        if (secret.file().filter(Authentication::isMisplacedSecret).isPresent()) {
+            throw new IOException(
+                    "cannot read the secret file: it does not exist, and its name looks like a"
+                            + " secret; an inline secret needs the key without _file");
+        }
         String text = secret.reveal().strip();
         if (text.length() < MIN_SECRET_LENGTH) {
             throw new IOException(
                     "the secret must have at least %d characters".formatted(MIN_SECRET_LENGTH));
         }
         return text;
+    }
+
+    private static boolean isMisplacedSecret(Path file) {
+        return SECRET_LIKE.matcher(String.valueOf(file.getFileName())).matches()
+                && !Files.exists(file);
     }
 
     /// An entry of `bearer_tokens`.

@@ -10,6 +10,9 @@ import tocsin.http.HttpSettings;
 import tocsin.http.Secret;
 import tocsin.url.WebUrl;
 import tocsin.yaml.Fields;
+import tocsin.yaml.Problems.Problem;
+import tocsin.yaml.YamlNode;
+import tocsin.yaml.YamlNode.Mapping;
 
 import java.io.IOException;
 import java.net.URI;
@@ -45,11 +48,21 @@ final class AuthenticationReader {
     private List<BearerToken> tokens(Fields section) {
         var tokens = new ArrayList<BearerToken>();
         for (String name : section.keys()) {
-            Fields fields = section.fields(name).orElse(null);
-            if (fields == null || name.isBlank()) {
-                section.problem(name, "expected a name with token or token_file");
+            if (name.isBlank() || !(section.node(name).orElse(null) instanceof Mapping entry)) {
+                // The name is not quoted, because it may be the token.
+                YamlNode at = section.node();
+                int line = at instanceof Mapping all ? all.find(name).orElse(at).line() : at.line();
+                section.problems()
+                        .add(
+                                new Problem(
+                                        at.file(),
+                                        line,
+                                        at.path(),
+                                        "expected a name with token or token_file, such as grafana:"
+                                                + " {token_file: FILE}"));
                 continue;
             }
+            Fields fields = Fields.of(entry, section.problems());
             Secret token = strongSecret(fields, "token");
             if (tokens.stream().anyMatch(other -> other.token().equals(token))) {
                 section.problem(name, "another entry has the same token");

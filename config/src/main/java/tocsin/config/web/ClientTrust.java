@@ -37,7 +37,7 @@ final class ClientTrust extends X509ExtendedTrustManager {
     }
 
     /// Uses the JDK's CAs if none is configured.
-    static TrustManager of(Tls tls) throws GeneralSecurityException, IOException {
+    static ClientTrust of(Tls tls) throws GeneralSecurityException, IOException {
         @Nullable KeyStore store = null;
         if (tls.clientAuthorities().isPresent()) {
             store = KeyStore.getInstance(KeyStore.getDefaultType());

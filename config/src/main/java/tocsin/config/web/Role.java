@@ -21,7 +21,12 @@ public enum Role {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "expected viewer, editor or admin, found \"" + word + "\""));
+                                "expected viewer, editor or admin" + found(word)));
+    }
+
+    /// A word that is long enough to be a misplaced token is not quoted.
+    private static String found(String word) {
+        return word.length() < Authentication.MIN_SECRET_LENGTH ? ", found \"" + word + "\"" : "";
     }
 
     /// The name in configuration files, pages and messages.

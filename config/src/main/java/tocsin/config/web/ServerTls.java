@@ -11,15 +11,21 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.SignatureException;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 
 /// The server's TLS context.
 ///
@@ -96,6 +102,37 @@ public record ServerTls(
     /// Whether this context has these settings and their files are unchanged.
     public boolean isCurrent(Tls other) {
         return settings.equals(other) && fileVersions.equals(fileVersions(other));
+    }
+
+    /// Returns a test of whether these settings would accept the handshake of an open connection.
+    ///
+    /// @throws GeneralSecurityException if the client CAs are unreadable
+    public Predicate<SSLSession> sessionCheck() throws GeneralSecurityException {
+        try {
+            X509TrustManager clients = ClientTrust.of(settings);
+            return session ->
+                    settings.protocols().contains(session.getProtocol())
+                            && (settings.ciphers().isEmpty()
+                                    || settings.ciphers().contains(session.getCipherSuite()))
+                            && acceptsClient(clients, session);
+        } catch (IOException e) {
+            throw new GeneralSecurityException(e.getMessage(), e);
+        }
+    }
+
+    private boolean acceptsClient(X509TrustManager clients, SSLSession session) {
+        try {
+            X509Certificate[] chain =
+                    Arrays.stream(session.getPeerCertificates())
+                            .map(X509Certificate.class::cast)
+                            .toArray(X509Certificate[]::new);
+            clients.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
+            return true;
+        } catch (SSLPeerUnverifiedException _) {
+            return !settings.clientAuth().isRequired();
+        } catch (CertificateException _) {
+            return false;
+        }
     }
 
     /// An engine for one connection.

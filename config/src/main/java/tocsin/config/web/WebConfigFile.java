@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Reads the web configuration and reports all its errors together.
@@ -55,23 +57,28 @@ public final class WebConfigFile {
         }
     }
 
-    /// Reads a changed file, without opening the files that it refers to. A file is empty for a
-    /// moment while it is saved in place, which must not turn authentication off.
-    ///
-    /// @throws BadFileException with one error on each line
+    /// Like [#reload(Path, WebConfig, Consumer)], without the warnings.
     public static WebConfig reload(Path file, WebConfig previous) throws BadFileException {
-        String text = text(file);
-        if (text.isEmpty() && previous.requiresAuthentication()) {
-            throw new BadFileException(file + " is empty; write {} to turn authentication off");
-        }
-        return new WebConfigFile(file, false).read(text);
+        return reload(file, previous, _ -> {});
+    }
+
+    /// Reads a changed file, without opening the files that it refers to. It is rejected if a blank
+    /// or missing setting would widen access.
+    ///
+    /// @param warnings is given each warning about a valid file, such as that it widens access
+    /// @throws BadFileException with one error on each line
+    public static WebConfig reload(Path file, WebConfig previous, Consumer<String> warnings)
+            throws BadFileException {
+        return new WebConfigFile(file, false)
+                .read((blanks, next) -> blanks.checkReload(previous, next), warnings);
     }
 
     /// Reads the file and checks the files that it refers to.
     ///
     /// @throws BadFileException with one error on each line
-    static WebConfig readAndCheckFiles(Path file) throws BadFileException {
-        return new WebConfigFile(file, true).read(text(file));
+    static WebConfig readAndCheckFiles(Path file, Consumer<String> warnings)
+            throws BadFileException {
+        return new WebConfigFile(file, true).read((blanks, _) -> blanks.checkStart(), warnings);
     }
 
     private static String text(Path file) throws BadFileException {
@@ -82,12 +89,17 @@ public final class WebConfigFile {
         }
     }
 
-    private WebConfig read(String text) throws BadFileException {
-        Optional<YamlNode> top = YamlReader.read(file.toString(), text, problems);
+    private WebConfig read(BiConsumer<BlankSettings, WebConfig> check, Consumer<String> warnings)
+            throws BadFileException {
+        Optional<YamlNode> top = YamlReader.read(file.toString(), text(file), problems);
         WebConfig config = top.map(node -> config(node)).orElse(WebConfig.OPEN);
+        if (problems.isEmpty()) {
+            check.accept(new BlankSettings(file.toString(), top, problems), config);
+        }
         if (!problems.isEmpty()) {
             throw new BadFileException(problems.report().strip());
         }
+        problems.warnings().forEach(warning -> warnings.accept(warning.toString()));
         return config;
     }
 
@@ -212,6 +224,9 @@ public final class WebConfigFile {
 
     private static Map<String, Role> roles(Fields fields, Map<String, String> users) {
         var roles = new LinkedHashMap<String, Role>();
+        if (fields.has("roles")) {
+            users.keySet().forEach(user -> roles.put(user, Role.VIEWER));
+        }
         fields.fields("roles")
                 .ifPresent(all -> {
                     for (String name : all.keys()) {

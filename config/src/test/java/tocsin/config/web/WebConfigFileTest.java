@@ -38,11 +38,13 @@ class WebConfigFileTest {
         return Files.writeString(folder.resolve("web.yml"), text);
     }
 
+    private static WebConfig read(Path file) throws BadFileException {
+        return WebConfigFile.readAndCheckFiles(file, _ -> {});
+    }
+
     private List<String> problems(String text) throws IOException {
         Path file = write(text);
-        BadFileException thrown =
-                catchThrowableOfType(
-                        BadFileException.class, () -> WebConfigFile.readAndCheckFiles(file));
+        BadFileException thrown = catchThrowableOfType(BadFileException.class, () -> read(file));
         return thrown.getMessage().replace(folder + "/", "").lines().toList();
     }
 
@@ -91,26 +93,24 @@ class WebConfigFileTest {
 
     @Test
     void anEmptyFileEnablesNeitherTlsNorAuthentication() throws Exception {
-        assertThat(WebConfigFile.readAndCheckFiles(write(""))).isEqualTo(WebConfig.OPEN);
-        assertThat(WebConfigFile.readAndCheckFiles(write("tls_server_config: {}\n")))
-                .isEqualTo(WebConfig.OPEN);
+        assertThat(read(write(""))).isEqualTo(WebConfig.OPEN);
+        assertThat(read(write("tls_server_config: {}\n"))).isEqualTo(WebConfig.OPEN);
     }
 
     @Test
     void goNamesAreTranslatedToJavaNames() throws Exception {
         WebConfig.Tls tls =
-                WebConfigFile.readAndCheckFiles(
-                                write(
-                                        """
-                                        tls_server_config:
-                                          cert: c
-                                          key: k
-                                          min_version: TLS10
-                                          cipher_suites:
-                                          - TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256
-                                          curve_preferences: [X25519, CurveP256]
-                                        rate_limit: {interval: 100ms, burst: 20}
-                                        """))
+                read(write(
+                                """
+                                tls_server_config:
+                                  cert: c
+                                  key: k
+                                  min_version: TLS10
+                                  cipher_suites:
+                                  - TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256
+                                  curve_preferences: [X25519, CurveP256]
+                                rate_limit: {interval: 100ms, burst: 20}
+                                """))
                         .tls()
                         .orElseThrow();
 

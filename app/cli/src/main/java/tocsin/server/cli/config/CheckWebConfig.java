@@ -29,7 +29,9 @@ public final class CheckWebConfig implements Callable<Integer> {
         int status = 0;
         for (Path file : files) {
             try {
-                LoadedWebConfig.load(file);
+                LoadedWebConfig.load(
+                        file,
+                        warning -> globals.streams().err().print("WARNING: " + warning + "\n"));
                 globals.streams().err().print(file + " SUCCESS\n");
             } catch (IllegalArgumentException e) {
                 globals.streams().err().print(file + " FAILED: " + e.getMessage() + "\n");

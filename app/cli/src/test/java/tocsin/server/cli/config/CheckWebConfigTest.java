@@ -26,4 +26,10 @@ final class CheckWebConfigTest {
         assertThat(wrong.status()).isEqualTo(1);
         assertThat(wrong.err()).contains("web.yml FAILED", "none.crt");
     }
+
+    @Test
+    void warnsOfASecondDocument() throws IOException {
+        assertThat(check("{}\n---\nbearer_tokens: {}").err())
+                .contains("WARNING", "more than one document");
+    }
 }
