@@ -100,7 +100,8 @@ final class JettyFactory extends AbstractServerFactory {
         server.addBean(connections(server));
         router.setHandler(application);
         var paths = new PathNormalizer(settings.prefix(), router);
-        var clients = new SlowClientLimiter(maxSlowClients(), registry, security.guard(paths));
+        var guarded = new CrossSiteFilter(settings.prefix(), security, security.guard(paths));
+        var clients = new SlowClientLimiter(maxSlowClients(), registry, guarded);
         server.setHandler(addGracefulHandler(clients));
         return server;
     }

@@ -8,23 +8,46 @@ import java.util.Optional;
 /// TLS and authentication for every route.
 public interface WebSecurity {
     /// No TLS and no authentication.
-    WebSecurity OPEN =
-            new WebSecurity() {
-                @Override
-                public Optional<SslContextFactory.Server> tls() {
-                    return Optional.empty();
-                }
+    WebSecurity OPEN = open("");
 
-                @Override
-                public boolean http2() {
-                    return false;
-                }
+    /// No TLS and no authentication, for a server that browsers reach at this URL.
+    static WebSecurity open(String externalUrl) {
+        return new WebSecurity() {
+            @Override
+            public Optional<SslContextFactory.Server> tls() {
+                return Optional.empty();
+            }
 
-                @Override
-                public Handler guard(Handler inner) {
-                    return inner;
-                }
-            };
+            @Override
+            public boolean http2() {
+                return false;
+            }
+
+            @Override
+            public String externalUrl() {
+                return externalUrl;
+            }
+
+            @Override
+            public boolean requiresAuthentication() {
+                return false;
+            }
+
+            @Override
+            public Handler guard(Handler inner) {
+                return inner;
+            }
+        };
+    }
+
+    /// The URL that browsers use; empty if it is unknown.
+    String externalUrl();
+
+    /// Whether requests must be authenticated now.
+    boolean requiresAuthentication();
+
+    /// Counts a request that was rejected before authentication, if there are such metrics.
+    default void countForbidden() {}
 
     /// The TLS context, or empty for plain HTTP.
     Optional<SslContextFactory.Server> tls();

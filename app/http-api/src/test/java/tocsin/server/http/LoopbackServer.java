@@ -13,9 +13,17 @@ public final class LoopbackServer {
     /// Serves pages below a prefix, which may be empty.
     public static HttpServer start(String prefix, List<Object> pages, PrometheusRegistry metrics)
             throws Exception {
+        return start(prefix, WebSecurity.OPEN, pages, metrics);
+    }
+
+    /// Serves pages with a web configuration or an external URL.
+    public static HttpServer start(
+            String prefix, WebSecurity security, List<Object> pages, PrometheusRegistry metrics)
+            throws Exception {
         return HttpServer.start(
                 new HttpSettings(
                         List.of(new InetSocketAddress("127.0.0.1", 0)), prefix, 8, Duration.ZERO),
+                security,
                 pages,
                 metrics);
     }

@@ -268,7 +268,7 @@ public final class Assembly {
     private static WebSecurity security(
             Options options, Network network, PrometheusRegistry registry) throws StartException {
         if (options.web().configFile().isEmpty()) {
-            return WebSecurity.OPEN;
+            return WebSecurity.open(externalUrl(options, false));
         }
         try {
             var environment =

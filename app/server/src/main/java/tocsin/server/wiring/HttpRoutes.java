@@ -68,7 +68,6 @@ import tocsin.server.ui.status.Received;
 import tocsin.storage.otlp.OtlpTranslation;
 import tocsin.version.Version;
 
-import java.net.URI;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -135,7 +134,7 @@ record HttpRoutes(
                         explainService().source(),
                         alertmanagers::labelled,
                         externalUrl);
-        pages.addAll(UserInterface.pages(shown(inbox, outbox, making, URI.create(externalUrl))));
+        pages.addAll(UserInterface.pages(shown(inbox, outbox, making)));
         pages.add(
                 new ClusterResource(
                         mesh::inDetail,
@@ -262,7 +261,7 @@ record HttpRoutes(
     }
 
     private UserInterface.Ports shown(
-            Inbox inbox, OutboxService outbox, MemberReplayFactory making, URI external) {
+            Inbox inbox, OutboxService outbox, MemberReplayFactory making) {
         var versions = new LinkedHashMap<String, String>();
         versions.put("Tocsin", Version.TOCSIN);
         versions.put("Alertmanager API", Version.ALERTMANAGER);
@@ -285,8 +284,7 @@ record HttpRoutes(
                         settings.process().started(), versions, config::refused, memory::problems),
                 silences.service(),
                 console.notebooks(),
-                console.checks(),
-                external.getScheme() + "://" + external.getRawAuthority());
+                console.checks());
     }
 
     private static Received received(Inbox.Entry entry) {

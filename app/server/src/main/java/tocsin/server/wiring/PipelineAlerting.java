@@ -276,7 +276,7 @@ public final class PipelineAlerting implements Alerting {
                         posted.createdBy(),
                         posted.comment(),
                         posted.annotations());
-        return switch (order(pipeline -> store(pipeline.silences(), request))) {
+        return switch (order(pipeline -> store(pipeline.silences(), request, posted.user()))) {
             case tocsin.silence.SilenceAnswer.Stored(var id) -> new SilenceAnswer.Stored(id);
             case tocsin.silence.SilenceAnswer.Unknown() -> new SilenceAnswer.Unknown();
             case tocsin.silence.SilenceAnswer.Invalid(var why) -> new SilenceAnswer.Invalid(why);
@@ -284,14 +284,14 @@ public final class PipelineAlerting implements Alerting {
     }
 
     @Override
-    public boolean expireSilence(String id) throws InterruptedException {
-        return order(pipeline -> expire(pipeline.silences(), id));
+    public boolean expireSilence(String id, String user) throws InterruptedException {
+        return order(pipeline -> expire(pipeline.silences(), id, user));
     }
 
     private CompletionStage<tocsin.silence.SilenceAnswer> store(
-            Silences silences, SilenceRequest request) {
+            Silences silences, SilenceRequest request, String user) {
         Optional<Silence> before = request.id().flatMap(silences::get);
-        return silences.put(request)
+        return silences.put(request, user)
                 .thenApply(answer -> {
                     if (answer instanceof tocsin.silence.SilenceAnswer.Stored(var id)) {
                         // An edit either updates the silence, or expires it and creates another.
@@ -305,9 +305,9 @@ public final class PipelineAlerting implements Alerting {
                 });
     }
 
-    private CompletionStage<Boolean> expire(Silences silences, String id) {
+    private CompletionStage<Boolean> expire(Silences silences, String id, String user) {
         Optional<Silence> before = silences.get(id);
-        return silences.expire(id)
+        return silences.expire(id, user)
                 .thenApply(known -> {
                     part.telemetry().silenceChanged(before, silences.get(id));
                     return known;

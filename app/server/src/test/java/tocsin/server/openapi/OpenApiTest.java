@@ -210,6 +210,23 @@ class OpenApiTest {
                 .containsExactly("other", "shared");
     }
 
+    @Test
+    void expiringASilenceRecordsTheUser() throws Exception {
+        var created =
+                member.send(
+                        token("admin"),
+                        "POST",
+                        "/api/v2/silences",
+                        ExampleMember.JSON,
+                        ExampleMember.SILENCE);
+        String silence =
+                "/api/v2/silence/" + ExampleMember.json(created).path("silenceID").asText();
+
+        member.send(token("editor"), "DELETE", silence, ExampleMember.JSON, "");
+
+        assertThat(member.get(silence).at("/annotations/expired_by").asText()).isEqualTo("editor");
+    }
+
     private static List<String> authors(String id) throws Exception {
         JsonNode silence = member.get("/api/v2/silence/" + id);
         return List.of(

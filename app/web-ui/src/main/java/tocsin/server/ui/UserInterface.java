@@ -31,9 +31,7 @@ import tocsin.server.ui.openapi.ApiPage;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.BannerPage;
-import tocsin.server.ui.page.CrossSiteFilter;
 import tocsin.server.ui.page.Rendering;
-import tocsin.server.ui.page.SameOrigin;
 import tocsin.server.ui.page.TypedMatchers;
 import tocsin.server.ui.rules.EvaluationsPage;
 import tocsin.server.ui.rules.ReplayPage;
@@ -64,7 +62,6 @@ public final class UserInterface {
     /// @param received the notifications of the built-in receiver, newest first
     /// @param matchers parses a list of matchers, or throws IllegalArgumentException
     /// @param checks further conditions to show in the banner
-    /// @param externalOrigin the scheme, host and port of the external URL
     public record Ports(
             Alerting alerting,
             Optional<ShadowMode> shadow,
@@ -81,8 +78,7 @@ public final class UserInterface {
             Build build,
             SilenceService silences,
             NotebookStore notebooks,
-            List<Banner.Check> checks,
-            String externalOrigin) {}
+            List<Banner.Check> checks) {}
 
     /// Creates the pages.
     public static List<Object> pages(Ports ports) {
@@ -100,10 +96,8 @@ public final class UserInterface {
         var snapshots = new Snapshots(ports.alerting(), ports.acks());
         var finder = new AlertFinder(snapshots, matchers, ports.outbox());
         var alertRules = new AlertRules(ports.rules(), ports.queries());
-        var origin = new SameOrigin(ports.externalOrigin());
         return List.of(
                 assets,
-                new CrossSiteFilter(origin),
                 new BannerPage(render),
                 new ApiPage(render),
                 new ShadowPage(ports.shadow(), ports.alerting()::now, render),
@@ -113,29 +107,22 @@ public final class UserInterface {
                 new ActionPage(
                         new MessageActions(ports.alerting(), ports.acks(), ports.routes()),
                         snapshots,
-                        origin,
                         render),
-                new AcksPage(ports.acks(), finder, origin, render),
-                new RecurringPage(ports.silences(), ports.alerting(), finder, origin, render),
-                new SilencesPage(
-                        ports.alerting(), ports.silences()::settings, finder, origin, render),
+                new AcksPage(ports.acks(), finder, render),
+                new RecurringPage(ports.silences(), ports.alerting(), finder, render),
+                new SilencesPage(ports.alerting(), ports.silences()::settings, finder, render),
                 new NotebooksPage(
-                        ports.notebooks(),
-                        snapshots,
-                        alertRules,
-                        ports.alerting()::now,
-                        origin,
-                        render),
+                        ports.notebooks(), snapshots, alertRules, ports.alerting()::now, render),
                 new RulesPage(ports.rules(), ports.queries(), ports.alerting()::now, render),
                 new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
-                new ReplayPage(ports.replaying(), ports.alerting()::now, origin, render),
+                new ReplayPage(ports.replaying(), ports.alerting()::now, render),
                 new GraphPage(ports.queries(), ports.alerting()::now, render),
                 new WhyPage(ports.explain(), render),
                 new ExplainPage(ports.explain(), matchers, render),
                 new HistoryPage(ports.explain().source(), matchers, render),
                 new NoisePage(ports.explain().source(), render),
                 new RoutesPage(ports.routes(), matchers, render),
-                new ReceiverPage(ports.outbox(), origin, render),
+                new ReceiverPage(ports.outbox(), render),
                 new StatusPages(
                         ports.alerting(),
                         cluster,

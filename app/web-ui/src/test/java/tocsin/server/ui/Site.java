@@ -15,6 +15,7 @@ import tocsin.server.api.tocsin.FakeOutboxService;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
+import tocsin.server.http.WebSecurity;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.replay.Replays;
 import tocsin.server.ui.rules.ReplayPage;
@@ -110,8 +111,7 @@ public final class Site implements AutoCloseable {
                                                 new NotebookStore(
                                                         new HomeReplication("a"), loop, "a"))
                                         .join(),
-                                List.of(),
-                                "https://alerts.example")));
+                                List.of())));
         server = serving(pages);
     }
 
@@ -131,7 +131,11 @@ public final class Site implements AutoCloseable {
 
     /// Serves the given pages under `/bell`.
     public static HttpServer serving(List<Object> pages) throws Exception {
-        return LoopbackServer.start("/bell", pages, new PrometheusRegistry());
+        return LoopbackServer.start(
+                "/bell",
+                WebSecurity.open("https://alerts.example/bell"),
+                pages,
+                new PrometheusRegistry());
     }
 
     @Override

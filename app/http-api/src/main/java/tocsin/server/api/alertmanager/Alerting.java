@@ -43,7 +43,9 @@ public interface Alerting {
     SilenceAnswer putSilence(PostedSilence silence) throws InterruptedException;
 
     /// Expires a silence unless it has ended, and returns whether it exists.
-    boolean expireSilence(String id) throws InterruptedException;
+    ///
+    /// @param user the authenticated user, or empty
+    boolean expireSilence(String id, String user) throws InterruptedException;
 
     /// The receivers, in file order.
     List<ReceiverView> receivers();
@@ -126,7 +128,20 @@ public interface Alerting {
             Instant endsAt,
             String createdBy,
             String comment,
-            Map<String, String> annotations) {
+            Map<String, String> annotations,
+            String user) {
+        /// A silence that no authenticated user has posted.
+        public PostedSilence(
+                Optional<String> id,
+                List<Matcher> matchers,
+                Optional<Instant> startsAt,
+                Instant endsAt,
+                String createdBy,
+                String comment,
+                Map<String, String> annotations) {
+            this(id, matchers, startsAt, endsAt, createdBy, comment, annotations, "");
+        }
+
         /// Copies the collections.
         public PostedSilence {
             matchers = List.copyOf(matchers);

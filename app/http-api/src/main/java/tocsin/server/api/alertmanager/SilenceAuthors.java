@@ -43,6 +43,7 @@ public final class SilenceAuthors {
                 silence.endsAt(),
                 author,
                 silence.comment(),
-                annotations);
+                annotations,
+                caller.name());
     }
 }

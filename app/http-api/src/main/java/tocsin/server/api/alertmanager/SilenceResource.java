@@ -4,9 +4,12 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.labels.Quoting;
+import tocsin.server.http.Caller;
 
 import java.util.regex.Pattern;
 
@@ -33,8 +36,11 @@ public final class SilenceResource {
 
     /// Expires a silence.
     @DELETE
-    public Response delete(@PathParam("id") String id) throws InterruptedException {
-        return alerting.expireSilence(checked(id)) ? Response.ok().build() : unknown();
+    public Response delete(@PathParam("id") String id, @Context HttpHeaders headers)
+            throws InterruptedException {
+        return alerting.expireSilence(checked(id), Caller.of(headers).name())
+                ? Response.ok().build()
+                : unknown();
     }
 
     /// The empty entity keeps the error mapper from adding a body.

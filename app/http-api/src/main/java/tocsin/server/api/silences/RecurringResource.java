@@ -1,6 +1,7 @@
 package tocsin.server.api.silences;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,7 +34,8 @@ import java.util.function.Function;
 /// `/api/tocsin/v1/recurring-silences`.
 @Path("/api/tocsin/v1/recurring-silences")
 public final class RecurringResource {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final int LISTED_WINDOWS = 3;
 
     /// Includes the read-only fields, so that a listed entry can be posted again.
@@ -79,8 +81,9 @@ public final class RecurringResource {
 
     @DELETE
     @Path("{name}")
-    public Response delete(@PathParam("name") String name) throws InterruptedException {
-        return respond(name, service.delete(name));
+    public Response delete(@PathParam("name") String name, @Context HttpHeaders headers)
+            throws InterruptedException {
+        return respond(name, service.delete(name, Caller.of(headers).name()));
     }
 
     private static Response respond(String name, Optional<SilenceService.Rejection> rejection) {

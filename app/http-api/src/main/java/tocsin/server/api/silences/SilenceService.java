@@ -67,8 +67,8 @@ public final class SilenceService {
                 : change(silence.name(), () -> recurring.save(silence, replace));
     }
 
-    public Optional<Rejection> delete(String name) throws InterruptedException {
-        return change(name, () -> recurring.delete(name));
+    public Optional<Rejection> delete(String name, String user) throws InterruptedException {
+        return change(name, () -> recurring.delete(name, user));
     }
 
     private Optional<Rejection> change(

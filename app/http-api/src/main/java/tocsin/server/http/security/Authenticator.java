@@ -12,12 +12,9 @@ import tocsin.config.web.WebConfig;
 import tocsin.server.http.Caller;
 
 import java.util.Optional;
-import java.util.Set;
 
 /// Tries the configured authentication methods, and responds to requests that pass none.
 final class Authenticator {
-    private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
-    private static final String CROSS_SITE = "cross-site requests are not allowed";
 
     /// This route verifies Slack's signature itself.
     private static final String SLACK_ROUTE = "POST /api/tocsin/v1/slack/actions";
@@ -28,9 +25,9 @@ final class Authenticator {
     private final AuthorizationHeader authorization;
     private volatile @Nullable OidcLogin currentLogin;
 
-    Authenticator(SecurityEnvironment environment, boolean tls, WebConfigMetrics metrics) {
+    Authenticator(SecurityEnvironment environment, String externalUrl, WebConfigMetrics metrics) {
         this.environment = environment;
-        this.externalUrl = environment.externalUrl().apply(tls);
+        this.externalUrl = externalUrl;
         this.metrics = metrics;
         this.authorization = new AuthorizationHeader(environment.random());
     }
@@ -45,10 +42,7 @@ final class Authenticator {
         Optional<OidcLogin> login = config.authentication().oidc().map(this::login);
         if (login.isPresent()
                 && OidcLogin.ROUTES.contains(request.getMethod() + " " + path(request))) {
-            return Optional.of(
-                    isCrossSiteWrite(request)
-                            ? forbid(CROSS_SITE)
-                            : login.get().serve(path(request), request, response));
+            return Optional.of(login.get().serve(path(request), request, response));
         }
         // The proxy comes first, because it may pass on an Authorization header that was meant for
         // it.
@@ -80,12 +74,7 @@ final class Authenticator {
         return login;
     }
 
-    private Optional<Reply> admit(Request request, Caller caller) {
-        boolean usesCookie =
-                caller.method() == Caller.Method.SESSION || caller.method() == Caller.Method.PROXY;
-        if (usesCookie && isCrossSiteWrite(request)) {
-            return Optional.of(forbid(CROSS_SITE));
-        }
+    private static Optional<Reply> admit(Request request, Caller caller) {
         request.setAttribute(Caller.ATTRIBUTE, caller);
         return Optional.empty();
     }
@@ -115,21 +104,6 @@ final class Authenticator {
             response.getHeaders().add(HttpHeader.WWW_AUTHENTICATE, "Bearer realm=\"Tocsin\"");
         }
         return Reply.status(HttpStatus.UNAUTHORIZED_401);
-    }
-
-    /// `SameSite` is not enough: browsers also send cookies with requests from sibling domains.
-    private boolean isCrossSiteWrite(Request request) {
-        if (SAFE_METHODS.contains(request.getMethod())) {
-            return false;
-        }
-        String site = request.getHeaders().get("Sec-Fetch-Site");
-        if (site != null) {
-            return !site.equals("same-origin") && !site.equals("none");
-        }
-        String origin = request.getHeaders().get(HttpHeader.ORIGIN);
-        return origin != null
-                && !(externalUrl + "/").startsWith(origin + "/")
-                && !origin.endsWith("://" + request.getHttpURI().getAuthority());
     }
 
     private static boolean isPageLoad(Request request) {

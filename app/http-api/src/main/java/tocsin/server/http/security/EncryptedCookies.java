@@ -35,6 +35,7 @@ final class EncryptedCookies {
     /// Browsers silently drop cookies above 4,096 bytes, including the name.
     private static final int MAX_LENGTH = 4_000;
 
+    private static final long CLOCK_SKEW_SECONDS = 60;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Oidc config;
@@ -52,8 +53,9 @@ final class EncryptedCookies {
 
     void write(Response response, CookieId key, Record value, Duration lifetime)
             throws LoginException {
+        long now = clock.instant().getEpochSecond();
         ObjectNode content =
-                JSON.createObjectNode().put("exp", clock.instant().plus(lifetime).getEpochSecond());
+                JSON.createObjectNode().put("iat", now).put("exp", now + lifetime.toSeconds());
         content.set("value", JSON.valueToTree(value));
         var encrypted =
                 new JWEObject(
@@ -72,12 +74,15 @@ final class EncryptedCookies {
     }
 
     /// Returns empty if the cookie is missing, expired or not authentic.
-    <T extends Record> Optional<T> read(Request request, CookieId key, Class<T> type) {
+    ///
+    /// @param lifetime also ends a cookie that was written with a longer one
+    <T extends Record> Optional<T> read(
+            Request request, CookieId key, Class<T> type, Duration lifetime) {
         return Request.getCookies(request).stream()
                 .filter(cookie -> cookie.getName().equals(key.name()))
                 .map(HttpCookie::getValue)
                 .filter(text -> text.length() <= MAX_LENGTH)
-                .flatMap(text -> decrypt(key, text, type).stream())
+                .flatMap(text -> decrypt(key, text, type, lifetime).stream())
                 .findFirst();
     }
 
@@ -85,18 +90,28 @@ final class EncryptedCookies {
         set(response, key, "", Duration.ZERO);
     }
 
-    private <T> Optional<T> decrypt(CookieId key, String text, Class<T> type) {
+    private <T> Optional<T> decrypt(CookieId key, String text, Class<T> type, Duration lifetime) {
         try {
             JWEObject encrypted = JWEObject.parse(text);
             encrypted.decrypt(new DirectDecrypter(encryptionKey(key)));
             JsonNode content = JSON.readTree(encrypted.getPayload().toString());
-            return clock.instant().getEpochSecond() < content.path("exp").asLong()
+            return isValid(content, lifetime)
                     ? Optional.of(JSON.treeToValue(content.path("value"), type))
                     : Optional.empty();
         } catch (IOException | JOSEException | ParseException | RuntimeException _) {
             // The parser reports some malformed headers with unchecked exceptions.
             return Optional.empty();
         }
+    }
+
+    /// A cookie of release 0.2.0 has no `iat`, so only its remaining time can be limited.
+    private boolean isValid(JsonNode content, Duration lifetime) {
+        long now = clock.instant().getEpochSecond();
+        long end = content.path("exp").asLong();
+        return now < end
+                && (content.has("iat")
+                        ? now - content.path("iat").asLong() < lifetime.toSeconds()
+                        : end - now <= lifetime.toSeconds() + CLOCK_SKEW_SECONDS);
     }
 
     /// Differs for each cookie name, provider and client, so a value is valid only where it was

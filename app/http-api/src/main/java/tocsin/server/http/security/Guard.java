@@ -2,7 +2,10 @@ package tocsin.server.http.security;
 
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -15,12 +18,14 @@ import tocsin.config.web.WebConfig.RateLimit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Applies the rate limit, the configured headers and authentication, in upstream's order. It
 /// covers every path, including health checks and metrics.
 final class Guard extends Handler.Wrapper {
     private final Supplier<WebConfig> config;
+    private final Predicate<Request> acceptsConnection;
     private final Authenticator authenticator;
     private final WebConfigMetrics metrics;
     private final AtomicReference<@Nullable RequestLimiter> limiter = new AtomicReference<>();
@@ -28,16 +33,22 @@ final class Guard extends Handler.Wrapper {
     Guard(
             Handler inner,
             Supplier<WebConfig> config,
+            Predicate<Request> acceptsConnection,
             Authenticator authenticator,
             WebConfigMetrics metrics) {
         super(inner);
         this.config = config;
+        this.acceptsConnection = acceptsConnection;
         this.authenticator = authenticator;
         this.metrics = metrics;
     }
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        if (!acceptsConnection.test(request)) {
+            rejectConnection(request, response, callback);
+            return true;
+        }
         WebConfig current = config.get();
         if (current.rateLimit().isPresent()
                 && !limiter(current.rateLimit().get()).take(System.nanoTime())) {
@@ -57,6 +68,23 @@ final class Guard extends Handler.Wrapper {
             }
         }
         return super.handle(request, wrapped, callback);
+    }
+
+    /// Closes the connection, so that the client's next handshake meets the current settings.
+    private void rejectConnection(Request request, Response response, Callback callback) {
+        metrics.rejected("forbidden");
+        ConnectionMetaData connection = request.getConnectionMetaData();
+        Callback then = callback;
+        if (connection.getHttpVersion() == HttpVersion.HTTP_2) {
+            then = Callback.from(callback, connection.getConnection()::close);
+        } else {
+            response.getHeaders().put(HttpHeader.CONNECTION, "close");
+        }
+        new Reply.Text(
+                        HttpStatus.FORBIDDEN_403,
+                        "tls_server_config no longer accepts this connection's certificate, version"
+                                + " or cipher")
+                .send(response, then);
     }
 
     private RequestLimiter limiter(RateLimit limit) {

@@ -4,7 +4,6 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +17,7 @@ import tocsin.server.http.WebSecurity;
 
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -34,7 +34,8 @@ public final class LiveWebConfig implements WebSecurity {
     private final WebConfigMetrics metrics;
     private final boolean http2;
     private final AtomicReference<Snapshot> snapshot;
-    private final AtomicReference<@Nullable ServerTls> tls = new AtomicReference<>();
+    private final Optional<LiveTls> tls;
+    private final String externalUrl;
     private final AtomicReference<String> fileError = new AtomicReference<>("");
     private final AtomicReference<String> tlsError = new AtomicReference<>("");
 
@@ -42,15 +43,22 @@ public final class LiveWebConfig implements WebSecurity {
 
     private LiveWebConfig(
             Path file,
-            Snapshot first,
+            String fileVersion,
+            LoadedWebConfig first,
             SecurityEnvironment environment,
-            PrometheusRegistry registry) {
+            PrometheusRegistry registry)
+            throws GeneralSecurityException {
         this.file = file;
-        this.snapshot = new AtomicReference<>(first);
+        this.snapshot = new AtomicReference<>(new Snapshot(fileVersion, first.config()));
         this.metrics = new WebConfigMetrics(registry);
-        this.authenticator =
-                new Authenticator(environment, first.config().tls().isPresent(), metrics);
+        this.tls =
+                first.tls().isPresent()
+                        ? Optional.of(new LiveTls(first.tls().get(), metrics))
+                        : Optional.empty();
+        this.externalUrl = environment.externalUrl().apply(tls.isPresent());
+        this.authenticator = new Authenticator(environment, externalUrl, metrics);
         this.http2 = first.config().http2();
+        metrics.reloaded(true);
     }
 
     /// Loads the initial configuration.
@@ -59,18 +67,16 @@ public final class LiveWebConfig implements WebSecurity {
     public static LiveWebConfig open(
             Path file, SecurityEnvironment environment, PrometheusRegistry registry) {
         String fileVersion = FileVersion.of(file);
-        LoadedWebConfig loaded = LoadedWebConfig.load(file);
-        var live =
-                new LiveWebConfig(
-                        file, new Snapshot(fileVersion, loaded.config()), environment, registry);
-        loaded.tls().ifPresent(live::use);
-        live.metrics.reloaded(true);
-        return live;
+        LoadedWebConfig loaded = LoadedWebConfig.load(file, LiveWebConfig::warn);
+        try {
+            return new LiveWebConfig(file, fileVersion, loaded, environment, registry);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalArgumentException(file + ": tls_server_config: " + e.getMessage(), e);
+        }
     }
 
-    private void use(ServerTls fresh) {
-        tls.set(fresh);
-        metrics.certificate(fresh.validUntil());
+    private static void warn(String warning) {
+        LOG.atWarn().addKeyValue("warning", warning).log("Web configuration warning");
     }
 
     /// The latest valid configuration.
@@ -81,9 +87,12 @@ public final class LiveWebConfig implements WebSecurity {
             return previous.config();
         }
         try {
-            WebConfig config = WebConfigFile.reload(file, previous.config());
+            var warnings = new ArrayList<String>();
+            WebConfig config =
+                    WebConfigFile.reload(file, inEffect(previous.config()), warnings::add);
             if (snapshot.compareAndSet(previous, new Snapshot(fileVersion, config))) {
                 logReload(previous.config(), config);
+                warnings.forEach(LiveWebConfig::warn);
             }
             return config;
         } catch (BadFileException e) {
@@ -91,6 +100,18 @@ public final class LiveWebConfig implements WebSecurity {
             reportError(fileError, String.valueOf(e.getMessage()));
             return previous.config();
         }
+    }
+
+    /// The running TLS settings differ from the file's if those are invalid or were removed.
+    private WebConfig inEffect(WebConfig config) {
+        return new WebConfig(
+                tls.map(live -> live.server().settings()),
+                config.http2(),
+                config.headers(),
+                config.users(),
+                config.roles(),
+                config.rateLimit(),
+                config.authentication());
     }
 
     private void logReload(WebConfig before, WebConfig now) {
@@ -116,38 +137,41 @@ public final class LiveWebConfig implements WebSecurity {
         metrics.reloaded(fileError.get().isEmpty() && tlsError.get().isEmpty());
     }
 
-    private ServerTls currentTls() {
-        ServerTls previous = tls.get();
-        if (previous == null) {
-            throw new IllegalStateException("the server was started without TLS");
-        }
-        WebConfig.Tls wanted = config().tls().orElse(previous.settings());
+    private LiveTls refreshed(LiveTls live) {
         try {
-            ServerTls now = previous.isCurrent(wanted) ? previous : reloadTls(wanted);
+            live.refresh(config().tls().orElse(live.server().settings()));
             if (!tlsError.get().isEmpty()) {
                 clearError(tlsError);
             }
-            return now;
         } catch (GeneralSecurityException e) {
             reportError(tlsError, "tls_server_config: " + e.getMessage());
-            return previous;
         }
+        return live;
     }
 
-    private ServerTls reloadTls(WebConfig.Tls wanted) throws GeneralSecurityException {
-        ServerTls fresh = ServerTls.of(wanted);
-        use(fresh);
-        LOG.atInfo()
-                .addKeyValue("valid_until", fresh.validUntil())
-                .log("Web TLS certificate reloaded");
-        return fresh;
+    private ServerTls forNewConnection(LiveTls live) {
+        live.forgetFailure();
+        return refreshed(live).server();
     }
 
     @Override
     public Optional<SslContextFactory.Server> tls() {
-        return tls.get() == null
-                ? Optional.empty()
-                : Optional.of(new LiveSslContextFactory(this::currentTls));
+        return tls.map(live -> new LiveSslContextFactory(() -> forNewConnection(live)));
+    }
+
+    @Override
+    public String externalUrl() {
+        return externalUrl;
+    }
+
+    @Override
+    public boolean requiresAuthentication() {
+        return config().requiresAuthentication();
+    }
+
+    @Override
+    public void countForbidden() {
+        metrics.rejected("forbidden");
     }
 
     @Override
@@ -157,6 +181,11 @@ public final class LiveWebConfig implements WebSecurity {
 
     @Override
     public Handler guard(Handler inner) {
-        return new Guard(inner, this::config, authenticator, metrics);
+        return new Guard(
+                inner,
+                this::config,
+                request -> tls.isEmpty() || refreshed(tls.get()).accepts(request),
+                authenticator,
+                metrics);
     }
 }

@@ -7,7 +7,11 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
 import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.proc.JWSKeySelector;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
 import com.nimbusds.oauth2.sdk.ParseException;
@@ -34,6 +38,8 @@ import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import tocsin.config.web.Authentication.Oidc;
 import tocsin.http.HttpSender;
@@ -45,12 +51,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
 /// The OpenID Connect authorization code flow with PKCE. The provider is contacted only during a
 /// login, so its outage affects neither start-up nor existing sessions.
 final class OidcClient {
+    private static final Logger LOG = LoggerFactory.getLogger(OidcClient.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration METADATA_LIFETIME = Duration.ofMinutes(5);
 
@@ -98,14 +106,15 @@ final class OidcClient {
         Provider provider = provider();
         try {
             OIDCTokens tokens = tokens(provider, attempt, code);
+            JWSKeySelector<SecurityContext> keys = keys(provider);
             Map<String, Object> claims =
-                    validator(provider)
+                    new IDTokenValidator(provider.metadata().getIssuer(), clientId, keys, null)
                             .validate(tokens.getIDToken(), new Nonce(attempt.nonce()))
                             .toJSONObject();
             var user = new UserClaims(claims, config);
             return user.isComplete() || provider.metadata().getUserInfoEndpointURI() == null
                     ? user
-                    : new UserClaims(withUserInfo(provider, tokens, claims), config);
+                    : withUserInfo(provider, tokens, keys, user);
         } catch (BadJOSEException | JOSEException e) {
             throw new LoginException(502, "the provider's ID token is invalid", e);
         } catch (IOException
@@ -190,28 +199,76 @@ final class OidcClient {
     }
 
     /// Fetches the keys for each login, so their rotation takes effect at once.
-    private IDTokenValidator validator(Provider provider)
-            throws IOException, ParseException, java.text.ParseException, InterruptedException {
+    private static JWSKeySelector<SecurityContext> keys(Provider provider)
+            throws IOException, java.text.ParseException, InterruptedException {
         JWKSet keys = JWKSet.parse(get(provider.http(), provider.metadata().getJWKSetURI()));
-        var selector =
-                new JWSVerificationKeySelector<>(
-                        JWSAlgorithm.Family.SIGNATURE, new ImmutableJWKSet<>(keys));
-        return new IDTokenValidator(provider.metadata().getIssuer(), clientId, selector, null);
+        return new JWSVerificationKeySelector<>(
+                JWSAlgorithm.Family.SIGNATURE, new ImmutableJWKSet<>(keys));
     }
 
-    private static Map<String, Object> withUserInfo(
-            Provider provider, OIDCTokens tokens, Map<String, Object> idClaims)
-            throws IOException, ParseException, InterruptedException {
+    /// Adds the claims of UserInfo. Its failure is an error only if the ID token is not enough.
+    private UserClaims withUserInfo(
+            Provider provider,
+            OIDCTokens tokens,
+            JWSKeySelector<SecurityContext> keys,
+            UserClaims fromToken)
+            throws LoginException, InterruptedException {
+        Map<String, Object> claims;
+        try {
+            claims = new HashMap<>(userInfo(provider, tokens, keys));
+        } catch (IOException
+                | ParseException
+                | java.text.ParseException
+                | BadJOSEException
+                | JOSEException e) {
+            if (!fromToken.isSufficient() && !fromToken.hasGroupOverage()) {
+                throw new LoginException(
+                        502,
+                        "the ID token lacks the user's name or groups, and reading UserInfo failed",
+                        e);
+            }
+            LOG.atWarn()
+                    .addKeyValue("issuer", config.issuer())
+                    .addKeyValue("err", e.getMessage())
+                    .log("Reading UserInfo failed; the login will use only the ID token");
+            return fromToken;
+        }
+        if (!Objects.equals(claims.get("sub"), fromToken.claims().get("sub"))) {
+            throw new LoginException(502, "UserInfo and the ID token have different subjects");
+        }
+        claims.putAll(fromToken.claims());
+        return new UserClaims(claims, config);
+    }
+
+    /// The response is JSON or a signed JWT.
+    private Map<String, Object> userInfo(
+            Provider provider, OIDCTokens tokens, JWSKeySelector<SecurityContext> keys)
+            throws IOException,
+                    ParseException,
+                    java.text.ParseException,
+                    BadJOSEException,
+                    JOSEException,
+                    InterruptedException {
         var request =
                 new UserInfoRequest(
                         provider.metadata().getUserInfoEndpointURI(), tokens.getAccessToken());
-        Map<String, Object> claims =
-                fetch(provider.http(), request.toHTTPRequest()).getBodyAsJSONObject();
-        if (!Objects.equals(claims.get("sub"), idClaims.get("sub"))) {
-            throw new ParseException("UserInfo and the ID token have different subjects");
+        HTTPResponse response = fetch(provider.http(), request.toHTTPRequest());
+        if (!String.valueOf(response.getHeaderValue("Content-Type"))
+                .toLowerCase(Locale.ROOT)
+                .startsWith("application/jwt")) {
+            return response.getBodyAsJSONObject();
         }
-        claims.putAll(idClaims);
-        return claims;
+        var verifier = new DefaultJWTProcessor<SecurityContext>();
+        verifier.setJWSKeySelector(keys);
+        JWTClaimsSet claims =
+                verifier.process(Objects.requireNonNullElse(response.getBody(), "").strip(), null);
+        if ((claims.getIssuer() != null
+                        && !claims.getIssuer().equals(provider.metadata().getIssuer().getValue()))
+                || (!claims.getAudience().isEmpty()
+                        && !claims.getAudience().contains(config.clientId()))) {
+            throw new ParseException("UserInfo is from another issuer or for another client");
+        }
+        return claims.toJSONObject();
     }
 
     private static String get(HttpSender http, URI url) throws IOException, InterruptedException {

@@ -66,7 +66,7 @@ public final class OidcLogin {
     /// Returns empty without a session that grants a role. A new login then fetches the current
     /// groups.
     Optional<Access> authenticate(Request request) {
-        return cookies.read(request, SESSION, Session.class)
+        return cookies.read(request, SESSION, Session.class, config.sessionDuration())
                 .map(this::access)
                 .filter(Access.Granted.class::isInstance);
     }
@@ -124,7 +124,7 @@ public final class OidcLogin {
     private Reply complete(Request request, Response response)
             throws LoginException, InterruptedException {
         CookieId key = attemptKey(parameter(request, "state"));
-        Attempt attempt = cookies.read(request, key, Attempt.class).orElse(null);
+        Attempt attempt = cookies.read(request, key, Attempt.class, LOGIN_TIMEOUT).orElse(null);
         if (attempt == null) {
             throw new LoginException(
                     400,
@@ -140,8 +140,22 @@ public final class OidcLogin {
         }
         UserClaims claims = client.redeem(attempt, code);
         var session = new Session(claims.name(), claims.mappedGroups());
+        if (claims.hasGroupOverage()) {
+            LOG.atWarn()
+                    .addKeyValue("user", session.user())
+                    .addKeyValue("claim", config.groupsClaim())
+                    .log(
+                            "The provider left the groups out of the token, because the user has"
+                                    + " too many (group overage); use app roles with groups_claim:"
+                                    + " roles");
+        }
         if (access(session) instanceof Access.Forbidden(String reason)) {
-            throw new LoginException(403, reason);
+            throw new LoginException(
+                    403,
+                    claims.hasGroupOverage()
+                            ? "the provider left the groups of user \"%s\" out, because there are too many"
+                                    .formatted(session.user())
+                            : reason);
         }
         cookies.write(response, SESSION, session, config.sessionDuration());
         metrics.login(true);

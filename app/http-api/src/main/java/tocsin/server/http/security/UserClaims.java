@@ -7,29 +7,55 @@ import tocsin.config.web.Authentication.Oidc;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds the user's name and groups among the claims of an OpenID Connect provider.
 record UserClaims(Map<String, Object> claims, Oidc config) {
     /// Whether the UserInfo endpoint has nothing to add.
     boolean isComplete() {
-        return find(claims, config.usernameClaims().getFirst()) != null
-                && (config.roles().groups().isEmpty()
-                        || find(claims, config.groupsClaim()) != null);
+        return find(claims, config.usernameClaims().getFirst()) != null && hasGroups();
+    }
+
+    /// Whether the user has a name and the right role even without UserInfo.
+    boolean isSufficient() {
+        return findName().isPresent() && hasGroups();
+    }
+
+    private boolean hasGroups() {
+        return config.roles().groups().isEmpty() || find(claims, config.groupsClaim()) != null;
+    }
+
+    /// Whether the provider refers to the groups instead of listing them, as Microsoft Entra ID
+    /// does above 200.
+    boolean hasGroupOverage() {
+        return !hasGroups()
+                && ((claims.get("_claim_names") instanceof Map<?, ?> names
+                                && names.containsKey(config.groupsClaim()))
+                        || (config.groupsClaim().equals("groups")
+                                && String.valueOf(claims.get("hasgroups")).equals("true")));
+    }
+
+    String name() throws LoginException {
+        return findName()
+                .orElseThrow(() ->
+                        new LoginException(
+                                403,
+                                "the provider sent no verified user name in "
+                                        + config.usernameClaims()));
     }
 
     /// Skips an email address that the provider marks as unverified.
-    String name() throws LoginException {
+    private Optional<String> findName() {
         boolean unverified = String.valueOf(claims.get("email_verified")).equals("false");
         for (String claim : config.usernameClaims()) {
             if (find(claims, claim) instanceof String name
                     && !name.isBlank()
                     && !(claim.equals("email") && unverified)) {
-                return name;
+                return Optional.of(name);
             }
         }
-        throw new LoginException(
-                403, "the provider sent no verified user name in " + config.usernameClaims());
+        return Optional.empty();
     }
 
     /// Only the groups that have a role, because a user can have more than fit into a cookie.

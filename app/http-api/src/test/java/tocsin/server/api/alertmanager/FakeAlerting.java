@@ -93,7 +93,7 @@ public final class FakeAlerting implements Alerting {
     }
 
     @Override
-    public boolean expireSilence(String id) {
+    public boolean expireSilence(String id, String user) {
         return silences.remove(id) != null;
     }
 

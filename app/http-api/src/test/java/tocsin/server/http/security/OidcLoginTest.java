@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,6 +62,13 @@ class OidcLoginTest {
                 exchange -> {
                     try (exchange) {
                         Object body = responses.get(exchange.getRequestURI().getPath());
+                        if (body instanceof SignedJWT jwt) {
+                            exchange.getResponseHeaders().set("Content-Type", "application/jwt");
+                            exchange.sendResponseHeaders(200, 0);
+                            exchange.getResponseBody()
+                                    .write(jwt.serialize().getBytes(StandardCharsets.UTF_8));
+                            return;
+                        }
                         exchange.getResponseHeaders().set("Content-Type", "application/json");
                         exchange.sendResponseHeaders(body == null ? 503 : 200, 0);
                         json.writeValue(exchange.getResponseBody(), body);
@@ -261,5 +269,66 @@ class OidcLoginTest {
                                 .headers()
                                 .allValues("WWW-Authenticate"))
                 .contains("Basic");
+    }
+
+    @Test
+    void userInfoIsNeededOnlyIfTheIdTokenIsNotEnough() throws Exception {
+        responses.remove("/userinfo");
+
+        var login =
+                logIn(claims ->
+                        claims.claim("preferred_username", null).claim("email", "a@example.org"));
+
+        assertThat(server.whoAmI(cookie(login))).isEqualTo("a@example.org admin");
+        assertThat(logIn(claims -> claims.claim("groups", null)).body())
+                .contains("reading UserInfo failed");
+    }
+
+    @Test
+    void userInfoMayBeSignedByTheProvider() throws Exception {
+        responses.put("/userinfo", signedUserInfo(key, "tocsin"));
+        assertThat(server.whoAmI(cookie(logIn(claims -> claims.claim("groups", null)))))
+                .isEqualTo("oncall admin");
+
+        for (SignedJWT wrong :
+                List.of(
+                        signedUserInfo(key, "other"),
+                        signedUserInfo(new ECKeyGenerator(Curve.P_256).generate(), "tocsin"))) {
+            responses.put("/userinfo", wrong);
+            assertThat(logIn(claims -> claims.claim("groups", null)).statusCode()).isEqualTo(502);
+        }
+    }
+
+    private static SignedJWT signedUserInfo(ECKey signer, String audience) throws Exception {
+        var jwt =
+                new SignedJWT(
+                        new JWSHeader(JWSAlgorithm.ES256),
+                        new JWTClaimsSet.Builder()
+                                .subject("42")
+                                .audience(audience)
+                                .claim("groups", List.of("sre"))
+                                .build());
+        jwt.sign(new ECDSASigner(signer));
+        return jwt;
+    }
+
+    @Test
+    void aGroupOverageIsNamed() throws Exception {
+        assertThat(
+                        logIn(claims ->
+                                        claims.claim("groups", null)
+                                                .claim("_claim_names", Map.of("groups", "src1")))
+                                .body())
+                .contains("the provider left the groups");
+    }
+
+    @Test
+    void aShorterDurationAppliesToOpenSessions() throws Exception {
+        String[] session = cookie(logIn(claims -> claims));
+        configure("group_roles: {sre: admin}, session_duration: 1h");
+
+        assertThat(server.whoAmI(session)).isEqualTo("oncall admin");
+        now = now.plus(Duration.ofHours(1));
+        assertThat(server.whoAmI(session)).isEqualTo("Unauthorized");
     }
 }

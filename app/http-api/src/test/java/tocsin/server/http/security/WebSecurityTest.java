@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.AfterEach;
@@ -12,6 +17,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
 
 import tocsin.http.TestCertificate;
 import tocsin.server.http.ControlPages;
@@ -30,6 +38,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -344,5 +353,54 @@ class WebSecurityTest {
 
         assertThatThrownBy(() -> LiveWebConfig.open(file, SecuredServer.offline(), metrics))
                 .hasMessageContaining("web.yml: tls_server_config: the private key does not match");
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = HttpClient.Version.class,
+            names = {"HTTP_1_1", "HTTP_2"})
+    void aRemovedClientCaAlsoEndsOpenConnections(HttpClient.Version protocol) throws Exception {
+        String settings =
+                "tls_server_config: {cert_file: server.crt, key_file: server.key, client_auth_type:"
+                        + " RequireAndVerifyClientCert, client_ca_file: other.crt%s}\n";
+        start(settings.formatted(""));
+        try (var client =
+                HttpClient.newBuilder()
+                        .sslContext(first.trustedBy(second))
+                        .version(protocol)
+                        .build()) {
+            assertThat(get(client, "https").statusCode()).isEqualTo(200);
+            write(settings.formatted(", client_allowed_sans: [first, second]"));
+            assertThat(get(client, "https").statusCode()).isEqualTo(200);
+
+            first.write(folder, "other");
+            Files.writeString(
+                    folder.resolve("other.crt"), "\n".repeat(100), StandardOpenOption.APPEND);
+
+            assertThat(get(client, "https").body()).contains("no longer accepts");
+            assertThatThrownBy(() -> get(client, "https")).isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void aReloadThatWidensAccessLogsAWarning() throws Exception {
+        start(users(HASH));
+        var log = (Logger) LoggerFactory.getLogger(LiveWebConfig.class);
+        var events = new ListAppender<ILoggingEvent>();
+        events.start();
+        log.setLevel(Level.WARN);
+        log.addAppender(events);
+        try {
+            write("{}\n");
+            assertThat(plain().statusCode()).isEqualTo(200);
+        } finally {
+            log.detachAppender(events);
+            log.setLevel(null);
+        }
+        assertThat(events.list)
+                .singleElement()
+                .extracting(event -> event.getKeyValuePairs().toString())
+                .asString()
+                .contains("authentication is off");
     }
 }

@@ -22,7 +22,6 @@ import tocsin.server.ui.alerts.Snapshots;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Message;
 import tocsin.server.ui.page.Rendering;
-import tocsin.server.ui.page.SameOrigin;
 
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -38,14 +37,11 @@ public final class ActionPage {
 
     private final MessageActions actions;
     private final Snapshots snapshots;
-    private final SameOrigin origin;
     private final Rendering render;
 
-    public ActionPage(
-            MessageActions actions, Snapshots snapshots, SameOrigin origin, Rendering render) {
+    public ActionPage(MessageActions actions, Snapshots snapshots, Rendering render) {
         this.actions = actions;
         this.snapshots = snapshots;
-        this.origin = origin;
         this.render = render;
     }
 
@@ -71,7 +67,6 @@ public final class ActionPage {
             @Context UriInfo uri,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        origin.require(headers);
         Optional<AlertReference> alerts = selector(uri);
         if (alerts.isEmpty()) {
             return invalidLink(uri);

@@ -18,7 +18,6 @@ import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.AckService.Word;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Rendering;
-import tocsin.server.ui.page.SameOrigin;
 
 import java.time.Duration;
 import java.util.List;
@@ -37,13 +36,11 @@ public final class AcksPage {
 
     private final AckService acks;
     private final AlertFinder finder;
-    private final SameOrigin origin;
     private final Rendering render;
 
-    public AcksPage(AckService acks, AlertFinder finder, SameOrigin origin, Rendering render) {
+    public AcksPage(AckService acks, AlertFinder finder, Rendering render) {
         this.acks = acks;
         this.finder = finder;
-        this.origin = origin;
         this.render = render;
     }
 
@@ -60,7 +57,6 @@ public final class AcksPage {
             @Context UriInfo uri,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        origin.require(headers);
         var form = new Fields(body);
         String author = form.author(headers);
         if (author.isEmpty()) {
@@ -98,7 +94,6 @@ public final class AcksPage {
             @Context UriInfo uri,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        origin.require(headers);
         var form = new Fields(body);
         String author = form.author(headers);
         return change(

@@ -29,7 +29,6 @@ import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
-import tocsin.server.ui.page.SameOrigin;
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -52,7 +51,6 @@ public final class NotebooksPage {
     private final Snapshots snapshots;
     private final AlertRules rules;
     private final Supplier<Instant> clock;
-    private final SameOrigin origin;
     private final Rendering render;
 
     public NotebooksPage(
@@ -60,13 +58,11 @@ public final class NotebooksPage {
             Snapshots snapshots,
             AlertRules rules,
             Supplier<Instant> clock,
-            SameOrigin origin,
             Rendering render) {
         this.store = store;
         this.snapshots = snapshots;
         this.rules = rules;
         this.clock = clock;
-        this.origin = origin;
         this.render = render;
     }
 
@@ -161,7 +157,6 @@ public final class NotebooksPage {
             MultivaluedMap<String, String> body,
             @Context UriInfo uri,
             @Context HttpHeaders headers) {
-        origin.require(headers);
         var form = new Fields(body);
         String id = body.containsKey("copy") ? UUID.randomUUID().toString() : original;
         String version = body.containsKey("copy") ? "" : form.get("version");
@@ -211,7 +206,6 @@ public final class NotebooksPage {
             MultivaluedMap<String, String> body,
             @Context UriInfo uri,
             @Context HttpHeaders headers) {
-        origin.require(headers);
         return switch (store.write(
                         id,
                         new Fields(body).get("version"),
@@ -241,7 +235,6 @@ public final class NotebooksPage {
             MultivaluedMap<String, String> body,
             @Context UriInfo uri,
             @Context HttpHeaders headers) {
-        origin.require(headers);
         return render.answer(
                 Page.still(
                         "notebook-text",

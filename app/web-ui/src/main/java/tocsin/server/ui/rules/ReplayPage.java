@@ -28,7 +28,6 @@ import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Message;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
-import tocsin.server.ui.page.SameOrigin;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -43,14 +42,11 @@ public final class ReplayPage {
 
     private final Replaying replaying;
     private final Supplier<Instant> clock;
-    private final SameOrigin origin;
     private final Rendering render;
 
-    public ReplayPage(
-            Replaying replaying, Supplier<Instant> clock, SameOrigin origin, Rendering render) {
+    public ReplayPage(Replaying replaying, Supplier<Instant> clock, Rendering render) {
         this.replaying = replaying;
         this.clock = clock;
-        this.origin = origin;
         this.render = render;
     }
 
@@ -165,7 +161,6 @@ public final class ReplayPage {
             @Context UriInfo uri,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        origin.require(headers);
         FormValues typed = FormValues.of(fields);
         try {
             Instant now = clock.get();

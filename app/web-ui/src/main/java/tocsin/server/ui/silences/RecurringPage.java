@@ -16,13 +16,13 @@ import tocsin.config.ScheduleSyntax;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.silences.SilenceService.Rejection;
+import tocsin.server.http.Caller;
 import tocsin.server.ui.alerts.AlertFinder;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
-import tocsin.server.ui.page.SameOrigin;
 import tocsin.silence.RecurringEntry;
 import tocsin.silence.RecurringSilence;
 
@@ -44,18 +44,12 @@ public final class RecurringPage {
 
     private final SilenceService service;
     private final SilenceEditor editor;
-    private final SameOrigin origin;
     private final Rendering render;
 
     public RecurringPage(
-            SilenceService service,
-            Alerting alerting,
-            AlertFinder finder,
-            SameOrigin origin,
-            Rendering render) {
+            SilenceService service, Alerting alerting, AlertFinder finder, Rendering render) {
         this.service = service;
         this.editor = new SilenceEditor(alerting, finder.snapshots(), finder.parser());
-        this.origin = origin;
         this.render = render;
     }
 
@@ -136,7 +130,6 @@ public final class RecurringPage {
     public Response save(
             MultivaluedMap<String, String> body, @Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        origin.require(headers);
         var fields = new Fields(body);
         // Not normalized: YAML needs the indentation of its first line.
         String schedule = String.join("\n", body.getOrDefault("schedule", List.of()));
@@ -174,8 +167,7 @@ public final class RecurringPage {
     public Response delete(
             @PathParam("name") String name, @Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        origin.require(headers);
-        return service.delete(name)
+        return service.delete(name, Caller.of(headers).name())
                 .map(rejection ->
                         render.error(
                                 rejection.status(),

@@ -170,8 +170,8 @@ record SilenceEditor(
         return answer;
     }
 
-    boolean expire(String id) throws InterruptedException {
-        boolean known = alerting.expireSilence(id);
+    boolean expire(String id, Caller caller) throws InterruptedException {
+        boolean known = alerting.expireSilence(id, caller.name());
         snapshots.invalidate();
         return known;
     }

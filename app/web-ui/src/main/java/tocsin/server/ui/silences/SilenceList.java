@@ -15,6 +15,7 @@ import tocsin.server.ui.page.Paging;
 import tocsin.server.ui.page.Paging.Cut;
 import tocsin.server.ui.page.Phrases;
 import tocsin.silence.RecurringEntry;
+import tocsin.silence.Silence;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ record SilenceList(
             List<String> matchers,
             String createdBy,
             String savedBy,
+            String expiredBy,
             String recurring,
             LinkedText comment,
             Ago starts,
@@ -65,6 +67,7 @@ record SilenceList(
                     silence.matchers().stream().map(Matcher::toString).toList(),
                     silence.createdBy(),
                     silence.annotations().getOrDefault(SilenceAuthors.ANNOTATION, ""),
+                    silence.annotations().getOrDefault(Silence.EXPIRED_BY, ""),
                     silence.annotations().getOrDefault(RecurringEntry.NAME_ANNOTATION, ""),
                     LinkedText.of(silence.comment()),
                     Ago.of(silence.startsAt(), now),

@@ -27,7 +27,6 @@ import tocsin.server.ui.alerts.ListedAlert;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
-import tocsin.server.ui.page.SameOrigin;
 import tocsin.server.ui.silences.SilenceEditor.Errors;
 import tocsin.server.ui.silences.SilenceEditor.Outcome;
 import tocsin.server.ui.silences.SilenceEditor.Preview;
@@ -48,20 +47,17 @@ public final class SilencesPage {
     private final Supplier<SilenceSettings> settings;
     private final AlertFinder finder;
     private final SilenceEditor editor;
-    private final SameOrigin origin;
     private final Rendering render;
 
     public SilencesPage(
             Alerting alerting,
             Supplier<SilenceSettings> settings,
             AlertFinder finder,
-            SameOrigin origin,
             Rendering render) {
         this.alerting = alerting;
         this.settings = settings;
         this.finder = finder;
         this.editor = new SilenceEditor(alerting, finder.snapshots(), finder.parser());
-        this.origin = origin;
         this.render = render;
     }
 
@@ -237,7 +233,6 @@ public final class SilencesPage {
             @Context UriInfo uri,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        origin.require(headers);
         Optional<SilenceView> silence = alerting.silence(id);
         if (silence.isEmpty()) {
             return notFound(id, uri);
@@ -272,14 +267,14 @@ public final class SilencesPage {
     public Response expire(
             @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        origin.require(headers);
-        return editor.expire(id) ? Rendering.redirect(uri, "silences/" + id) : notFound(id, uri);
+        return editor.expire(id, Caller.of(headers))
+                ? Rendering.redirect(uri, "silences/" + id)
+                : notFound(id, uri);
     }
 
     private Response save(
             Fields fields, Optional<SilenceView> edited, UriInfo uri, HttpHeaders headers)
             throws InterruptedException {
-        origin.require(headers);
         // An edit by a logged-in user keeps the author, and records the user in an annotation.
         boolean loggedIn = !Caller.of(headers).name().isEmpty();
         String author =

@@ -25,7 +25,6 @@ import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Message;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
-import tocsin.server.ui.page.SameOrigin;
 
 import java.time.Instant;
 import java.util.List;
@@ -36,12 +35,10 @@ public final class ReceiverPage {
     private static final int MAX_ENTRIES = 100;
 
     private final OutboxService outbox;
-    private final SameOrigin origin;
     private final Rendering render;
 
-    public ReceiverPage(OutboxService outbox, SameOrigin origin, Rendering render) {
+    public ReceiverPage(OutboxService outbox, Rendering render) {
         this.outbox = outbox;
-        this.origin = origin;
         this.render = render;
     }
 
@@ -92,7 +89,6 @@ public final class ReceiverPage {
             @Context UriInfo uri,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        origin.require(headers);
         var form = new Form(fields, true);
         List<TestResult> results = List.of();
         switch (form.field("do")) {

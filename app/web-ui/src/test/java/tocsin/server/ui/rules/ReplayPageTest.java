@@ -14,7 +14,6 @@ import tocsin.server.ui.FakeMaking;
 import tocsin.server.ui.Site;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Rendering;
-import tocsin.server.ui.page.SameOrigin;
 
 import java.net.URI;
 import java.net.URLEncoder;
@@ -45,7 +44,6 @@ class ReplayPageTest {
                                 new ReplayPage(
                                         new ReplayPage.Replaying(replays, new FakeMaking()),
                                         () -> NOW,
-                                        new SameOrigin("https://alerts.example"),
                                         new Rendering(assets))));
     }
 

@@ -14,7 +14,6 @@ import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Rendering;
-import tocsin.server.ui.page.SameOrigin;
 
 import java.net.URI;
 import java.net.URLEncoder;
@@ -36,8 +35,7 @@ class ReceiverPageTest {
 
     @BeforeEach
     void start() throws Exception {
-        var page =
-                new ReceiverPage(outbox, new SameOrigin("https://am"), new Rendering(new Assets()));
+        var page = new ReceiverPage(outbox, new Rendering(new Assets()));
         server =
                 LoopbackServer.start(
                         "", List.of(new Errors(List.of()), page), new PrometheusRegistry());

@@ -1,0 +1,164 @@
+package tocsin.server.http;
+
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Rejects requests by which another site would change something through a user's browser. It runs
+/// before authentication and routing, so it covers every way to log in and every route, unless the
+/// route is excepted here.
+///
+/// Browsers name a request's source in `Sec-Fetch-Site` or `Origin`. Other clients send neither and
+/// pass, except with the console's forms, which are only for browsers. `SameSite` cookies would not
+/// be enough: browsers send them from sibling domains, and passwords and certificates from
+/// anywhere.
+final class CrossSiteFilter extends Handler.Wrapper {
+    private static final String SITE = "Sec-Fetch-Site";
+    private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
+
+    /// These change nothing, and accept `POST` only for the sake of long parameters.
+    private static final Set<String> QUERIES =
+            Set.of(
+                    "/api/v1/query",
+                    "/api/v1/query_range",
+                    "/api/v1/query_exemplars",
+                    "/api/v1/format_query",
+                    "/api/v1/parse_query",
+                    "/api/v1/series",
+                    "/api/v1/labels",
+                    "/graph",
+                    "/query",
+                    "/silences/preview");
+
+    private static final Pattern ORIGIN = Pattern.compile("(https?)://[^/?#]+");
+
+    private final String prefix;
+    private final WebSecurity security;
+
+    CrossSiteFilter(String prefix, WebSecurity security, Handler inner) {
+        super(inner);
+        this.prefix = prefix;
+        this.security = security;
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        if (SAFE_METHODS.contains(request.getMethod())) {
+            return super.handle(request, response, callback);
+        }
+        String path = path(request);
+        if (!isCrossSite(request, path)
+                || QUERIES.contains(path)
+                || isOpenToAnyOrigin(request, path)
+                || isAlertSender(request, path)) {
+            return super.handle(request, response, callback);
+        }
+        security.countForbidden();
+        reject(path, response, callback);
+        return true;
+    }
+
+    private String path(Request request) {
+        String path = Objects.requireNonNullElse(Request.getPathInContext(request), "");
+        return path.startsWith(prefix + "/") ? path.substring(prefix.length()) : "";
+    }
+
+    private boolean isCrossSite(Request request, String path) {
+        HttpFields headers = request.getHeaders();
+        String site = headers.get(SITE);
+        if (site != null) {
+            return !site.equals("same-origin") && !site.equals("none");
+        }
+        String origin = headers.get(HttpHeader.ORIGIN);
+        if (origin != null) {
+            return !isOwn(origin, request);
+        }
+        return isConsoleForm(request, path)
+                && !isOwn(Objects.requireNonNullElse(headers.get(HttpHeader.REFERER), ""), request);
+    }
+
+    private static boolean isConsoleForm(Request request, String path) {
+        return !path.isEmpty()
+                && !path.startsWith("/api/")
+                && !path.startsWith("/-/")
+                && hasType(request, "application/x-www-form-urlencoded");
+    }
+
+    /// Compares with the external URL, and with the host that the request was sent to.
+    private boolean isOwn(String url, Request request) {
+        String origin = origin(url);
+        String host = request.getHttpURI().getAuthority();
+        return !origin.isEmpty()
+                && (origin.equals(origin(security.externalUrl()))
+                        || origin.equals(origin("http://" + host))
+                        || origin.equals(origin("https://" + host)));
+    }
+
+    /// The scheme and authority without a default port; empty unless it is an HTTP URL.
+    private static String origin(String url) {
+        Matcher parts = ORIGIN.matcher(url.toLowerCase(Locale.ROOT));
+        if (!parts.lookingAt()) {
+            return "";
+        }
+        return parts.group().replaceFirst(parts.group(1).equals("https") ? ":443$" : ":80$", "");
+    }
+
+    /// Alertmanager's API allows any origin, and dashboards rely on it. That acts for no user if
+    /// there is no login, and if the request needs a CORS preflight, which allows no credentials.
+    private boolean isOpenToAnyOrigin(Request request, String path) {
+        return path.startsWith("/api/v2/")
+                && (request.getMethod().equals("DELETE") || hasType(request, "application/json"))
+                && !security.requiresAuthentication()
+                && !hasClientCertificate(request);
+    }
+
+    /// A sender that sets `Origin` must not lose alerts. A browser cannot send this request with a
+    /// stored password, because the preflight for JSON allows no credentials.
+    private static boolean isAlertSender(Request request, String path) {
+        return path.equals("/api/v2/alerts")
+                && hasType(request, "application/json")
+                && request.getHeaders().contains(HttpHeader.AUTHORIZATION)
+                && !request.getHeaders().contains(SITE);
+    }
+
+    private static boolean hasType(Request request, String type) {
+        String given = request.getHeaders().get(HttpHeader.CONTENT_TYPE);
+        return given != null && given.split(";", 2)[0].strip().equalsIgnoreCase(type);
+    }
+
+    private static boolean hasClientCertificate(Request request) {
+        return request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE)
+                        instanceof EndPoint.SslSessionData tls
+                && tls.peerCertificates() != null;
+    }
+
+    private static void reject(String path, Response response, Callback callback) {
+        String reason = "cross-site requests are not allowed";
+        boolean json = path.startsWith("/api/tocsin/");
+        response.setStatus(HttpStatus.FORBIDDEN_403);
+        response.getHeaders()
+                .put(
+                        HttpHeader.CONTENT_TYPE,
+                        json ? "application/json" : "text/plain; charset=utf-8");
+        response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
+        Content.Sink.write(
+                response,
+                true,
+                json
+                        ? "{\"error\":\"" + reason + "\"}\n"
+                        : reason + ": this one did not come from a page of this server\n",
+                callback);
+    }
+}
