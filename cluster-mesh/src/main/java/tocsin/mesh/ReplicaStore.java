@@ -13,6 +13,7 @@ import tocsin.replica.Replication;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -23,6 +24,11 @@ import java.util.function.Consumer;
 /// The local entries, log and digest of a map. Confined to the map's loop.
 final class ReplicaStore<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaStore.class);
+
+    /// How long superseded records may stay in a log that is too small to be compacted for its
+    /// size. Without this, each quiet map would grow for weeks, and one that has shrunk would keep
+    /// its log.
+    private static final Duration COMPACTION_INTERVAL = Duration.ofHours(1);
 
     private final MapSchema<K, V> schema;
     private final EventLoop loop;
@@ -46,11 +52,14 @@ final class ReplicaStore<K, V> {
     /// The number of records in the log, including superseded ones.
     private long logged;
 
+    private long compactedNanos;
+
     ReplicaStore(MapSchema<K, V> schema, EventLoop loop, RecordLog log, MapReplica.Shared with) {
         this.schema = schema;
         this.loop = loop;
         this.clock = with.clock();
         this.log = log;
+        this.compactedNanos = loop.monotonicNanos();
         this.metrics = with.metrics();
         this.contents = new Contents<>(schema, Long.MIN_VALUE);
         this.encoder = new EntryEncoder<>(schema);
@@ -285,11 +294,18 @@ final class ReplicaStore<K, V> {
     void tick() {
         forget();
         logWriter.tick();
-        if (isHalfOver() && log.isWorthCompacting()) {
+        if (isHalfOver() && (log.isWorthCompacting() || isCompactionDue())) {
+            compactedNanos = loop.monotonicNanos();
             logged = contents.size();
             log.compact(snapshot());
         }
         metrics.entries.labelValues(schema.name()).set(contents.size());
+    }
+
+    private boolean isCompactionDue() {
+        return logged > 0
+                && loop.monotonicNanos() - compactedNanos >= COMPACTION_INTERVAL.toNanos()
+                && log.canCompact();
     }
 
     /// Whether half of the log is superseded. During a storm of new alerts, compaction would free

@@ -29,7 +29,7 @@ final class RecoveryTest {
                 }
             };
 
-    private static final MapSchema<String, String> SCHEMA =
+    static final MapSchema<String, String> SCHEMA =
             new MapSchema<>() {
                 @Override
                 public String name() {

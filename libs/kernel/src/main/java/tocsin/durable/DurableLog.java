@@ -220,7 +220,12 @@ public final class DurableLog implements RecordLog {
 
     @Override
     public boolean isWorthCompacting() {
-        return !compacting && lastError == null && size.get() > compactAt;
+        return canCompact() && size.get() > compactAt;
+    }
+
+    @Override
+    public boolean canCompact() {
+        return !compacting && lastError == null;
     }
 
     @Override

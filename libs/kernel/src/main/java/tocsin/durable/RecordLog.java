@@ -38,6 +38,11 @@ public interface RecordLog {
     /// Whether the log has grown enough since the last compaction to justify another.
     boolean isWorthCompacting();
 
+    /// Whether a compaction can start now, even though the log is not worth it by its size.
+    default boolean canCompact() {
+        return isWorthCompacting();
+    }
+
     /// Replaces all records so far with a snapshot. It is iterated later on another thread, so it
     /// must be immutable.
     void compact(Iterable<byte[]> snapshot);
