@@ -33,12 +33,17 @@ final class ArchiveReader {
     }
 
     static Manifest verify(Path archive) throws IOException {
-        return read(archive, _ -> OutputStream.nullOutputStream());
+        return read(archive, Long.MAX_VALUE, _ -> OutputStream.nullOutputStream());
     }
 
+    /// Writes nothing if the files are larger than the free space of the directory.
     static Manifest extract(Path archive, Path directory) throws IOException {
-        return read(
-                archive,
+        Files.createDirectories(directory);
+        return extract(archive, directory, Files.getFileStore(directory).getUsableSpace());
+}
+
+static Manifest extract(Path archive, Path directory, long freeBytes) throws IOException {
+return read(archive, freeBytes,
                 name -> {
                     Path file = directory.resolve(name);
                     Files.createDirectories(file.resolveSibling(""));
@@ -46,9 +51,10 @@ final class ArchiveReader {
                 });
     }
 
-    private static Manifest read(Path archive, Target target) throws IOException {
+    private static Manifest read(Path archive, long freeBytes, Target target) throws IOException {
         try (var zip = new ZipFile(archive.toFile())) {
             Manifest manifest = manifest(zip);
+            checkSize(zip, manifest, freeBytes);
             for (String name : manifest.files()) {
                 if (!ALLOWED_PATH.matcher(String.valueOf(name)).matches()) {
                     throw new ZipException("unexpected path " + name);
@@ -62,6 +68,20 @@ final class ArchiveReader {
             throw new IOException(
                     "the archive is damaged, incomplete or not a Tocsin backup: " + e.getMessage(),
                     e);
+        }
+    }
+
+    private static void checkSize(ZipFile zip, Manifest manifest, long freeBytes)
+            throws IOException {
+        long left = freeBytes;
+        for (String name : manifest.files()) {
+            left -= entry(zip, String.valueOf(name)).getSize();
+            if (left < 0) {
+                throw new IOException(
+                        "the archive does not fit into the "
+                                + freeBytes
+                                + " bytes that are free on the disk");
+            }
         }
     }
 

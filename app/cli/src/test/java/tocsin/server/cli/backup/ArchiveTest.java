@@ -1,6 +1,7 @@
 package tocsin.server.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -60,6 +61,15 @@ class ArchiveTest {
         bytes[firstContents + 2] ^= 1;
         assertThat(restore(Files.write(file, bytes)).err()).contains("wrong checksum");
         assertThat(root.resolve("data").toFile().list()).containsExactly("lock");
+    }
+
+    @Test
+    void anArchiveThatIsLargerThanTheDiskRestoresNothing() throws IOException {
+        Path file = archive("state/a/1.log", true);
+        assertThatThrownBy(() ->
+                        ArchiveReader.extract(file, root.resolve("small"), "contents".length() - 1))
+                .hasMessageContaining("does not fit into the 7 bytes");
+        assertThat(root.resolve("small")).doesNotExist();
     }
 
     @Test
