@@ -4,6 +4,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.NewerVersionException;
@@ -99,9 +100,12 @@ final class EventCodec {
 
     private static List<Matcher> matchers(FieldReader fields) {
         var matchers = new Matcher[fields.count(3)];
-        Arrays.setAll(
-                matchers,
-                _ -> Matcher.of(MatchType.of(fields.text()), fields.text(), fields.text()));
+        // A search reads any number of silences, and keeps few of them.
+        try (var _ = RequestMemory.temporary()) {
+            Arrays.setAll(
+                    matchers,
+                    _ -> Matcher.of(MatchType.of(fields.text()), fields.text(), fields.text()));
+        }
         return List.of(matchers);
     }
 

@@ -7,6 +7,7 @@ import tocsin.integration.RouteLabelWords;
 import tocsin.integration.TemplateWording;
 import tocsin.integration.Wording;
 import tocsin.labels.MatcherParser;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.notify.Receiver;
 import tocsin.outbox.OutboxTerms;
 import tocsin.pipeline.PipelineConfig;
@@ -181,11 +182,13 @@ public final class AlertmanagerFile {
     public List<String> watchedGlobs(Path file, String text) {
         var ignored = new Problems();
         var globs = new ArrayList<String>();
-        document(file, text, Optional.empty(), ignored)
-                .ifPresent(document -> {
-                    globs.addAll(document.sources().includes());
-                    globs.addAll(templateGlobs(file, Fields.of(document.expanded(), ignored)));
-                });
+        try (var _ = RequestMemory.temporary()) {
+            document(file, text, Optional.empty(), ignored)
+                    .ifPresent(document -> {
+                        globs.addAll(document.sources().includes());
+                        globs.addAll(templateGlobs(file, Fields.of(document.expanded(), ignored)));
+                    });
+        }
         return globs;
     }
 

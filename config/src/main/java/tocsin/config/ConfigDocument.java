@@ -58,7 +58,12 @@ record ConfigDocument(
                         includes.texts().values().stream()
                                         .map(Sha256::hex)
                                         .collect(Collectors.joining())
-                                + variables.checksum());
+                                + variables.checksum(),
+                        FileUses.find(
+                                file,
+                                expanded,
+                                within(limit.map(ConfigSources::fileUses)),
+                                problems));
         return new ConfigDocument(
                 ZeroValues.apply(expanded, problems),
                 ZeroValues.apply(printable, new Problems()),

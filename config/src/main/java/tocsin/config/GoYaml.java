@@ -4,6 +4,7 @@ import tocsin.config.Printable.Block;
 import tocsin.config.Printable.Items;
 import tocsin.config.Printable.Plain;
 import tocsin.config.Printable.Text;
+import tocsin.metering.internal.RequestMemory;
 
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -26,7 +27,11 @@ final class GoYaml {
                             + "|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([Tt ].*)?");
     private static final String INDICATORS = "#,[]{}&*!|>'\"%@`";
 
+    /// The buffer grows by doubling, and is copied at the end.
+    private static final long CHARACTER_BYTES = 4;
+
     private final StringBuilder out = new StringBuilder();
+    private int charged;
 
     private GoYaml() {}
 
@@ -54,6 +59,10 @@ final class GoYaml {
     }
 
     private void value(Printable value, int indent) {
+        // Each receiver repeats the global settings, so the output can be far larger than the
+        // input.
+        RequestMemory.charge(CHARACTER_BYTES * (out.length() - charged));
+        charged = out.length();
         switch (value) {
             case Text(String text) -> {
                 out.append(' ');

@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.files.Globs;
 import tocsin.files.TextFiles;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.RejectedExecutionException;
 
 /// Finds rule files by their globs, and reads them.
 public final class RuleFiles {
@@ -93,8 +95,7 @@ public final class RuleFiles {
         for (Path file : files) {
             var own = new Problems();
             String text = text(file, own);
-            List<RuleGroupSpec> groups =
-                    own.isEmpty() ? RuleFile.read(file.toString(), text, syntax, own) : List.of();
+            List<RuleGroupSpec> groups = own.isEmpty() ? parse(file, text, syntax, own) : List.of();
             own.warnings()
                     .forEach(warning ->
                             LOG.atWarn()
@@ -103,6 +104,16 @@ public final class RuleFiles {
             all.add(new FileRead(file, text, groups, own.all()));
         }
         return all;
+    }
+
+    private static List<RuleGroupSpec> parse(
+            Path file, String text, ExpressionSyntax syntax, Problems problems) {
+        try (var _ = RequestMemory.temporary()) {
+            return RuleFile.read(file.toString(), text, syntax, problems);
+        } catch (RejectedExecutionException e) {
+            problems.add(new Problem(file.toString(), 0, "", "is too large: " + e.getMessage()));
+            return List.of();
+        }
     }
 
     private static String text(Path file, Problems problems) {

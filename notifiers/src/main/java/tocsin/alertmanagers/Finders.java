@@ -3,6 +3,7 @@ package tocsin.alertmanagers;
 import tocsin.alertmanagers.Discovery.Dns;
 import tocsin.alertmanagers.Discovery.TargetGroup;
 import tocsin.files.Globs;
+import tocsin.files.TextFiles;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
 import tocsin.integration.Json;
@@ -89,7 +90,7 @@ final class Finders {
         if (Files.size(file) > MAX_BYTES) {
             throw new IOException(file + " has more than " + MAX_BYTES + " bytes");
         }
-        String text = Files.readString(file).replaceFirst("^\ufeff", "");
+        String text = TextFiles.read(file);
         Labels from = Labels.of("__meta_filepath", file.toString());
         if (file.toString().endsWith(".json")) {
             return json(text, file.toString(), from);

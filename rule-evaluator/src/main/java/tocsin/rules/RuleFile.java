@@ -2,6 +2,7 @@ package tocsin.rules;
 
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 
@@ -141,7 +142,7 @@ public final class RuleFile {
             fields.problem("expr", place + "field 'expr' must be set in rule");
             return text;
         }
-        try {
+        try (var _ = RequestMemory.temporary()) {
             syntax.check(text);
         } catch (IllegalArgumentException e) {
             fields.problem("expr", place + "could not parse expression: " + e.getMessage());
@@ -152,7 +153,7 @@ public final class RuleFile {
     private void templates(
             Fields fields, String place, String alert, SequencedMap<String, String> texts) {
         texts.forEach((name, text) -> {
-            try {
+            try (var _ = RequestMemory.temporary()) {
                 syntax.checkTemplate(alert, text);
             } catch (IllegalArgumentException e) {
                 fields.problem(

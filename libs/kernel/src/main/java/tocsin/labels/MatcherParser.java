@@ -4,6 +4,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.metering.internal.RequestMemory;
+
 import java.util.List;
 
 /// Parses matchers in one of Alertmanager's three modes.
@@ -12,6 +14,11 @@ import java.util.List;
 /// result.
 public final class MatcherParser {
     private static final Logger LOG = LoggerFactory.getLogger(MatcherParser.class);
+
+    /// A matcher, which both grammars may read, and what shows it on a page.
+    private static final long MATCHER_BYTES = 800;
+
+    private static final long CHARACTER_BYTES = 8;
 
     private final Mode mode;
     private final String origin;
@@ -61,6 +68,9 @@ public final class MatcherParser {
     }
 
     private List<Matcher> read(String text, Grammar utf8, Grammar classic) {
+        RequestMemory.charge(
+                MATCHER_BYTES * (1 + text.chars().filter(c -> c == ',').count())
+                        + CHARACTER_BYTES * text.length());
         return switch (mode) {
             case UTF8 -> utf8.read(text);
             case CLASSIC -> classic.read(text);

@@ -2,6 +2,8 @@ package tocsin.labels;
 
 import com.google.re2j.PatternSyntaxException;
 
+import tocsin.metering.internal.RequestMemory;
+
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -32,6 +34,12 @@ final class RegexRewriter {
 
     /// For the same reason, further letters are left to RE2/J if it can fold them at all.
     private static final int MAX_EXPANDED_LETTERS = 2_000;
+
+    /// A character of the rewritten text, which may be an operator that has no state.
+    private static final long CHARACTER_BYTES = 24;
+
+    /// The ranges of a class such as `\pL`.
+    private static final long UNICODE_CLASS_BYTES = 8 << 10;
 
     private static final Pattern REPEAT =
             Pattern.compile("\\{(0|[1-9]\\d{0,8})(,(0|[1-9]\\d{0,8})?)?}");
@@ -84,7 +92,9 @@ final class RegexRewriter {
     static String rewrite(String text) {
         var rewriter = new RegexRewriter(text);
         while (rewriter.at < text.length()) {
+            int written = rewriter.out.length();
             rewriter.next();
+            RequestMemory.charge(CHARACTER_BYTES * Math.max(0, rewriter.out.length() - written));
         }
         if (!rewriter.outer.isEmpty()) {
             throw new PatternSyntaxException("missing closing )", text);
@@ -335,6 +345,7 @@ final class RegexRewriter {
 
     /// Adds the class just read, or returns its text if too many have been expanded.
     private String addUnicodeClass(BitSet set) {
+        RequestMemory.charge(UNICODE_CLASS_BYTES);
         if (++expandedClasses > MAX_EXPANDED_CLASSES) {
             return token.group();
         }

@@ -2,6 +2,8 @@ package tocsin.labels;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.metering.internal.RequestMemory;
+
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
@@ -13,6 +15,9 @@ import java.util.Set;
 /// @param rest what follows the prefix
 public record RegexShape(@Nullable Set<String> words, String prefix, Rest rest) {
     private static final String SPECIAL = "\\.+*?()|[]{}^$";
+
+    /// A string and its entry in a set.
+    private static final int WORD_BYTES = 80;
 
     /// What may follow the prefix.
     public enum Rest {
@@ -79,6 +84,7 @@ public record RegexShape(@Nullable Set<String> words, String prefix, Rest rest) 
         while (true) {
             var word = new StringBuilder();
             at = literal(expression, at, word);
+            RequestMemory.charge(WORD_BYTES + 2L * word.length());
             words.add(word.toString());
             if (at == expression.length()) {
                 return Collections.unmodifiableSet(words);

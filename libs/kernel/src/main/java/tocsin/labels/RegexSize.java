@@ -2,6 +2,8 @@ package tocsin.labels;
 
 import com.google.re2j.PatternSyntaxException;
 
+import tocsin.metering.internal.RequestMemory;
+
 import java.util.ArrayDeque;
 
 /// Estimates the automaton of an expression while it is read. RE2/J has no limits of its own, and a
@@ -19,6 +21,9 @@ final class RegexSize {
 
     /// States times capturing groups. Each state keeps eight bytes for each group.
     private static final long MAX_CAPTURE_SLOTS = 4_000_000;
+
+    /// A state, with its part of the syntax tree and of a matcher's queues.
+    private static final long STATE_BYTES = 120;
 
     private final String text;
     private final ArrayDeque<Group> outer = new ArrayDeque<>();
@@ -108,6 +113,7 @@ final class RegexSize {
         if (group.longestSteps > MAX_EMPTY_STEPS || group.states * captures > MAX_CAPTURE_SLOTS) {
             throw tooLarge();
         }
+        RequestMemory.charge(group.states * (STATE_BYTES + 2 * Long.BYTES * captures));
     }
 
     private PatternSyntaxException tooLarge() {

@@ -18,7 +18,7 @@ public final class MemoryLimitException extends RejectedExecutionException {
                         + " together may use "
                         + MemoryPool.size(pool.capacity()));
         temporary = needed <= pool.capacity() / 4 * 3;
-        tooLarge = needed > pool.limit() / 4 * 3;
+        tooLarge = needed > pool.idleCapacity() / 4 * 3;
     }
 
     /// Whether the reservation will fit once concurrent work has ended.

@@ -91,6 +91,16 @@ public final class MemoryPool {
                         + Math.max(0, budget.share(use.shedAt) - budget.committed(false)));
     }
 
+    /// The bytes that this use has while no other exceeds its guarantee. A flag can set a higher
+    /// limit.
+    long idleCapacity() {
+        long others = 0;
+        for (MemoryUse other : MemoryUse.values()) {
+            others += other == use ? 0 : budget.share(other.guaranteed);
+        }
+        return Math.min(limit, budget.share(use.shedAt) - others);
+    }
+
     /// Whether an owner may grow by this many bytes.
     public boolean fits(String owner, long bytes, Admission admission) {
         return fits(usedBy(owner), bytes, admission);

@@ -16,6 +16,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
+import tocsin.metering.internal.RequestMemory;
 import tocsin.yaml.Problems.Problem;
 
 import java.util.ArrayList;
@@ -33,6 +34,11 @@ public final class YamlReader {
     private static final int MAX_DEPTH = 100;
     private static final int MAX_CHARACTERS = 64 * 1024 * 1024;
     private static final int MAX_NODES = 5_000_000;
+
+    /// The library keeps the text as code points, beside the values.
+    private static final long CHARACTER_BYTES = 6;
+
+    private static final long VALUE_BYTES = 160;
 
     private final String file;
     private final Problems problems;
@@ -71,9 +77,12 @@ public final class YamlReader {
             String file, String text, Predicate<YamlNode> readsAll, Problems problems) {
         String current = text;
         for (long parsed = 0; ; parsed += text.length()) {
+            RequestMemory.Scope failedAttempt = RequestMemory.temporary();
+            RequestMemory.charge(CHARACTER_BYTES * current.length());
             try {
                 return new YamlReader(file, current, problems).documents(readsAll);
             } catch (MarkedYamlEngineException e) {
+                failedAttempt.close();
                 // Each repair parses the text again, so their number is limited.
                 if (parsed > MAX_CHARACTERS) {
                     throw e;
@@ -84,9 +93,12 @@ public final class YamlReader {
     }
 
     private List<YamlNode> documents(Predicate<YamlNode> readsAll) {
+        String text = escapes.hidden();
         var settings =
                 LoadSettings.builder()
                         .setLabel(file)
+                        // The library copies a long value once for each buffer that it spans.
+                        .setBufferSize(Math.max(1_024, text.length() / 64))
                         .setMaxAliasesForCollections(MAX_NODES)
                         .setCodePointLimit(MAX_CHARACTERS)
                         .setAllowDuplicateKeys(true)
@@ -95,7 +107,8 @@ public final class YamlReader {
         var composer =
                 new Composer(
                         settings,
-                        new ParserImpl(settings, new StreamReader(settings, escapes.hidden())));
+                        new MeteredEvents(
+                                new ParserImpl(settings, new StreamReader(settings, text))));
         var documents = new ArrayList<YamlNode>();
         while (composer.hasNext()) {
             documents.add(convert(composer.next(), "", 0));
@@ -133,6 +146,7 @@ public final class YamlReader {
 
     private YamlNode scalar(ScalarNode scalar, int line, String path) {
         String text = escapes.value(scalar);
+        RequestMemory.charge(text.length());
         if (scalar.getTag().equals(Tag.BINARY)) {
             try {
                 text = new String(Base64.getDecoder().decode(text.replaceAll("\\s", "")), UTF_8);
@@ -150,6 +164,7 @@ public final class YamlReader {
             throw new YamlEngineException(
                     "more than " + MAX_DEPTH + " levels or " + MAX_NODES + " values");
         }
+        RequestMemory.charge(VALUE_BYTES + path.length());
         return switch (node) {
             case ScalarNode scalar -> scalar(scalar, line, path);
             case SequenceNode sequence -> list(sequence, line, path, depth);

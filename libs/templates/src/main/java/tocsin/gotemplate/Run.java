@@ -5,6 +5,7 @@ import tocsin.gotemplate.parse.Tree;
 import tocsin.gotemplate.value.GoType;
 import tocsin.gotemplate.value.Quotes;
 import tocsin.gotemplate.value.Value;
+import tocsin.metering.internal.RequestMemory;
 
 import java.util.List;
 
@@ -15,10 +16,16 @@ final class Run {
     /// Limits the total of function results, because variables may retain them all.
     private static final long MAX_RESULT_CHARS = 32L << 20;
 
+    /// The output's buffer grows by doubling, and is copied for the response.
+    private static final long OUTPUT_CHAR_BYTES = 6;
+
+    private static final long VALUE_BYTES = 48;
+
     private final Limits limits;
     private final StringBuilder out = new StringBuilder();
     private long steps;
     private long made;
+    private int chargedOutput;
     private Tree tree;
     private Node at;
 
@@ -64,8 +71,12 @@ final class Run {
                                     + " characters in function results");
                 }
                 charge(text.length() / CHARS_PER_STEP);
+                RequestMemory.charge(VALUE_BYTES + 2L * text.length());
             }
-            case Value.Seq(List<Value> items, _) -> charge(items.size() / 8);
+            case Value.Seq(List<Value> items, _) -> {
+                charge(items.size() / 8);
+                RequestMemory.charge((long) Integer.BYTES * items.size());
+            }
             case Value.Dict dict -> charge(dict.keys().length / 8);
             case Value.Nothing _, Value.Boxed _, Value.Bool _, Value.Int _, Value.Real _ -> {}
             case Value.Complex _, Value.Struct _, Value.Time _ -> {}
@@ -85,6 +96,10 @@ final class Run {
     void checkOutput() throws TemplateException {
         if (out.length() > limits.outputChars()) {
             throw tooLong();
+        }
+        if (out.length() > chargedOutput) {
+            RequestMemory.charge(OUTPUT_CHAR_BYTES * out.length());
+            chargedOutput = 2 * out.length();
         }
     }
 

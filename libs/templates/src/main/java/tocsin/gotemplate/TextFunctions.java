@@ -9,6 +9,7 @@ import tocsin.gotemplate.value.GoFunction;
 import tocsin.gotemplate.value.GoType;
 import tocsin.gotemplate.value.Value;
 import tocsin.labels.Patterns;
+import tocsin.metering.internal.RequestMemory;
 
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
@@ -59,7 +60,7 @@ public final class TextFunctions {
     }
 
     private static boolean matches(String pattern, String text) throws FunctionException {
-        try {
+        try (var _ = RequestMemory.temporary()) {
             return Patterns.compile(pattern).matcher(text).find();
         } catch (PatternSyntaxException e) {
             throw new FunctionException(String.valueOf(e.getMessage()));
@@ -69,7 +70,7 @@ public final class TextFunctions {
     private static String replace(Value[] args) throws FunctionException {
         String pattern = text(args[0]);
         Pattern compiled;
-        try {
+        try (var _ = RequestMemory.temporary()) {
             compiled = Patterns.compile(pattern);
         } catch (PatternSyntaxException e) {
             throw new FunctionException("regexp: Compile(`" + pattern + "`): " + e.getMessage());

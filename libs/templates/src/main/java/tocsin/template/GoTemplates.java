@@ -1,5 +1,6 @@
 package tocsin.template;
 
+import tocsin.files.TextFiles;
 import tocsin.gotemplate.Functions;
 import tocsin.gotemplate.HtmlSet;
 import tocsin.gotemplate.Limits;
@@ -10,6 +11,7 @@ import tocsin.gotemplate.value.GoFunction;
 import tocsin.gotemplate.value.GoType;
 import tocsin.gotemplate.value.Value;
 import tocsin.labels.Labels;
+import tocsin.metering.internal.RequestMemory;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,7 +78,7 @@ public final class GoTemplates implements Templates {
             if (Files.size(file) > MAX_FILE_BYTES) {
                 throw new TemplateException(file + ": is larger than " + MAX_FILE_BYTES + " bytes");
             }
-            return Bytes.decode(Files.readAllBytes(file));
+            return Bytes.decode(TextFiles.bytes(file));
         } catch (IOException e) {
             throw new TemplateException("open " + file + ": " + e.getMessage());
         }
@@ -84,12 +86,16 @@ public final class GoTemplates implements Templates {
 
     @Override
     public void check(String template) throws TemplateException {
-        parsed(template, texts, false);
+        try (var _ = RequestMemory.temporary()) {
+            parsed(template, texts, false);
+        }
     }
 
     @Override
     public Optional<String> missing(String template) throws TemplateException {
-        return parsed(template, texts, false).missing("");
+        try (var _ = RequestMemory.temporary()) {
+            return parsed(template, texts, false).missing("");
+        }
     }
 
     @Override
@@ -115,7 +121,8 @@ public final class GoTemplates implements Templates {
         } catch (tocsin.gotemplate.TemplateException e) {
             throw new TemplateException(e.getMessage());
         }
-        if (kept.size() < MAX_CACHED) {
+        // A preview must not stay in memory after its request.
+        if (kept.size() < MAX_CACHED && !RequestMemory.isCharging()) {
             kept.put(template, set);
         }
         return set;

@@ -10,8 +10,8 @@ import java.io.InputStream;
 import java.lang.reflect.Parameter;
 import java.util.Arrays;
 
-/// Limits the body size for resource methods that take a string or a form. Those that read a stream
-/// apply their own limit.
+/// Limits and charges the body of resource methods that take a string or a form. Those that read a
+/// stream apply their own limit.
 final class BodyLimits implements DynamicFeature {
     private static final long MAX_BYTES = 10L << 20;
 
@@ -36,7 +36,8 @@ final class BodyLimits implements DynamicFeature {
     private static final class Limit implements ContainerRequestFilter {
         @Override
         public void filter(ContainerRequestContext request) {
-            request.setEntityStream(new BoundedInput(request.getEntityStream(), MAX_BYTES));
+            request.setEntityStream(
+                    new ParsedInput(new BoundedInput(request.getEntityStream(), MAX_BYTES)));
         }
     }
 }

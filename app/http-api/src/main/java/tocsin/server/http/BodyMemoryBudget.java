@@ -7,16 +7,23 @@ import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpServletResponseWrapper;
+
+import org.jspecify.annotations.Nullable;
 
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryUse;
+import tocsin.metering.internal.RequestMemory;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 
-/// Charges request bodies to the memory budget as they are read. Posted alerts have their own pool,
-/// so that a flood of samples or queries cannot block them.
+/// Charges request bodies to the memory budget as they are read, and then what is parsed from them.
+/// A request has one lease for both, which shows whether it can ever fit. Posted alerts have their
+/// own pool, so that a flood of samples or queries cannot block them.
 final class BodyMemoryBudget {
     /// Bodies up to this size, such as silences, come from the reserve and are never rejected.
     static final int FREE_BYTES = 16 << 10;
@@ -25,6 +32,9 @@ final class BodyMemoryBudget {
     private static final int EXPANSION = 2;
 
     private static final int ALERT_EXPANSION = 4;
+
+    /// Twice the largest body that any route admits.
+    private static final long MAX_DISCARDED_BYTES = 128 << 20;
 
     private final MemoryBudget budget;
     private final Gauge bodyBytes;
@@ -69,13 +79,22 @@ final class BodyMemoryBudget {
         private final MemoryLease memory;
         private final int expansion;
         private final Gauge inProgress;
+        private final RequestMemory parsed;
         private long read;
+        private long charged;
+        private @Nullable InputStream unfinished;
         private long incompleteBytes;
 
         private Account(MemoryLease memory, int expansion, Gauge inProgress) {
             this.memory = memory;
+            this.parsed = new RequestMemory(memory::grow);
             this.expansion = expansion;
             this.inProgress = inProgress;
+        }
+
+        /// Runs a request's handler, and charges what it parses.
+        <T, X extends Throwable> T call(ScopedValue.CallableOp<T, X> handler) throws X {
+            return parsed.call(handler);
         }
 
         /// Accounts for the result of a read, and returns it.
@@ -88,13 +107,45 @@ final class BodyMemoryBudget {
             incompleteBytes += length;
             incomplete.inc(length);
             inProgress.inc(length);
-            if (read > FREE_BYTES) {
-                memory.grow(expansion * read - memory.size());
+            if (read > FREE_BYTES && !parsed.isSuspended()) {
+                memory.grow(expansion * (read - charged));
+                charged = read;
             }
             return length;
         }
 
+        /// Reads the rest of a body that is being refused. If it stayed unread, the connection
+        /// would be reset before the sender has seen the status, and the sender would retry.
+        void discardRest() {
+            InputStream body = unfinished;
+            if (body == null || read == 0) {
+                return;
+            }
+            endOfBody();
+            memory.close();
+            try {
+                new BoundedInput(body, MAX_DISCARDED_BYTES)
+                        .transferTo(OutputStream.nullOutputStream());
+            } catch (IOException _) {
+                // The sender has gone, or its connection will be closed.
+            }
+        }
+
+        /// Discards the rest of the body before an error response begins.
+        HttpServletResponse discardingOnError(HttpServletResponse response) {
+            return new HttpServletResponseWrapper(response) {
+                @Override
+                public void setStatus(int status) {
+                    if (status >= SC_BAD_REQUEST) {
+                        discardRest();
+                    }
+                    super.setStatus(status);
+                }
+            };
+        }
+
         private void endOfBody() {
+            unfinished = null;
             incomplete.dec((double) incompleteBytes);
             incompleteBytes = 0;
         }
@@ -109,6 +160,7 @@ final class BodyMemoryBudget {
         }
 
         InputStream metered(InputStream body) {
+            unfinished = body;
             return new InputStream() {
                 @Override
                 public int read() throws IOException {
@@ -125,6 +177,7 @@ final class BodyMemoryBudget {
         }
 
         private ServletInputStream servletStream(ServletInputStream body) {
+            unfinished = body;
             return new ServletInputStream() {
                 @Override
                 public boolean isFinished() {

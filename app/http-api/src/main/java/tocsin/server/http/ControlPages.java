@@ -10,6 +10,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.config.web.Role;
+import tocsin.metering.internal.RequestMemory;
 
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +86,7 @@ public final class ControlPages {
     @Path("reload")
     @RequiresRole(Role.ADMIN)
     public Response reload() {
-        try {
+        try (var _ = RequestMemory.uncharged()) {
             reloading.reload();
             return ok("");
         } catch (ReloadException e) {

@@ -60,10 +60,12 @@ public final class Errors implements ExceptionMapper<Throwable> {
         if (thrown instanceof RoleException) {
             return failed.shape().forbidden(String.valueOf(thrown.getMessage()));
         }
-        if (isCausedBy(thrown, BoundedInput.TooLong.class)) {
-            return failed.answer(413, List.of());
+        BoundedInput.TooLong tooLong = cause(thrown, BoundedInput.TooLong.class);
+        if (tooLong != null) {
+            return failed.shape().overloaded(413, String.valueOf(tooLong.getMessage()));
         }
-        if (thrown instanceof MemoryLimitException full) {
+        MemoryLimitException full = cause(thrown, MemoryLimitException.class);
+        if (full != null) {
             return overloaded(full, failed);
         }
         if (isCausedBy(thrown, RejectedExecutionException.class)) {
@@ -71,7 +73,7 @@ public final class Errors implements ExceptionMapper<Throwable> {
                     .header(HttpHeaders.RETRY_AFTER, "1")
                     .build();
         }
-        NotDurableException refused = notDurable(thrown);
+        NotDurableException refused = cause(thrown, NotDurableException.class);
         if (refused != null) {
             return Response.status(503)
                     .header(HttpHeaders.RETRY_AFTER, "1")
@@ -85,11 +87,11 @@ public final class Errors implements ExceptionMapper<Throwable> {
         return failed.answer(500, List.of());
     }
 
-    /// A body that can never fit gets 413, or its sender would retry it forever.
+    /// What can never fit gets 413, or 422 if it has no body. Its sender would retry a 503 forever.
     private static Response overloaded(MemoryLimitException full, FailedRequest failed) {
         String message = String.valueOf(full.getMessage());
-        return full.isTooLarge() && !failed.method().equals("GET")
-                ? failed.shape().overloaded(413, message)
+        return full.isTooLarge()
+                ? failed.shape().overloaded(failed.method().equals("GET") ? 422 : 413, message)
                 : Response.fromResponse(failed.shape().overloaded(503, message))
                         .header(HttpHeaders.RETRY_AFTER, "1")
                         .build();
@@ -112,10 +114,10 @@ public final class Errors implements ExceptionMapper<Throwable> {
                 .orElse(ErrorShape.PLAIN);
     }
 
-    private static @Nullable NotDurableException notDurable(Throwable thrown) {
+    private static <T extends Throwable> @Nullable T cause(Throwable thrown, Class<T> type) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (cause instanceof NotDurableException refused) {
-                return refused;
+            if (type.isInstance(cause)) {
+                return type.cast(cause);
             }
         }
         return null;
@@ -127,12 +129,7 @@ public final class Errors implements ExceptionMapper<Throwable> {
     }
 
     private static boolean isCausedBy(Throwable thrown, Class<? extends Throwable> type) {
-        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-            if (type.isInstance(cause)) {
-                return true;
-            }
-        }
-        return false;
+        return cause(thrown, type) != null;
     }
 
     private static List<String> allowed(Response response) {

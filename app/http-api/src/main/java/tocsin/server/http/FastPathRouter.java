@@ -55,8 +55,8 @@ final class FastPathRouter extends Handler.Wrapper {
                 var account = route.priority() ? bodies.priorityAccount() : bodies.account()) {
             handler.checkHeaders(request.getHeaders());
             roles.require(Caller.of(request.getAttribute(Caller.ATTRIBUTE)), route.role());
-            send(handler, invoke(handler, request, account), request, response);
-        } catch (IOException | InterruptedException | RuntimeException | StackOverflowError e) {
+            send(handler, account.call(() -> invoke(handler, request, account)), request, response);
+        } catch (Exception | StackOverflowError e) {
             if (response.isCommitted()) {
                 callback.failed(e);
                 return true;
@@ -89,7 +89,12 @@ final class FastPathRouter extends Handler.Wrapper {
                 request.getMethod().equals("POST")
                         ? Content.Source.asInputStream(request)
                         : InputStream.nullInputStream()) {
-            return handler.handle(request, account.metered(body));
+            try {
+                return handler.handle(request, account.metered(body));
+            } catch (IOException | RuntimeException e) {
+                account.discardRest();
+                throw e;
+            }
         }
     }
 

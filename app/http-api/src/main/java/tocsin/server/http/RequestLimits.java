@@ -68,9 +68,7 @@ final class RequestLimits implements Filter {
         var http = (HttpServletRequest) request;
         String path = http.getRequestURI().substring(http.getContextPath().length());
         if (!http.getMethod().equals("GET") || UNLIMITED.contains(path) || path.startsWith("/-/")) {
-            try (var account = bodies.account()) {
-                deadlines.run(account.metered(http), (HttpServletResponse) response, chain);
-            }
+            run(http, (HttpServletResponse) response, chain);
             return;
         }
         Semaphore permits = path.startsWith(SAMPLES) ? samples : gets;
@@ -80,10 +78,24 @@ final class RequestLimits implements Filter {
         }
         inFlight.labelValues("get").inc();
         try {
-            deadlines.run(http, (HttpServletResponse) response, chain);
+            run(http, (HttpServletResponse) response, chain);
         } finally {
             inFlight.labelValues("get").dec();
             permits.release();
+        }
+    }
+
+    private void run(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        try (var account = bodies.account()) {
+            account.call(() -> {
+                deadlines.run(account.metered(request), account.discardingOnError(response), chain);
+                return response;
+            });
+        } catch (IOException | ServletException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new ServletException(e);
         }
     }
 

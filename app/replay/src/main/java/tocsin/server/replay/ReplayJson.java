@@ -27,28 +27,32 @@ public final class ReplayJson {
         var text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(text)) {
             json.useDefaultPrettyPrinter();
-            json.writeStartObject();
-            json.writeStringField("from", report.from().toString());
-            json.writeStringField("to", report.to().toString());
-            Verdict verdict = Verdict.of(report);
-            json.writeStringField("verdict", verdict.sentence());
-            json.writeStringField("scope", verdict.scope());
-            json.writeBooleanField("complete", verdict.warnings().isEmpty());
-            json.writeFieldName("warnings");
-            json.writeArray(
-                    verdict.warnings().toArray(String[]::new), 0, verdict.warnings().size());
-            json.writeStringField("night", report.night().toString());
-            if (report.before().isPresent()) {
-                json.writeFieldName("before");
-                write(json, report.before().get());
-            }
-            json.writeFieldName("after");
-            write(json, report.after());
-            json.writeEndObject();
+            write(json, report);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return text + "\n";
+    }
+
+    /// Writes the report without holding its text in memory.
+    public static void write(JsonGenerator json, ReplayReport report) throws IOException {
+        json.writeStartObject();
+        json.writeStringField("from", report.from().toString());
+        json.writeStringField("to", report.to().toString());
+        Verdict verdict = Verdict.of(report);
+        json.writeStringField("verdict", verdict.sentence());
+        json.writeStringField("scope", verdict.scope());
+        json.writeBooleanField("complete", verdict.warnings().isEmpty());
+        json.writeFieldName("warnings");
+        json.writeArray(verdict.warnings().toArray(String[]::new), 0, verdict.warnings().size());
+        json.writeStringField("night", report.night().toString());
+        if (report.before().isPresent()) {
+            json.writeFieldName("before");
+            write(json, report.before().get());
+        }
+        json.writeFieldName("after");
+        write(json, report.after());
+        json.writeEndObject();
     }
 
     private static void write(JsonGenerator json, Run run) throws IOException {

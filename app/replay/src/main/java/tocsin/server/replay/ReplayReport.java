@@ -14,6 +14,11 @@ import java.util.SortedMap;
 ///
 /// @param before the run of the original configuration, if there is a comparison
 public record ReplayReport(Instant from, Instant to, Night night, Run after, Optional<Run> before) {
+    /// An estimate of the bytes that the report takes in memory.
+    public long size() {
+        return ReplayCost.of(this);
+    }
+
     /// The result of one configuration.
     ///
     /// @param fired alerts that started firing, by name and UTC day

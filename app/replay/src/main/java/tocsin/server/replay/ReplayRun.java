@@ -50,6 +50,10 @@ public final class ReplayRun {
 
     private static final int MAX_LISTED = 20_000;
     private static final long MIN_BYTES = 4 << 20;
+
+    /// Each list of the report may take the replay's memory divided by this.
+    private static final int LISTED_DIVISOR = 8;
+
     private static final Duration MAX_STEP = Duration.ofHours(1);
     private static final Duration MAX_WARM_UP = Duration.ofDays(2);
 
@@ -63,6 +67,11 @@ public final class ReplayRun {
     private final List<Notice> notices = new ArrayList<>();
     private long moreEpisodes;
     private long moreNotices;
+
+    /// The room that is left in each list.
+    private long episodeBytes;
+
+    private long noticeBytes;
 
     /// The data and time range that both sides of a comparison share.
     ///
@@ -111,7 +120,9 @@ public final class ReplayRun {
         void at(double done) throws InterruptedException;
     }
 
-    private ReplayRun(Input input, Change change) {
+    private ReplayRun(Input input, Change change, long listBytes) {
+        this.episodeBytes = listBytes;
+        this.noticeBytes = listBytes;
         this.input = input;
         this.change = change;
     }
@@ -132,10 +143,11 @@ public final class ReplayRun {
                             input.to(),
                             queries,
                             inputMemory);
+            ReplayCost.reserveRules(change.groups(), input.options().parser(), inputMemory);
             // Rules get a budget of their own, so that closing the lease releases everything.
             ruleMemory.grow(Math.max(MIN_BYTES, queries.available() / 3 * 2));
             var own = new MemoryBudget(ruleMemory.size(), Map.of());
-            return new ReplayRun(input, change)
+            return new ReplayRun(input, change, own.total() / LISTED_DIVISOR)
                     .run(
                             recorded,
                             progress,
@@ -231,7 +243,8 @@ public final class ReplayRun {
             fired.computeIfAbsent(episode.name(), _ -> new TreeMap<>())
                     .merge(day(episode.start()), 1, Integer::sum);
         }
-        if (episodes.size() < MAX_LISTED) {
+        episodeBytes -= ReplayCost.ofItem(episode.labels());
+        if (episodes.size() < MAX_LISTED && episodeBytes >= 0) {
             episodes.add(episode);
         } else {
             moreEpisodes++;
@@ -251,7 +264,8 @@ public final class ReplayRun {
         if (sent.isFiring() && input.night().has(page.at())) {
             nights.merge(sent.receiver(), 1, Integer::sum);
         }
-        if (notices.size() < MAX_LISTED) {
+        noticeBytes -= ReplayCost.ofItem(sent.groupLabels());
+        if (notices.size() < MAX_LISTED && noticeBytes >= 0) {
             notices.add(
                     new Notice(
                             page.at(),

@@ -4,11 +4,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.memory.MemoryLimitException;
+import tocsin.memory.MemoryPool;
 import tocsin.server.replay.ReplayReport.Run;
 import tocsin.server.replay.ReplayRun.Change;
 import tocsin.server.replay.ReplayRun.Input;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -18,10 +20,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Runs requested replays one at a time on their own thread, and keeps the latest results.
+///
+/// Waiting and finished replays are charged to the caches of the memory budget. Together they may
+/// take half of them, and the oldest results make room.
 public final class Replays implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replays.class);
     private static final int MAX_WAITING = 4;
     private static final int MAX_KEPT = 16;
+    private static final String MEMORY_OWNER = "replays";
 
     private final ReentrantLock lock = new ReentrantLock();
     private final LinkedHashMap<String, Job> jobs = new LinkedHashMap<>();
@@ -33,13 +39,37 @@ public final class Replays implements AutoCloseable {
     /// A requested replay.
     ///
     /// @param rules the submitted text, kept for further editing
-    /// @param routing the same for alertmanager.yml
+    /// @param routing the same for alertmanager.yml, without its secrets, because viewers can read
+    ///   it
+    /// @param parsedBytes the memory of what was parsed from the texts
     public record ReplayRequest(
             Input input,
             Change after,
             Optional<Change> before,
             Optional<Rules> rules,
-            Optional<String> routing) {}
+            Optional<String> routing,
+            long parsedBytes) {
+        /// What the form needs to repeat the replay.
+        private ReplayRequest withoutParsed() {
+            return new ReplayRequest(
+                    input,
+                    new Change(List.of(), after.settings(), Optional.empty()),
+                    Optional.empty(),
+                    rules,
+                    routing,
+                    0);
+        }
+
+        private long bytes() {
+            return parsedBytes
+                    + 2L * rules.map(each -> each.text().length()).orElse(0)
+                    + 2L * routing.map(String::length).orElse(0);
+        }
+
+        private MemoryPool memory() {
+            return input.limits().plans();
+        }
+    }
 
     /// The text of a rule file.
     ///
@@ -49,10 +79,14 @@ public final class Replays implements AutoCloseable {
     /// A queued, running or finished replay.
     public static final class Job {
         private final String id;
-        private final ReplayRequest asked;
+
         private final AtomicBoolean cancelled = new AtomicBoolean();
+        private volatile ReplayRequest asked;
         private volatile double progress;
         private volatile State state = new State.Waiting();
+
+        /// Guarded by the lock of the queue.
+        private long charged;
 
         private Job(String id, ReplayRequest asked) {
             this.id = id;
@@ -74,6 +108,15 @@ public final class Replays implements AutoCloseable {
 
         public State state() {
             return state;
+        }
+
+        private boolean hasEnded() {
+            return state instanceof State.Done || state instanceof State.Failed;
+        }
+
+        private void charge(long bytes) {
+            asked.memory().add(MEMORY_OWNER, bytes - charged);
+            charged = bytes;
         }
 
         /// Stops the replay at its next step.
@@ -106,27 +149,60 @@ public final class Replays implements AutoCloseable {
                     jobs.values().stream()
                             .filter(each -> each.state() instanceof State.Waiting)
                             .count();
-            if (waiting >= MAX_WAITING) {
+            long unfinished =
+                    jobs.values().stream()
+                            .filter(each -> !each.hasEnded())
+                            .mapToLong(each -> each.charged)
+                            .sum();
+            if (waiting >= MAX_WAITING
+                    || (unfinished > 0 && unfinished + wanted.bytes() > limit(wanted))) {
                 return Optional.empty();
             }
             job = new Job("r" + ++asked, wanted);
             jobs.put(job.id(), job);
-            for (var oldest = jobs.values().iterator();
-                    jobs.size() > MAX_KEPT && oldest.hasNext(); ) {
-                State state = oldest.next().state();
-                if (state instanceof State.Done || state instanceof State.Failed) {
-                    oldest.remove();
-                }
-            }
+            job.charge(wanted.bytes());
+            makeRoomFor(job);
         } finally {
             lock.unlock();
         }
         try {
-            worker.execute(() -> run(job, wanted));
+            worker.execute(() -> finish(job, run(job, wanted)));
         } catch (RejectedExecutionException e) {
             return Optional.empty();
         }
         return Optional.of(job);
+    }
+
+    private static long limit(ReplayRequest request) {
+        return request.memory().limit() / 2;
+    }
+
+    private void makeRoomFor(Job newest) {
+        long excess =
+                jobs.values().stream().mapToLong(job -> job.charged).sum() - limit(newest.asked);
+        for (var oldest = jobs.values().iterator();
+                (jobs.size() > MAX_KEPT || excess > 0) && oldest.hasNext(); ) {
+            Job job = oldest.next();
+            if (job.hasEnded()) {
+                excess -= job.charged;
+                job.charge(0);
+                oldest.remove();
+            }
+        }
+    }
+
+    private void finish(Job job, State end) {
+        lock.lock();
+        try {
+            job.asked = job.asked.withoutParsed();
+            job.charge(
+                    job.asked.bytes()
+                            + (end instanceof State.Done(ReplayReport report) ? report.size() : 0));
+            makeRoomFor(job);
+            job.state = end;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Finds a job by its ID.
@@ -149,7 +225,7 @@ public final class Replays implements AutoCloseable {
         }
     }
 
-    private void run(Job job, ReplayRequest wanted) {
+    private State run(Job job, ReplayRequest wanted) {
         job.state = new State.Running();
         double share = wanted.before().isPresent() ? 0.5 : 1;
         try {
@@ -158,21 +234,20 @@ public final class Replays implements AutoCloseable {
                 before = Optional.of(run(job, wanted.input(), wanted.before().get(), 0, share));
             }
             Run after = run(job, wanted.input(), wanted.after(), 1 - share, share);
-            job.state =
-                    new State.Done(
-                            new ReplayReport(
-                                    wanted.input().from(),
-                                    wanted.input().to(),
-                                    wanted.input().night(),
-                                    after,
-                                    before));
+            return new State.Done(
+                    new ReplayReport(
+                            wanted.input().from(),
+                            wanted.input().to(),
+                            wanted.input().night(),
+                            after,
+                            before));
         } catch (InterruptedException e) {
-            job.state = new State.Failed("cancelled");
+            return new State.Failed("cancelled");
         } catch (MemoryLimitException e) {
-            job.state = new State.Failed("choose a shorter range; " + e.getMessage());
+            return new State.Failed("choose fewer rules or a shorter range; " + e.getMessage());
         } catch (RuntimeException | OutOfMemoryError e) {
             LOG.atError().addKeyValue("id", job.id()).log("A replay failed", e);
-            job.state = new State.Failed(String.valueOf(e.getMessage()));
+            return new State.Failed(String.valueOf(e.getMessage()));
         }
     }
 

@@ -13,6 +13,7 @@ import tocsin.config.rules.RuleTemplates;
 import tocsin.files.TextFiles;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.notify.Receiver;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
@@ -39,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -112,6 +114,18 @@ public final class ConfigPart {
     ///
     /// @throws StartException with one line for each error
     public Loaded read() throws StartException {
+        // At start-up there is nothing to protect, and an estimate must not prevent the start.
+        if (current.isEmpty()) {
+            return readFiles();
+        }
+        try {
+            return new RequestMemory(new ReloadAllowance()).call(this::readFiles);
+        } catch (RejectedExecutionException e) {
+            throw new StartException("the configuration is too large: " + e.getMessage(), e);
+        }
+    }
+
+    private Loaded readFiles() throws StartException {
         LOG.atInfo().addKeyValue("file", file).log("Loading configuration file");
         var problems = new Problems();
         // Versions are taken before reading and kept if it fails, so that each change causes one

@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.config.RuleFiles;
 import tocsin.config.RuleFiles.FileRead;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
@@ -98,7 +99,9 @@ final class Quarantine {
         try {
             if (Files.exists(good)) {
                 var problems = new Problems();
-                groups = RuleFile.read(name, Files.readString(good), syntax, problems);
+                try (var _ = RequestMemory.uncharged()) {
+                    groups = RuleFile.read(name, Files.readString(good), syntax, problems);
+                }
                 found = problems.isEmpty();
             }
         } catch (IOException e) {

@@ -1,8 +1,10 @@
 package tocsin.server.wiring;
 
 import tocsin.alert.Alert;
+import tocsin.config.AlertmanagerFile;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.files.TextFiles;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
@@ -48,11 +50,12 @@ record MemberReplayFactory(
         RuleSettings settings = RulesPart.settings(now.own(), externalUrl);
         PipelineConfig runs = now.routing().pipeline();
         var before = new Change(now.rules(), settings, Optional.of(runs));
+        long chargedBefore = RequestMemory.charged();
         List<RuleGroupSpec> groups =
                 rules.map(text -> groups(text, now.rules())).orElse(now.rules());
+        Optional<AlertmanagerFile.Read> submitted = routing.map(config::routing);
         PipelineConfig routes =
-                routing.map(text -> config.routing(text).pipeline().with(runs.outbox()))
-                        .orElse(runs);
+                submitted.map(read -> read.pipeline().with(runs.outbox())).orElse(runs);
         var options =
                 new EngineOptions(
                         ParserOptions.SERVER,
@@ -83,7 +86,8 @@ record MemberReplayFactory(
                 new Change(groups, settings, Optional.of(routes)),
                 range.compares() ? Optional.of(before) : Optional.empty(),
                 rules,
-                routing);
+                submitted.map(AlertmanagerFile.Read::printed),
+                RequestMemory.charged() - chargedBefore);
     }
 
     private ConfigPart.Loaded now() {

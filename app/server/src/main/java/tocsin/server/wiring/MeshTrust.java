@@ -13,7 +13,6 @@ import tocsin.server.lifecycle.StartException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -59,7 +58,7 @@ final class MeshTrust {
     static List<String> secrets(Path file) throws StartException {
         var secrets = new ArrayList<String>();
         try {
-            byte[] content = Files.readAllBytes(file);
+            byte[] content = TextFiles.bytes(file);
             String raw = new String(content, StandardCharsets.UTF_8).strip();
             if (raw.startsWith("\ufeff")) {
                 secrets.add(raw);

@@ -43,6 +43,17 @@ final class ExampleMember implements AutoCloseable {
     private final String probes = "127.0.0.1:" + FreePort.find();
 
     void start(Path folder) throws Exception {
+        var request = (CommandLineReader.Request.Serve) CommandLineReader.read(configure(folder));
+        Assembly.open(request.options(), lifecycle);
+        awaitExamples();
+    }
+
+    URI address() {
+        return URI.create("http://" + address);
+    }
+
+    /// Writes the configuration, and returns the command line.
+    String[] configure(Path folder) throws IOException {
         Files.writeString(
                 folder.resolve("alertmanager.yml"),
                 """
@@ -78,20 +89,21 @@ final class ExampleMember implements AutoCloseable {
                         .formatted(
                                 BCrypt.withDefaults().hashToString(4, "password".toCharArray()),
                                 probes));
-        var request =
-                (CommandLineReader.Request.Serve)
-                        CommandLineReader.read(
-                                "--config.file=" + folder.resolve("alertmanager.yml"),
-                                "--tocsin.config=" + folder.resolve("tocsin.yml"),
-                                "--web.config.file=" + folder.resolve("web.yml"),
-                                "--storage.path=" + folder.resolve("data"),
-                                "--web.listen-address=" + address,
-                                "--web.probe-listen-address=" + probes,
-                                "--web.external-url=http://" + address,
-                                "--web.enable-admin-api",
-                                "--web.enable-otlp-receiver",
-                                "--cluster.listen-address=");
-        Assembly.open(request.options(), lifecycle);
+        return new String[] {
+            "--config.file=" + folder.resolve("alertmanager.yml"),
+            "--tocsin.config=" + folder.resolve("tocsin.yml"),
+            "--web.config.file=" + folder.resolve("web.yml"),
+            "--storage.path=" + folder.resolve("data"),
+            "--web.listen-address=" + address,
+            "--web.probe-listen-address=" + probes,
+            "--web.external-url=http://" + address,
+            "--web.enable-admin-api",
+            "--web.enable-otlp-receiver",
+            "--cluster.listen-address="
+        };
+    }
+
+    void awaitExamples() throws Exception {
         await(API + "/outbox", "/0/id");
         post("/api/v2/silences", SILENCE);
     }

@@ -2,6 +2,7 @@ package tocsin.server.explain;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.Printer;
@@ -52,7 +53,7 @@ final class ConditionAnalysis {
             return Optional.empty();
         }
         Expr parsed;
-        try {
+        try (var _ = RequestMemory.temporary()) {
             parsed = Parser.parse(expression, ParserOptions.ALL);
         } catch (IllegalArgumentException _) {
             return Optional.of(noResult(expression)); // a remote storage's dialect

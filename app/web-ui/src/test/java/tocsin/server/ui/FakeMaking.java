@@ -44,7 +44,8 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
                 change(rules.map(Replays.Rules::text).orElse(RUNS)),
                 Optional.of(change(RUNS)),
                 rules,
-                config);
+                config,
+                0);
     }
 
     private static Change change(String text) {

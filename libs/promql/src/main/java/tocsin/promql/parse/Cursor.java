@@ -12,6 +12,8 @@ final class Cursor {
     private final List<Token> tokens;
     private final @Nullable ParseException lexical;
     private int next;
+    private int counted;
+    private int characters;
 
     Cursor(String query) {
         this.query = query;
@@ -33,6 +35,14 @@ final class Cursor {
             throw lexical;
         }
         return tokens.getLast();
+    }
+
+    /// The length of the tokens taken so far, without white space and comments.
+    int consumed() {
+        for (; counted < Math.min(next, tokens.size()); counted++) {
+            characters += tokens.get(counted).text().length();
+        }
+        return characters;
     }
 
     Token take() {

@@ -3,6 +3,7 @@ package tocsin.promql.parse;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Quoting;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.parse.Token.Kind;
@@ -31,6 +32,9 @@ final class Lexer {
             Set.of("start", "end", "step", "range", "max_of", "min_of");
     private static final Set<String> FILLS = Set.of("fill", "fill_left", "fill_right");
     private static final Set<String> DURATION_WORDS = Set.of("step", "range", "max_of", "min_of");
+
+    /// A token, with its share of the syntax tree and of the plan that is compiled from it.
+    private static final int TOKEN_BYTES = 400;
 
     private final String query;
     private final List<Token> tokens = new ArrayList<>();
@@ -78,6 +82,7 @@ final class Lexer {
                 finish();
                 return;
             }
+            RequestMemory.charge(TOKEN_BYTES);
             if (bracket) {
                 inBracket();
             } else if (braces) {

@@ -1,6 +1,7 @@
 package tocsin.promql.parse;
 
 import tocsin.labels.Matcher;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Expr.Cardinality;
@@ -91,7 +92,9 @@ public final class Parser {
     private Expr expression(int above) {
         depth++;
         rise(depth);
+        int start = cursor.consumed();
         Expr left = postfixes.apply(primary());
+        chargeTextSince(start);
         int highest = height;
         while (cursor.peek().kind() == Kind.OPERATOR) {
             Token at = cursor.peek();
@@ -106,6 +109,7 @@ public final class Parser {
             Expr right = expression(floor);
             highest = Math.max(highest, height) + 1;
             rise(highest);
+            chargeTextSince(start);
             left =
                     new Expr.Binary(
                             operator, left, right, found.bool(), found.matching(), at.position());
@@ -113,6 +117,11 @@ public final class Parser {
         rise(highest + 1);
         depth--;
         return left;
+    }
+
+    /// Compiling and formatting keep the text of every subexpression.
+    private void chargeTextSince(int start) {
+        RequestMemory.charge(2L * (cursor.consumed() - start));
     }
 
     private void rise(int to) {

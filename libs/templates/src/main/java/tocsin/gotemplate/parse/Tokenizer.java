@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.gotemplate.parse.Token.Kind;
 import tocsin.gotemplate.value.Quotes;
+import tocsin.metering.internal.RequestMemory;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,9 @@ import java.util.regex.Pattern;
 /// Splits a template into tokens with a table of patterns. Applies trim markers and drops comments.
 /// The last token is `END` or `ERROR`.
 final class Tokenizer {
+    /// A token and its node, which HTML escaping copies.
+    private static final int TOKEN_BYTES = 200;
+
     private static final String SPACE = " \t\r\n";
     private static final String LETTER = "[\\p{L}\\p{Nd}_]";
     private static final String NUMERAL =
@@ -86,6 +90,11 @@ final class Tokenizer {
         return tokens.get(index);
     }
 
+    private void add(Token token) {
+        RequestMemory.charge(TOKEN_BYTES + 2L * token.text().length());
+        tokens.add(token);
+    }
+
     private Matcher matcher(Pattern pattern) {
         return pattern.matcher(source).region(offset, source.length());
     }
@@ -107,7 +116,7 @@ final class Tokenizer {
             end--;
         }
         if (end > offset) {
-            tokens.add(new Token(Kind.TEXT, offset, source.substring(offset, end), false));
+            add(new Token(Kind.TEXT, offset, source.substring(offset, end), false));
         }
         if (!found) {
             return new Token(Kind.END, end, "", false);
@@ -116,7 +125,7 @@ final class Tokenizer {
         if (source.startsWith("/*", offset)) {
             return comment();
         }
-        tokens.add(new Token(Kind.SYMBOL, open.start(), "{{", false));
+        add(new Token(Kind.SYMBOL, open.start(), "{{", false));
         return action();
     }
 
@@ -139,7 +148,7 @@ final class Tokenizer {
                 if (depth > 0) {
                     return new Token(Kind.ERROR, start, "unclosed left paren", spaced);
                 }
-                tokens.add(new Token(Kind.SYMBOL, source.indexOf("}}", start), "}}", spaced));
+                add(new Token(Kind.SYMBOL, source.indexOf("}}", start), "}}", spaced));
                 return null;
             }
             Token token = skip(WORD) ? word(start, spaced) : byRule(start, spaced);
@@ -150,7 +159,7 @@ final class Tokenizer {
             if (token.kind() == Kind.ERROR) {
                 return token;
             }
-            tokens.add(token);
+            add(token);
             if (depth > Parser.MAX_NESTING) {
                 return error(start, "too many open parentheses");
             }

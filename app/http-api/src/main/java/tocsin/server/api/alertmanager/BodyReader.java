@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 
+import tocsin.metering.internal.RequestMemory;
 import tocsin.server.http.BoundedInput;
 
 import java.io.IOException;
@@ -37,6 +38,9 @@ final class BodyReader implements AutoCloseable {
                                     .build())
                     .build();
     static final long MAX_BYTES = 64L * 1024 * 1024;
+
+    /// An alert or a matcher, without its text.
+    private static final int ELEMENT_BYTES = 200;
 
     private final String name;
     private final JsonParser parser;
@@ -92,6 +96,7 @@ final class BodyReader implements AutoCloseable {
         }
         expect(JsonToken.START_ARRAY, list);
         while (parser.nextToken() != JsonToken.END_ARRAY) {
+            RequestMemory.charge(ELEMENT_BYTES);
             element.read();
         }
     }

@@ -4,6 +4,7 @@ import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.Quoting;
 import tocsin.server.api.alertmanager.Alerting.PostedSilence;
+import tocsin.server.http.ParsedInput;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +35,7 @@ final class SilencePosts {
     static PostedSilence read(InputStream body, Instant now, Predicate<String> names)
             throws IOException {
         var post = new SilencePosts();
-        try (var reader = new BodyReader("silence", body)) {
+        try (var reader = new BodyReader("silence", new ParsedInput(body))) {
             reader.all(() -> {
                 if (reader.isNull()) {
                     throw reader.required("");

@@ -7,6 +7,7 @@ import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.server.http.BoundedInput;
 
 import java.io.ByteArrayOutputStream;
@@ -54,10 +55,18 @@ public final class MessageMemory {
             reserved.inc((double) bytes);
         }
 
-        /// Reads a whole body, which takes twice its size while the buffer grows.
+        /// Reads a whole body, which takes twice its size while the buffer grows. It is charged
+        /// only here: with a second lease, a body that can never fit would seem to wait for another
+        /// request.
         ///
         /// @throws BoundedInput.TooLong if it exceeds [#MAX_BYTES]
         byte[] read(InputStream sent) throws IOException {
+            try (var _ = RequestMemory.uncharged()) {
+                return readCharging(sent);
+            }
+        }
+
+        private byte[] readCharging(InputStream sent) throws IOException {
             var body = new BoundedInput(sent, MAX_BYTES);
             var all = new ByteArrayOutputStream(BUFFER_BYTES);
             byte[] part = new byte[BUFFER_BYTES];

@@ -3,6 +3,7 @@ package tocsin.server.api.prometheus;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.duration.DurationText;
+import tocsin.server.http.ParsedInput;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +50,7 @@ final class Parameters {
     }
 
     static Parameters of(Map<String, List<String>> url, InputStream form) throws IOException {
-        byte[] body = form.readNBytes(MAX_FORM + 1);
+        byte[] body = new ParsedInput(form).readNBytes(MAX_FORM + 1);
         if (body.length > MAX_FORM) {
             throw PromException.badData("error parsing form values: http: request body too large");
         }

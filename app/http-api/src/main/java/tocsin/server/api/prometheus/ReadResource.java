@@ -6,6 +6,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 
 import tocsin.config.web.Role;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
 import tocsin.server.http.RequiresRole;
@@ -19,6 +20,9 @@ import java.util.List;
 public final class ReadResource {
     private static final String FRAMES =
             "application/x-streamed-protobuf; proto=prometheus.ChunkedReadResponse";
+
+    /// A matcher of two bytes becomes an object.
+    private static final long DECODED_BYTES = 32;
 
     private final RemoteRead storage;
     private final MessageMemory memory;
@@ -39,6 +43,7 @@ public final class ReadResource {
         } catch (BoundedInput.TooLong | IllegalArgumentException e) {
             return plain(400, String.valueOf(e.getMessage()));
         }
+        RequestMemory.charge(DECODED_BYTES * message.length);
         return switch (storage.read(message)) {
             case RemoteRead.Outcome.Samples(byte[] samples) ->
                     Response.ok(Snappy.packed(samples))

@@ -1,5 +1,6 @@
 package tocsin.server.api.tocsin;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,7 +13,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
 
+import tocsin.server.http.ListingMemory;
 import tocsin.server.replay.Night;
 import tocsin.server.replay.ReplayHtml;
 import tocsin.server.replay.ReplayJson;
@@ -165,14 +168,29 @@ public final class ReplayResource {
     /// A replay, with its report when it is done.
     @GET
     @Path("{id}")
-    public Response one(@PathParam("id") String id) throws JsonProcessingException {
+    public Response one(@PathParam("id") String id) {
         Optional<Job> job = replays.find(id);
         if (job.isEmpty()) {
             return refused(404, "no replay " + id);
         }
         ObjectNode status = status(job.get());
         if (job.get().state() instanceof State.Done(ReplayReport report)) {
-            status.set("report", JSON.readTree(ReplayJson.of(report)));
+            StreamingOutput streamed =
+                    out -> {
+                        try (JsonGenerator json =
+                                JSON.createGenerator(out)
+                                        .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)) {
+                            json.writeStartObject();
+                            for (var field : status.properties()) {
+                                json.writeObjectField(field.getKey(), field.getValue());
+                            }
+                            json.writeFieldName("report");
+                            ReplayJson.write(json, report);
+                            json.writeEndObject();
+                            json.writeRaw('\n');
+                        }
+                    };
+            return Response.ok(streamed, MediaType.APPLICATION_JSON_TYPE).build();
         }
         return answer(200, status);
     }
@@ -184,10 +202,15 @@ public final class ReplayResource {
         return replays.find(id)
                 .map(job ->
                         job.state() instanceof State.Done(ReplayReport report)
-                                ? Response.ok(ReplayHtml.of(report), MediaType.TEXT_HTML_TYPE)
-                                        .build()
+                                ? html(report)
                                 : answer(409, status(job)))
                 .orElseGet(() -> refused(404, "no replay " + id));
+    }
+
+    private static Response html(ReplayReport report) {
+        // The page is no larger than the report, and is copied twice.
+        ListingMemory.reserve(2 * report.size());
+        return Response.ok(ReplayHtml.of(report), MediaType.TEXT_HTML_TYPE).build();
     }
 
     /// Cancels a replay.

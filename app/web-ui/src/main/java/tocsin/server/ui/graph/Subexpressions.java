@@ -1,5 +1,6 @@
 package tocsin.server.ui.graph;
 
+import tocsin.metering.internal.RequestMemory;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.Printer;
@@ -91,7 +92,7 @@ public final class Subexpressions {
     }
 
     private static Optional<Expr> parse(String text) {
-        try {
+        try (var _ = RequestMemory.temporary()) {
             return Optional.of(Parser.parse(text, ParserOptions.ALL));
         } catch (IllegalArgumentException _) {
             return Optional.empty();

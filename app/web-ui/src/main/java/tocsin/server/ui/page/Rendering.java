@@ -8,6 +8,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.config.web.Role;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.server.http.Caller;
 
 import java.io.IOException;
@@ -53,12 +54,23 @@ public final class Rendering {
 
     /// Escapes what could end a text or a quoted attribute; every attribute here is quoted.
     private static final class Escaping extends DefaultMustacheFactory {
+        /// Paging limits the number of values on a page, but a form can repeat a value of any
+        /// length.
+        private static final int LONG_TEXT = 1_000;
+
+        /// The page's buffer grows by doubling, and is copied twice.
+        private static final long CHARACTER_BYTES = 8;
+
         Escaping() {
             super("tocsin/server/ui");
         }
 
         @Override
         public void encode(String text, Writer out) {
+            if (text.length() > LONG_TEXT) {
+                long escaped = text.chars().filter(c -> "&<>\"'`".indexOf(c) >= 0).count();
+                RequestMemory.charge(CHARACTER_BYTES * (text.length() + 5 * escaped));
+            }
             try {
                 for (int i = 0; i < text.length(); i++) {
                     char c = text.charAt(i);
