@@ -40,10 +40,12 @@ final class ArchiveReader {
     static Manifest extract(Path archive, Path directory) throws IOException {
         Files.createDirectories(directory);
         return extract(archive, directory, Files.getFileStore(directory).getUsableSpace());
-}
+    }
 
-static Manifest extract(Path archive, Path directory, long freeBytes) throws IOException {
-return read(archive, freeBytes,
+    static Manifest extract(Path archive, Path directory, long freeBytes) throws IOException {
+        return read(
+                archive,
+                freeBytes,
                 name -> {
                     Path file = directory.resolve(name);
                     Files.createDirectories(file.resolveSibling(""));
