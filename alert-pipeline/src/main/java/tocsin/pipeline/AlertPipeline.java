@@ -412,7 +412,7 @@ public final class AlertPipeline {
     /// Like [#put], for alerts that Tocsin raised. Replays evaluate their rules instead of
     /// repeating them.
     public CompletableFuture<Integer> putFromRules(List<Alert> raised) {
-        return store(backlog.intercept(isolation.holdUnconfirmed(raised)));
+        return store(backlog.intercept(raised));
     }
 
     /// Notifies incidents that rules found only after they had ended: each as firing and then as

@@ -14,11 +14,8 @@ import tocsin.notify.Peers;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -32,8 +29,6 @@ import java.util.function.Supplier;
 ///   the alert is updated, or when a peer's resolved notification arrives.
 /// - All holds end `resolve_timeout` after a majority or a sender is back, which gives senders time
 ///   to refresh, and at the latest [#MAX_HOLD] after the majority was lost.
-/// - A rule that gets no samples resends its alerts dated at their start. They are held for as long
-///   as it does.
 ///
 /// Confined to the pipeline's loop.
 final class IsolationHold {
@@ -55,9 +50,6 @@ final class IsolationHold {
 
     /// The held alerts that had been notified when their hold began.
     private final Set<Fingerprint> notified = new HashSet<>();
-
-    /// The alerts that are held for their rules, each with its expiry.
-    private final Map<Fingerprint, Instant> unconfirmed = new HashMap<>();
 
     private @Nullable Instant majorityLostAt;
     private Instant lastPost = Instant.MIN;
@@ -95,36 +87,6 @@ final class IsolationHold {
         releaseWithin(resolveTimeout.get());
     }
 
-    /// Holds the alerts that rules resend without new samples, and returns the others.
-    List<Alert> holdUnconfirmed(List<Alert> raised) {
-        if (peers.isInMajority()) {
-            return raised;
-        }
-        var others = new ArrayList<Alert>();
-        for (Alert alert : raised) {
-            Alert known = alerts.get(alert.fingerprint());
-            if (known == null || !isUnconfirmed(alert, known)) {
-                unconfirmed.remove(alert.fingerprint());
-                others.add(alert);
-            } else if (!known.isResolved(known.updatedAt())) {
-                unconfirmed.put(alert.fingerprint(), alert.endsAt());
-                alerts.release(alert.fingerprint());
-                if (alerts.hold(alert.fingerprint(), alert.endsAt())
-                        && needsResolution.test(known)) {
-                    notified.add(alert.fingerprint());
-                }
-            }
-        }
-        return others;
-    }
-
-    private boolean isUnconfirmed(Alert alert, Alert known) {
-        return alert.updatedAt().equals(alert.startsAt())
-                && !alert.updatedAt().isAfter(known.updatedAt())
-                && !alert.isResolved(loop.now())
-                && !known.isExpired(loop.now());
-    }
-
     /// Ends the holds of the alerts that a log entry has as resolved.
     void logged(LogEntry entry) {
         if (alerts.heldCount() > 0) {
@@ -152,7 +114,6 @@ final class IsolationHold {
     private void check() {
         Instant now = loop.now();
         Instant lostAt = majorityLostAt;
-        unconfirmed.values().removeIf(until -> peers.isInMajority() || until.isBefore(now));
         if (!peers.isInMajority()) {
             if (lostAt == null) {
                 lostAt = now;
@@ -168,7 +129,6 @@ final class IsolationHold {
         }
         if (!now.isBefore(releaseAt) || (lostAt != null && !now.isBefore(lostAt.plus(MAX_HOLD)))) {
             alerts.releaseAll();
-            unconfirmed.forEach(alerts::hold);
         } else if (logChanged) {
             releaseResolvedByPeers();
         }

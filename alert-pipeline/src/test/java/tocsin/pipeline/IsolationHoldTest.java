@@ -131,6 +131,19 @@ final class IsolationHoldTest {
     @ValueSource(ints = {6, 50})
     void aRuleWithoutSamplesDoesNotBringBackWhatTheMajorityResolved(int minutes) {
         world.network.cutOff("c", true);
+        world.advance(15);
+        Alert now = world.firing("Down", "1");
+        var _ =
+                a.pipeline.putFromRules(
+                        List.of(
+                                new Alert(
+                                        now.labels(),
+                                        now.annotations(),
+                                        world.start,
+                                        now.updatedAt(),
+                                        now.updatedAt(),
+                                        "",
+                                        false)));
         for (int minute = 0; minute < minutes; minute++) {
             resendUnconfirmed(c);
             world.advance(60);

@@ -370,6 +370,38 @@ class LateDataTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b", "c"})
+    void anAbsenceThatOnlyACutOffMemberSawIsResolvedAfterTheHeal(String name) {
+        cluster.scrape(LOAD, _ -> 1, outage(60, 150));
+        passUntil(15);
+        load("{alert: Silent, expr: 'absent_over_time(load[30s])'}");
+        List.of("b", "c").forEach(other -> cluster.start(other).load("rules.yml", file));
+        passUntil(190);
+        cluster.cutOff(name);
+        passUntil(400);
+        assertThat(cluster.sent)
+                .anyMatch(alert -> alert.startsAt().isAfter(start.plusSeconds(190)));
+        cluster.heal(name);
+        passUntil(440);
+        assertThat(cluster.sent)
+                .anyMatch(alert ->
+                        alert.startsAt().isAfter(start.plusSeconds(190))
+                                && alert.isResolved(alert.updatedAt()));
+    }
+
+    @Test
+    void aMinorityWithSamplesKeepsItsAlertsAliveWithoutConfirmingThem() {
+        cluster.scrape(LOAD, _ -> 1, PUNCTUAL);
+        List.of("b", "c").forEach(name -> cluster.start(name).kill());
+        load("{alert: High, expr: load == 1}");
+        passUntil(900);
+        assertThat(pages()).containsExactly("0-");
+        assertThat(cluster.sent)
+                .hasSizeBetween(10, 16)
+                .allMatch(alert -> alert.updatedAt().equals(alert.startsAt()));
+    }
+
     @Test
     void aRewindReachesBackAsFarAsCatchingUpAndCountsTheRest() {
         var limited = new TestCluster();

@@ -53,6 +53,7 @@ public final class Rule {
     private int untilRestoration;
     private boolean moved;
     private Instant unconfirmedSince = Instant.MAX;
+    private Instant keptAlive = Instant.MIN;
     private Optional<LateData> lateData = Optional.empty();
     private Instant definedSince = Instant.MAX;
     private Instant awaitsSince = Instant.MIN;
@@ -137,6 +138,15 @@ public final class Rule {
 
     public void unconfirmedSince(Instant time) {
         unconfirmedSince = time;
+    }
+
+    /// Returns true once in each period, when its firing alerts are to be kept from expiring.
+    public boolean keepAlive(Instant at, Duration period) {
+        boolean due = at.isBefore(keptAlive) || at.minus(period).isAfter(keptAlive);
+        if (due) {
+            keptAlive = at;
+        }
+        return due;
     }
 
     /// The overdue series that held alerts in its last evaluation.

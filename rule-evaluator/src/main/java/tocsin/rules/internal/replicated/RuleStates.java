@@ -37,6 +37,7 @@ public final class RuleStates {
         map.forEach((key, alert) -> replicated(key, Optional.of(alert)));
         map.watch((key, _, after) -> {
             after.ifPresent(alert -> keepEarlierTimer(key, alert));
+            after.ifPresent(alert -> keepLaterIncident(key, alert));
             replicated(key, after);
         });
     }
@@ -54,13 +55,31 @@ public final class RuleStates {
         }
         AlertState state = own.state().orElseThrow();
         if (!(state instanceof AlertState.Resolved) && state.activeAt().isBefore(start)) {
-            // The map is still notifying its watchers, so the write follows in a task of its own.
-            loop.surely(() -> {
-                if (map.get(key).equals(Optional.of(incoming))) {
-                    put(key.rule(), own);
-                }
-            });
+            writeBack(key, incoming, own);
         }
+    }
+
+    /// After a partition, the other side's resend of an earlier resolution can win the merge
+    /// against an incident that this member has sent. Nobody would then resolve that incident.
+    private void keepLaterIncident(RuleAlertKey key, RuleAlert incoming) {
+        RuleAlert own = byRule.getOrDefault(key.rule(), Map.of()).get(key.alert());
+        if (own != null
+                && own.lastSentAt().isPresent()
+                && own.state().orElseThrow() instanceof AlertState.Firing firing
+                && incoming.state().orElse(null) instanceof AlertState.Resolved earlier
+                && earlier.resolvedAt().isBefore(firing.firedAt())) {
+            writeBack(
+                    key, incoming, RuleAlerts.evaluated(own, own.state(), incoming.evaluatedAt()));
+        }
+    }
+
+    /// The map is still notifying its watchers, so the write follows in a task of its own.
+    private void writeBack(RuleAlertKey key, RuleAlert incoming, RuleAlert own) {
+        loop.surely(() -> {
+            if (map.get(key).equals(Optional.of(incoming))) {
+                put(key.rule(), own);
+            }
+        });
     }
 
     private void replicated(RuleAlertKey key, Optional<RuleAlert> alert) {

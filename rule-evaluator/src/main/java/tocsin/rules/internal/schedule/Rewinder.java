@@ -192,6 +192,11 @@ final class Rewinder implements LateSamples {
     }
 
     @Override
+    public boolean isInMajority() {
+        return cluster.isInMajority();
+    }
+
+    @Override
     public boolean isCutOffSince(Instant time) {
         Instant received = arrivals.lastReceived();
         return !cluster.isInMajority()

@@ -88,11 +88,11 @@ public final class AlertingRules {
 
     /// The step of one alert.
     private record Change(RuleAlert alert, AlertFold before, AlertFold after) {
-        /// Whether the alert becomes pending, is firing without having been sent, or resolves.
+        /// Whether the alert begins or ends, or is firing without having been sent.
         boolean isNews() {
             return after.firedAt().isPresent()
                     ? alert.lastSentAt().isEmpty()
-                    : before.isResolvedBy(after) || (after.isActive() && !before.isActive());
+                    : after.isActive() != before.isActive();
         }
     }
 
@@ -199,6 +199,8 @@ public final class AlertingRules {
                 "exceeded limit of " + limit + " with " + alerts + " alerts");
     }
 
+    /// Without a majority, a member may be reading a part of the samples. It only keeps its firing
+    /// alerts from expiring, so that what the majority has seen of them stands after the heal.
     private Outcome conclude(Evaluation evaluation, List<Change> changes, boolean overtaken) {
         Tick tick = evaluation.tick();
         Rule rule = evaluation.rule();
@@ -212,14 +214,22 @@ public final class AlertingRules {
         long sampleMillis = evaluation.group().sampleMillis(tick.slot());
         var samples = new ArrayList<Sample>();
         boolean fires = false;
-        boolean cutOff =
-                rule.readsPushedSamples()
-                        && evaluation.late().isCutOffSince(tick.slot().minus(interval));
+        boolean minority = rule.readsPushedSamples() && !evaluation.late().isInMajority();
+        boolean cutOff = minority && evaluation.late().isCutOffSince(tick.slot().minus(interval));
+        boolean keepsAlive =
+                minority && !quiet && rule.keepAlive(tick.slot(), settings.get().resendDelay());
         for (Change change : changes) {
-            if (cutOff && !change.isNews()) {
-                keepLocally(evaluation, change, quiet, batch);
+            boolean known = !change.isNews();
+            boolean provisional = minority && known && change.after().firedAt().isPresent();
+            if (provisional
+                    && !quiet
+                    && (keepsAlive || isUnconfirmed(evaluation, change.alert()))) {
+                batch.addKeptAlive(change.alert(), change.after().firedAt().get());
+            }
+            if (cutOff && known) {
+                keepLocally(evaluation, change);
             } else {
-                publish(evaluation, change, quiet, batch);
+                publish(evaluation, change, quiet || provisional, batch);
             }
             AlertSeries.add(
                     evaluation.spec(),
@@ -253,19 +263,12 @@ public final class AlertingRules {
 
     /// A member that is cut off learns nothing about the alerts that it knows. What it infers from
     /// its old samples must not override what the other members have seen when the partition heals.
-    private void keepLocally(
-            Evaluation evaluation, Change change, boolean quiet, AlertBatch batch) {
+    private void keepLocally(Evaluation evaluation, Change change) {
         Rule rule = evaluation.rule();
         Fingerprint id = change.alert().labels().fingerprint();
-        RuleAlert alert = change.alert();
-        Optional<Instant> firedAt = change.after().firedAt().filter(_ -> !quiet);
-        if (firedAt.isPresent() && (isDue(evaluation, alert) || isUnconfirmed(evaluation, alert))) {
-            batch.addKeptAlive(alert, firedAt.get());
-            alert = RuleAlerts.sent(alert, evaluation.slot());
-        }
         changedTimeline(rule, change, evaluation.slot())
                 .ifPresent(timeline -> timelines.putLocally(rule.key(), id, timeline));
-        states.putLocally(rule.key(), alert);
+        states.putLocally(rule.key(), change.alert());
     }
 
     /// Whether an alert has fired on a part of its sender's backlog. The rest may show that it has
@@ -314,15 +317,12 @@ public final class AlertingRules {
     }
 
     private RuleAlert sendIfDue(Evaluation evaluation, RuleAlert alert, AlertBatch batch) {
-        boolean due = isDue(evaluation, alert);
+        boolean due =
+                RuleAlerts.needsSending(alert, evaluation.slot(), settings.get().resendDelay());
         if (due || isUnconfirmed(evaluation, alert)) {
             batch.add(alert, evaluation.slot());
         }
         return due ? RuleAlerts.sent(alert, evaluation.slot()) : alert;
-    }
-
-    private boolean isDue(Evaluation evaluation, RuleAlert alert) {
-        return RuleAlerts.needsSending(alert, evaluation.slot(), settings.get().resendDelay());
     }
 
     /// Whether the alert fired or resolved just before this member took over its group.

@@ -30,6 +30,11 @@ public interface LateSamples {
                 public void rewind(Rule rule, Instant from) {}
 
                 @Override
+                public boolean isInMajority() {
+                    return true;
+                }
+
+                @Override
                 public boolean isCutOffSince(Instant time) {
                     return false;
                 }
@@ -46,6 +51,8 @@ public interface LateSamples {
 
     /// Asks for the rule's evaluations from this time on to be repeated.
     void rewind(Rule rule, Instant from);
+
+    boolean isInMajority();
 
     /// Whether this member reaches no majority, and has received no sample since this time or since
     /// it lost the majority.
