@@ -68,6 +68,7 @@ class HostileClientsTest {
                             HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                                     .header("Content-Type", type)
                                     .header("X-Forwarded-For", "10.0.0.1")
+                                    .header("Sec-Fetch-Site", "same-origin")
                                     .timeout(Duration.ofSeconds(30))
                                     .POST(BodyPublishers.ofString("x".repeat(length)))
                                     .build(),

@@ -161,7 +161,7 @@ class PersistentConnectionTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "Origin: http://elsewhere\r\n",
+                "Origin: http://here:9093\r\n",
                 "X-Anything: 1\r\n",
                 "Accept: */*\r\n",
                 "accept-ENCODING: gzip\r\n"
