@@ -326,7 +326,7 @@
         <excludedGroups>soak</excludedGroups>
       </properties>
     </profile>
-    <!-- Runs only the simulations with fresh seeds or very large clusters. -->
+    <!-- Runs only the tests with fresh seeds, very large clusters or days of accelerated time. -->
     <profile>
       <id>soak</id>
       <properties>

@@ -346,7 +346,8 @@ final class ReplicaStore<K, V> {
     void tick() {
         forget();
         logWriter.tick();
-        if (isHalfOver() && (log.isWorthCompacting() || isCompactionDue())) {
+        // A snapshot would lack the writes that are logged but not applied.
+        if (unapplied == 0 && ((isHalfOver() && log.isWorthCompacting()) || isCompactionDue())) {
             compactedNanos = loop.monotonicNanos();
             logged = contents.size();
             log.compact(snapshot());
@@ -355,7 +356,7 @@ final class ReplicaStore<K, V> {
     }
 
     private boolean isCompactionDue() {
-        return logged > 0
+        return logged > contents.size()
                 && loop.monotonicNanos() - compactedNanos >= COMPACTION_INTERVAL.toNanos()
                 && log.canCompact();
     }
@@ -363,8 +364,7 @@ final class ReplicaStore<K, V> {
     /// Whether half of the log is superseded. During a storm of new alerts, compaction would free
     /// nothing.
     private boolean isHalfOver() {
-        // A snapshot would lack the writes that are logged but not applied.
-        return unapplied == 0 && logged >= 2L * contents.size();
+        return logged >= 2L * contents.size();
     }
 
     /// Removes expired entries, once a minute.

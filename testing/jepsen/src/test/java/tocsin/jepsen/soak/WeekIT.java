@@ -1,0 +1,258 @@
+package tocsin.jepsen.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.jepsen.process.Cluster;
+import tocsin.jepsen.process.Daemon;
+import tocsin.jepsen.process.Host;
+import tocsin.jepsen.process.Http;
+import tocsin.jepsen.process.Member;
+import tocsin.jepsen.process.Product;
+import tocsin.jepsen.process.Site;
+import tocsin.jepsen.process.Waiting;
+import tocsin.jepsen.process.WebhookSink;
+import tocsin.jepsen.process.WriteRequest;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Runs three members through ten days, three hours at a time. Every step brings new series, alerts
+/// and a silence. Rules and routing change every six hours, and each day a member is stopped or
+/// killed. The first member runs throughout, so that a leak in its memory shows.
+///
+/// Retention is a day, but some replicated entries stay for five more, for members that are away.
+/// So nothing may be larger in the last two days than in the two before. The measurements are
+/// written to `target/soak.tsv`.
+@Tag("soak")
+final class WeekIT {
+    private static final int DAYS = 10;
+    private static final int STEP_HOURS = 3;
+    private static final int SERIES = 200;
+    private static final int NEW_SERIES_PER_HOUR = 20;
+    private static final int NEW_ALERTS = 20;
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    /// The real time that members get for the work of one step, at least.
+    private static final Duration PACE = Duration.ofSeconds(4);
+
+    private static final Path MEASUREMENTS = Path.of("target", "soak.tsv");
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path folder;
+
+    /// The values of each measurement, by hour.
+    private final Map<String, NavigableMap<Integer, Long>> measured = new TreeMap<>();
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void memoryDescriptorsAndDirectoriesLevelOff() throws IOException {
+        var clock = new SteppedClock(folder);
+        Files.writeString(MEASUREMENTS, "");
+        try (var sink = new WebhookSink("127.0.0.1");
+                var cluster = cluster(clock)) {
+            configure(0, sink);
+            cluster.start();
+            for (int hour = 0; hour < 24 * DAYS; hour += STEP_HOURS) {
+                clock.advance(Duration.ofHours(STEP_HOURS));
+                long began = System.nanoTime();
+                Member entry = cluster.member(hour / STEP_HOURS % 3);
+                writeSamples(entry, hour, clock.now());
+                postAlerts(entry, hour, clock.now());
+                postSilence(entry, hour, clock.now());
+                String name = "Hour" + hour;
+                Waiting.until(
+                        name + " is delivered",
+                        TIMEOUT,
+                        () -> sink.notificationCount(name, "firing") > 0);
+                if (hour % 6 == 3) {
+                    configure(hour, sink);
+                    cluster.members()
+                            .forEach(each -> Http.post(each.uri("/-/reload"), "").required());
+                }
+                Waiting.pause(PACE.minusNanos(System.nanoTime() - began));
+                measure(cluster, hour);
+                if (hour % 24 == 12) {
+                    restart(cluster, hour / 24);
+                }
+            }
+            assertThat(sink.notificationCount("Busy", "firing"))
+                    .as("pages from rules")
+                    .isGreaterThan(DAYS);
+        }
+        assertThat(growing()).as("still growing; see %s", MEASUREMENTS).isEmpty();
+    }
+
+    private Cluster cluster(SteppedClock clock) {
+        var site =
+                new Site(
+                        Collections.nCopies(3, Host.LOOPBACK),
+                        "127.0.0.1",
+                        (place, log, line, _) ->
+                                new Daemon(place.name(), log, line, clock.environment()));
+        var product =
+                new Product.Tocsin(
+                        List.of(
+                                Product.PEER_TIMEOUT,
+                                "--tocsin.config=" + folder.resolve("tocsin.yml"),
+                                "--data.retention=24h",
+                                "--storage.history.retention=24h",
+                                "--storage.samples.retention=24h"));
+        return Cluster.of(
+                new Cluster.Plan(
+                        product,
+                        site,
+                        folder,
+                        folder.resolve("alertmanager.yml"),
+                        0,
+                        false,
+                        false));
+    }
+
+    /// Each version has a receiver and a rule group with new names. Alerts go to one that stays,
+    /// because the log remembers unresolved notifications of a removed receiver for 30 days.
+    private void configure(int version, WebhookSink sink) throws IOException {
+        Files.writeString(folder.resolve("tocsin.yml"), "rule_files: [rules.yml]\n");
+        Files.writeString(
+                folder.resolve("alertmanager.yml"),
+                """
+                route: {receiver: pager, group_by: [alertname, service], group_wait: 0s}
+                receivers:
+                - {name: pager, webhook_configs: [{url: '%2$s'}]}
+                - {name: team%1$d, webhook_configs: [{url: '%2$s'}]}
+                """
+                        .formatted(version, sink.url()));
+        Files.writeString(
+                folder.resolve("rules.yml"),
+                """
+                groups:
+                - name: lasting
+                  interval: 5m
+                  rules:
+                  - {record: 'service:load:sum', expr: 'sum by (service) (load)'}
+                  - {alert: Busy, expr: 'load > 95', for: 5m}
+                - name: passing%1$d
+                  interval: 5m
+                  rules: [{record: 'load:max%1$d', expr: 'max(load)'}]
+                """
+                        .formatted(version));
+    }
+
+    private static void writeSamples(Member member, int hour, Instant now) {
+        var request = new WriteRequest();
+        for (int minutes = 60 * STEP_HOURS - 5; minutes >= 0; minutes -= 5) {
+            long at = now.minusSeconds(60L * minutes).toEpochMilli();
+            for (int pod = hour * NEW_SERIES_PER_HOUR;
+                    pod < hour * NEW_SERIES_PER_HOUR + SERIES;
+                    pod++) {
+                request.add(
+                        at,
+                        pod % 100,
+                        "__name__",
+                        "load",
+                        "pod",
+                        "p" + pod,
+                        "service",
+                        "s" + pod % 10);
+            }
+        }
+        Http.postSamples(member.uri("/api/v1/write"), request.body()).required();
+    }
+
+    private static void postAlerts(Member member, int hour, Instant now) {
+        String alert =
+                """
+                {"labels": {"alertname": "Hour%d", "service": "s%d", "instance": "i%d"},
+                 "startsAt": "%s", "endsAt": "%s"}
+                """;
+        Instant end = now.plus(Duration.ofHours(STEP_HOURS + 1));
+        Http.post(
+                        member.uri("/api/v2/alerts"),
+                        IntStream.range(0, NEW_ALERTS)
+                                .mapToObj(i -> alert.formatted(hour, i % 5, i, now, end))
+                                .collect(Collectors.joining(",", "[", "]")))
+                .required();
+    }
+
+    private static void postSilence(Member member, int hour, Instant now) {
+        String silence =
+                """
+                {"matchers": [{"name": "pod", "value": "p%d", "isRegex": false}], "comment": "soak",
+                 "createdBy": "soak", "startsAt": "%s", "endsAt": "%s"}
+                """;
+        Http.post(
+                        member.uri("/api/v2/silences"),
+                        silence.formatted(
+                                hour * NEW_SERIES_PER_HOUR + 99,
+                                now,
+                                now.plus(Duration.ofHours(STEP_HOURS + 1))))
+                .required();
+    }
+
+    private static void restart(Cluster cluster, int day) {
+        Member member = cluster.member(1 + day % 2);
+        if (day % 4 < 2) {
+            member.daemon().terminate();
+        } else {
+            member.daemon().killHard();
+        }
+        member.start();
+        cluster.awaitWhole();
+    }
+
+    private void measure(Cluster cluster, int hour) throws IOException {
+        var lines = new ArrayList<String>();
+        for (Member member : cluster.members()) {
+            var usage = new TreeMap<>(Usage.of(member));
+            if (hour % 12 == 9) {
+                usage.put("live heap bytes", Usage.liveBytes(member));
+            }
+            for (var each : usage.entrySet()) {
+                String name = member.name() + " " + each.getKey();
+                measured.computeIfAbsent(name, _ -> new TreeMap<>()).put(hour, each.getValue());
+                lines.add(hour + "\t" + name + "\t" + each.getValue());
+            }
+        }
+        Files.write(MEASUREMENTS, lines, StandardOpenOption.APPEND);
+    }
+
+    /// Steady growth since the start would add 28%. The constants allow for noise in small values.
+    private List<String> growing() {
+        var growing = new ArrayList<String>();
+        measured.forEach((name, values) -> {
+            long earlier = median(values, DAYS - 4);
+            long last = median(values, DAYS - 2);
+            if (last > earlier * 1.15 + (name.endsWith("bytes") ? 16 << 10 : 8)) {
+                growing.add(name + " grew from " + earlier + " to " + last);
+            }
+        });
+        return growing;
+    }
+
+    /// The median of two days. A running compaction, or a log before it, is briefly much larger.
+    private static long median(NavigableMap<Integer, Long> values, int firstDay) {
+        List<Long> sorted =
+                values.subMap(24 * firstDay, 24 * (firstDay + 2)).values().stream()
+                        .sorted()
+                        .toList();
+        return sorted.isEmpty() ? 0 : sorted.get(sorted.size() / 2);
+    }
+}
