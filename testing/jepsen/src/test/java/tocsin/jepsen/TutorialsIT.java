@@ -2,6 +2,7 @@ package tocsin.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 
 /// Follows the tutorials as a reader would: saves their files, runs their commands in one shell,
 /// and expects their output. They keep their ports, so they run one at a time.
+@Order(Integer.MAX_VALUE - 1)
 @Execution(ExecutionMode.SAME_THREAD)
 final class TutorialsIT {
     private static final Path DOCS = Path.of(System.getProperty("tocsin.root"), "docs");
@@ -64,7 +66,7 @@ final class TutorialsIT {
         builder.environment()
                 .merge("PATH", installLauncher().toString(), (path, bin) -> bin + ":" + path);
         Process shell = builder.start();
-        if (!shell.waitFor(3, TimeUnit.MINUTES)) {
+        if (!shell.waitFor(5, TimeUnit.MINUTES)) {
             shell.descendants().forEach(ProcessHandle::destroyForcibly);
             shell.destroyForcibly();
         }

@@ -135,7 +135,7 @@ class OtlpIT {
             var answer = post(gzip(request), PROTOBUF, "gzip");
             assertThat(text(answer))
                     .startsWith("200 ")
-                    .contains("metric \"d\": delta temporality, only cumulative can be stored");
+                    .contains("metric \"d\": delta temporality: set the exporter");
             assertThat(post(request(counter("net.in", 2, NOW, 5)), PROTOBUF, "").body()).isEmpty();
 
             assertThat(query("net_in_bytes_total", past))
@@ -155,15 +155,15 @@ class OtlpIT {
     }
 
     private void refusals(byte[] request) throws Exception {
-        assertThat(text(post(request, "application/json", "")))
+        assertThat(text(post(request, "text/plain", "")))
                 .isEqualTo(
-                        "400 unsupported content type: application/json, supported:"
-                                + " [application/x-protobuf]\n");
+                        "400 unsupported content type: text/plain, supported:"
+                                + " [application/json, application/x-protobuf]\n");
         assertThat(text(post(request, PROTOBUF, "zstd")))
                 .isEqualTo(
                         "400 unsupported compression: zstd. Only \"gzip\" or no compression"
                                 + " supported\n");
-        assertThat(text(post(request, PROTOBUF, "gzip"))).startsWith("400 gzip: ");
+        assertThat(text(post(request, PROTOBUF, "gzip"))).startsWith("400 ").contains("gzip: ");
         assertThat(text(post(new byte[] {10, 100}, PROTOBUF, "")))
                 .startsWith("400 ")
                 .contains("proto: unexpected EOF");

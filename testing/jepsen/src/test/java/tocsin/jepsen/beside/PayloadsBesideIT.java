@@ -60,7 +60,15 @@ class PayloadsBesideIT {
         awaitSilence(providers);
         assertThat(captured(providers, true))
                 .isNotEmpty()
-                .containsExactlyElementsOf(captured(providers, false));
+                .containsExactlyElementsOf(
+                        captured(providers, false).stream()
+                                .map(PayloadsBesideIT::withDiscordConfirmation)
+                                .toList());
+    }
+
+    /// The one deliberate difference.
+    private static String withDiscordConfirmation(String request) {
+        return request.replaceFirst("\\APOST /discord/\\w+\n", "$0  wait=true\n");
     }
 
     /// @param ends the `endsAt` field, or empty
