@@ -206,7 +206,8 @@ public final class AlertingRules {
         Rule rule = evaluation.rule();
         // An alert from a missed or slow evaluation must not arrive already expired.
         Duration interval = evaluation.group().interval();
-        boolean late = tick.isPast() || tick.isLate(states.now(), interval);
+        Duration resends = Collections.max(List.of(interval, settings.get().resendDelay()));
+        boolean late = tick.isPast() || tick.isLate(states.now(), resends);
         var batch =
                 new AlertBatch(rule, interval, settings.get(), late ? states.now() : tick.start());
         // A rewind will shortly judge the missed evaluations on more samples.
