@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.jepsen.process.Cluster;
+import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Host;
 import tocsin.jepsen.process.Http;
@@ -156,6 +157,7 @@ final class PrometheusClientsIT {
         URI tocsin = cluster.member(0).uri("/");
         String metrics =
                 """
+                {"name": "plain", "gauge": {"dataPoints": [{TIME, "asInt": "5"}]}},
                 {"name": "queue.depth", "gauge": {"dataPoints": [{TIME, "asInt": "3"}]}},
                 {"name": "native", "exponentialHistogram": {"aggregationTemporality": 2, "dataPoints": [
                   {TIME, "count": "4", "sum": 5, "zeroCount": "1", "positive": {"bucketCounts": ["1", "2"]}}]}},
@@ -166,6 +168,46 @@ final class PrometheusClientsIT {
         String time = "\"timeUnixNano\": \"" + Instant.now().toEpochMilli() * 1_000_000 + "\"";
         assertThat(export(cluster.member(0), metrics.replace("TIME", time)))
                 .isEqualTo(new Http.Answer(200, "{}"));
+        withCommonProtocols(tocsin);
+        if (isPrometheus3()) {
+            withProtocolsOfVersion3(tocsin);
+        }
+    }
+
+    private static void withCommonProtocols(URI tocsin) throws IOException {
+        String config =
+                """
+                global: {scrape_interval: 1s}
+                remote_read: [{url: "http://TOCSIN/api/v1/read", read_recent: true}]
+                remote_write:
+                - url: http://TOCSIN/api/v1/write
+                  queue_config: {batch_send_deadline: 100ms}
+                  write_relabel_configs: [{source_labels: [job], regex: common, action: keep}]
+                scrape_configs:
+                - {job_name: common, static_configs: [{targets: [MOCK]}]}
+                - job_name: federate
+                  honor_labels: true
+                  metrics_path: /federate
+                  params: {'match[]': ['{job="shop"}']}
+                  static_configs: [{targets: [TOCSIN], labels: {via: federation}}]
+                """;
+        URI prometheus = URI.create("http://127.0.0.1:" + FreePort.find());
+        try (var _ =
+                daemon(
+                        "prometheus",
+                        "--config.file="
+                                + file(
+                                        "common.yml",
+                                        config.replace("TOCSIN", tocsin.getAuthority())),
+                        "--storage.tsdb.path=" + folder.resolve("common"),
+                        "--web.listen-address=" + prometheus.getAuthority())) {
+            await(prometheus, "plain{via='', site='eu'}", "5");
+            await(prometheus, "plain{via='federation', site='eu'}", "5");
+            await(tocsin, "scraped_total{job='common'}", "7");
+        }
+    }
+
+    private static void withProtocolsOfVersion3(URI tocsin) throws IOException {
         String federate =
                 """
                 - job_name: PROTOCOL
@@ -239,22 +281,33 @@ final class PrometheusClientsIT {
                         "scrape_configs: [{job_name: vmagent, scrape_interval: 1s, static_configs:"
                                 + " [{targets: [MOCK]}]}]");
         try (var _ =
-                        daemon(
-                                "vmagent",
-                                "-promscrape.config=" + config,
-                                "-remoteWrite.url=" + write,
-                                "-remoteWrite.tmpDataPath=" + folder.resolve("vmagent"),
-                                "-httpListenAddr=127.0.0.1:" + FreePort.find());
-                var _ =
-                        daemon(
-                                "promtool",
-                                "push",
-                                "metrics",
-                                write.toString(),
-                                file("pushed.txt", "pushed 2\n").toString())) {
+                daemon(
+                        "vmagent",
+                        "-promscrape.config=" + config,
+                        "-remoteWrite.url=" + write,
+                        "-remoteWrite.tmpDataPath=" + folder.resolve("vmagent"),
+                        "-httpListenAddr=127.0.0.1:" + FreePort.find())) {
             await(write, "scraped_total{job='vmagent'}", "7");
+        }
+        if (isPrometheus3()) {
+            Commands.run(
+                            List.of(
+                                    "promtool",
+                                    "push",
+                                    "metrics",
+                                    write.toString(),
+                                    file("pushed.txt", "pushed 2\n").toString()))
+                    .required();
             await(write, "pushed", "2");
         }
+    }
+
+    /// Debian 12's Prometheus has no UTF-8 names, remote write 2.0, `promtool push` or federation
+    /// of native histograms.
+    private static boolean isPrometheus3() {
+        return !Commands.run(List.of("sh", "-c", "prometheus --version 2>&1"))
+                .required()
+                .contains("version 2.");
     }
 
     @Test
