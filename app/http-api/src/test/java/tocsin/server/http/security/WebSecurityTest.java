@@ -378,7 +378,15 @@ class WebSecurityTest {
                     folder.resolve("other.crt"), "\n".repeat(100), StandardOpenOption.APPEND);
 
             assertThat(get(client, "https").body()).contains("no longer accepts");
-            assertThatThrownBy(() -> get(client, "https")).isInstanceOf(IOException.class);
+            // HTTP/2 closes after the response, so further requests may still be refused on it.
+            assertThatThrownBy(
+                            () -> {
+                                for (int i = 0; i < 1_000; i++) {
+                                    assertThat(get(client, "https").body())
+                                            .contains("no longer accepts");
+                                }
+                            })
+                    .isInstanceOf(IOException.class);
         }
     }
 
