@@ -73,7 +73,7 @@ final class Relabel {
     }
 
     static Labels withoutMetadata(Labels labels) {
-        return labels.without(METADATA);
+        return SharedLabels.of(labels.without(METADATA));
     }
 
     static Relabel of(Shape input, Rule rule, Budget budget) {
