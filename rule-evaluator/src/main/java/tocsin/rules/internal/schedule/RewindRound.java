@@ -41,15 +41,17 @@ final class RewindRound {
         private final List<String> rules;
         private final boolean owner;
         private final long term;
+        private final Instant first;
         private Instant next;
 
-        Cursor(GroupScheduler scheduler, GroupRewind rewind, List<String> rules, Instant next) {
+        Cursor(GroupScheduler scheduler, GroupRewind rewind, List<String> rules, Instant first) {
             this.scheduler = scheduler;
             this.rewind = rewind;
             this.rules = rules;
             this.owner = scheduler.ownership().isOwner();
             this.term = scheduler.ownership().term();
-            this.next = next;
+            this.first = first;
+            this.next = first;
         }
 
         boolean isValid() {
@@ -122,7 +124,10 @@ final class RewindRound {
 
     /// The oldest time that an unfinished rule started from, or [Instant#MAX].
     Instant oldest() {
-        return rules.values().stream().min(Comparator.naturalOrder()).orElse(Instant.MAX);
+        return cursors.stream()
+                .map(cursor -> cursor.first)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
     }
 
     /// Takes the next step, or finishes the groups that have none left.
