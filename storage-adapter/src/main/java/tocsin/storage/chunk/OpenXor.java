@@ -1,5 +1,6 @@
 package tocsin.storage.chunk;
 
+import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.codec.BitOut;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;
@@ -12,11 +13,15 @@ import tocsin.storage.codec.CorruptDataException;
 public final class OpenXor extends OpenChunk {
     private static final int INITIAL_CAPACITY = 40;
     private static final int NO_WINDOW = 0xff;
+    private static final long UNKNOWN = Double.doubleToRawLongBits(SampleBuffer.NO_VALUE);
 
     private final BitOut out;
     private long distance;
     private long valueBits;
     private long window;
+
+    /// The value before the last one; unknown in a chunk that was just restored.
+    private long previousBits = UNKNOWN;
 
     /// An empty chunk.
     public OpenXor() {
@@ -75,6 +80,7 @@ public final class OpenXor extends OpenChunk {
             distance = next;
             window = XorWindow.encode(out, bits ^ valueBits, window);
         }
+        previousBits = valueBits;
         valueBits = bits;
         maxTime = timestamp;
         count++;
@@ -102,6 +108,22 @@ public final class OpenXor extends OpenChunk {
     /// The bits of the last value.
     public long lastBits() {
         return valueBits;
+    }
+
+    /// Appends the newest sample of a range, if that needs no decoding. Rules evaluate a time a few
+    /// seconds in the past, so they often ask for the sample before the last.
+    ///
+    /// @return whether the range was searched
+    public boolean last(long fromExclusive, long toInclusive, SampleBuffer into) {
+        boolean isLast = maxTime <= toInclusive;
+        long time = isLast ? maxTime : maxTime - distance;
+        if (!isLast && (count < 2 || previousBits == UNKNOWN || time > toInclusive)) {
+            return false;
+        }
+        if (time > fromExclusive) {
+            into.add(time, Double.longBitsToDouble(isLast ? valueBits : previousBits));
+        }
+        return true;
     }
 
     @Override

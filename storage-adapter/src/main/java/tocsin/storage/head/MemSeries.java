@@ -398,25 +398,46 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
     @Override
     public void readAgain(long fromExclusive, long toInclusive, SampleBuffer into)
             throws SourceException {
-        long span = toInclusive - fromExclusive;
-        RecentSamples fresh;
+        RecentSamples fresh = null;
+        long through = toInclusive;
         lock();
         try {
             if (recent != null && recent.read(fromExclusive, toInclusive, into)) {
                 return;
             }
-            boolean ends =
-                    open instanceof OpenXor end && isLast(end) && end.maxTime() <= toInclusive;
-            fresh = ends ? RecentSamples.awaited(recent, span) : null;
-            recent = fresh == null ? recent : fresh;
+            if (open instanceof OpenXor end
+                    && isLast(end)
+                    && end.maxTime() - RecentSamples.MAX_LAG <= toInclusive) {
+                through = Math.max(toInclusive, end.maxTime());
+                fresh = RecentSamples.awaited(recent, through - fromExclusive);
+                recent = fresh == null ? recent : fresh;
+            }
         } finally {
             unlock();
         }
-        int before = into.size();
-        read(fromExclusive, toInclusive, into);
-        if (fresh != null) {
-            locked(() -> fresh.fill(fromExclusive, span, into, before));
+        if (fresh == null) {
+            read(fromExclusive, toInclusive, into);
+        } else {
+            readAndCache(fresh, fromExclusive, toInclusive, through, into);
         }
+    }
+
+    /// A cache must reach to the newest sample, at `through`, although the caller's range may not.
+    private void readAndCache(
+            RecentSamples cache,
+            long fromExclusive,
+            long toInclusive,
+            long through,
+            SampleBuffer into)
+            throws SourceException {
+        int before = into.size();
+        read(fromExclusive, through, into);
+        locked(() -> cache.fill(fromExclusive, through - fromExclusive, into, before));
+        int end = into.size();
+        while (end > before && into.timestamp(end - 1) > toInclusive) {
+            end--;
+        }
+        into.truncate(end);
     }
 
     @Override
@@ -425,14 +446,15 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         lock();
         try {
             OpenChunk end = open;
-            if (end != null && isLast(end) && end.maxTime() <= toInclusive) {
-                if (end.maxTime() <= fromExclusive) {
-                    return;
-                }
-                if (end instanceof OpenXor xor) {
-                    into.add(end.maxTime(), Double.longBitsToDouble(xor.lastBits()));
-                    return;
-                }
+            if (end != null && isLast(end) && end.maxTime() <= fromExclusive) {
+                return;
+            }
+            if (end instanceof OpenXor xor
+                    && (late == null
+                            || late.newest() <= fromExclusive
+                            || (isLast(end) && end.maxTime() <= toInclusive))
+                    && xor.last(fromExclusive, toInclusive, into)) {
+                return;
             }
         } finally {
             unlock();

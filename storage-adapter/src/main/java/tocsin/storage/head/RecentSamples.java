@@ -7,6 +7,10 @@ import tocsin.promql.value.SampleBuffer;
 /// Caches the newest decoded floats of a series for rules, which read almost the same range at
 /// every evaluation. It is discarded when unused. Guarded by the series' lock.
 final class RecentSamples {
+    /// Ranges that end up to this many milliseconds before the newest sample are cached. Rules lag
+    /// by their settle time and query offset.
+    static final long MAX_LAG = 120_000;
+
     /// Longer ranges are not worth the memory.
     private static final int MAX_COUNT = 128;
 

@@ -37,6 +37,9 @@ class ReadAgainTest {
     /// How far readers look back: rules of one minute up to two hours.
     private static final long[] SPANS = {60_000, 300_000, 300_000, 1_800_000, 7_200_000};
 
+    /// How far readers are behind the newest sample.
+    private static final long[] LAGS = {0, 0, 6_000, 20_000, 200_000};
+
     @TempDir Path folder;
 
     private static FloatHistogram histogram(double count) {
@@ -71,6 +74,19 @@ class ReadAgainTest {
         return text.toString();
     }
 
+    private static void assertLastSample(Series series, long from, long to) throws Exception {
+        var all = new SampleBuffer();
+        series.read(from, to, all);
+        var last = new SampleBuffer();
+        series.last(from, to, last);
+        assertThat(last.size() == 0).isEqualTo(all.size() == 0);
+        if (all.size() > 0) {
+            assertThat(last.timestamp(last.size() - 1)).isEqualTo(all.timestamp(all.size() - 1));
+            assertThat(Double.doubleToRawLongBits(last.value(last.size() - 1)))
+                    .isEqualTo(Double.doubleToRawLongBits(all.value(all.size() - 1)));
+        }
+    }
+
     private static void happen(LocalStore store, Random random, long at) throws Exception {
         switch (random.nextInt(300)) {
             case 0 -> store.delete(ALL, at - random.nextInt(600_000), at);
@@ -96,6 +112,7 @@ class ReadAgainTest {
         var random = new Random(seed);
         StoreSettings settings =
                 StoreSettings.of(folder.resolve("" + seed)).withLateWindow(Duration.ofHours(1));
+        long lag = LAGS[seed % LAGS.length];
         long[] spans = new long[1 + random.nextInt(3)];
         for (int i = 0; i < spans.length; i++) {
             spans[i] = SPANS[random.nextInt(SPANS.length)];
@@ -105,14 +122,15 @@ class ReadAgainTest {
             for (int tick = 0; tick < TICKS; tick++) {
                 long at = START + tick * INTERVAL;
                 happen(store, random, at);
-                long readLocked = at + random.nextInt(3) * 50 - 20;
+                long to = at + random.nextInt(3) * 50 - 20 - lag;
                 boolean sleeps = tick % 350 > 250;
                 for (long span : spans) {
-                    for (Series each : selector.select(readLocked - span, readLocked).series()) {
+                    for (Series each : selector.select(to - span, to).series()) {
+                        assertLastSample(each, to - span, to);
                         if (!sleeps) {
-                            assertThat(read(each, readLocked - span, readLocked, true))
+                            assertThat(read(each, to - span, to, true))
                                     .as("seed %d, tick %d, %d ms", seed, tick, span)
-                                    .isEqualTo(read(each, readLocked - span, readLocked, false));
+                                    .isEqualTo(read(each, to - span, to, false));
                         }
                     }
                 }

@@ -12,21 +12,26 @@ public final class SampleBuffer {
     /// Where a column has no sample at a step: a NaN that no computation gives.
     public static final double NO_VALUE = Double.longBitsToDouble(0x7ff8_0ab5_e000_0001L);
 
-    private long[] timestamps = new long[256];
-    private double[] values = new double[256];
+    private long[] timestamps = new long[32];
+    private double[] values = new double[32];
     private long @Nullable [] startTimestamps;
     private @Nullable FloatHistogram @Nullable [] histograms;
     private int size;
 
     /// Removes the samples and keeps the capacity.
     public void clear() {
-        if (histograms != null) {
-            Arrays.fill(histograms, 0, Math.min(size, histograms.length), null);
+        truncate(0);
+    }
+
+    /// Keeps the first `count` samples, which must exist.
+    public void truncate(int count) {
+        if (histograms != null && count < histograms.length) {
+            Arrays.fill(histograms, count, Math.min(size, histograms.length), null);
         }
-        if (startTimestamps != null) {
-            Arrays.fill(startTimestamps, 0, Math.min(size, startTimestamps.length), 0L);
+        if (startTimestamps != null && count < startTimestamps.length) {
+            Arrays.fill(startTimestamps, count, Math.min(size, startTimestamps.length), 0L);
         }
-        size = 0;
+        size = count;
     }
 
     /// Adds a float sample; `timestampMillis` must be above the last.
