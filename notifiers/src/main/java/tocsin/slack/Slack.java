@@ -74,11 +74,7 @@ record Slack(
         }
         if (response.isRefused(SlackError.CONTENT)) {
             render.report(Cause.INVALID_CONTENT, "only the summary was sent: " + response.cause());
-            String summary =
-                    render.summary()
-                            .replace("&", "&amp;")
-                            .replace("<", "&lt;")
-                            .replace(">", "&gt;");
+            String summary = SlackMessage.escape(render.summary());
             response = postNew(new JsonObject().with("text", summary), channel);
         }
         return response.delivery();

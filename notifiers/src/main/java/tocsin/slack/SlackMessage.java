@@ -201,7 +201,7 @@ record SlackMessage(
 
     /// Slack escapes the same three characters as HTML. A bare `@channel` is a mention with
     /// `link_names`.
-    private static String escape(String text) {
+    static String escape(String text) {
         return Markup.CHAT.escape(HtmlMarkup.INSTANCE.escape(text));
     }
 
