@@ -7,7 +7,6 @@ import tocsin.notify.DutySchema.Shift;
 import tocsin.replica.ReplicatedMap;
 import tocsin.routing.Route;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,11 +82,9 @@ public final class Duty implements Peers {
                 .anyMatch(status -> !status.begun() || status.since().isAfter(before));
     }
 
-    /// Whether a peer was up to receive a refresh of this alert. Sources refresh several times
-    /// before the expiry.
+    /// Whether a peer was up to receive a refresh of this alert.
     public boolean wouldHaveHeard(Alert alert) {
-        Duration lifetime = Duration.between(alert.updatedAt(), alert.endsAt());
-        Instant latest = alert.updatedAt().plus(lifetime.dividedBy(2));
+        Instant latest = alert.refreshDueAt();
         return live().stream()
                 .filter(member -> !member.equals(self()))
                 .anyMatch(member -> {

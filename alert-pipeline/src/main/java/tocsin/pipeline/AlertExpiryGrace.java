@@ -49,16 +49,10 @@ final class AlertExpiryGrace {
         Instant now = loop.now();
         alerts.extend(
                 alert ->
-                        isRefreshOverdue(alert, now)
+                        alert.refreshDueAt().isBefore(now)
                                 && needsResolution.test(alert)
                                 && !duty.wouldHaveHeard(alert),
                 now.plus(resolveTimeout.get()));
-    }
-
-    /// Sources refresh several times before the expiry, which may be only seconds away.
-    private static boolean isRefreshOverdue(Alert alert, Instant now) {
-        Duration lifetime = Duration.between(alert.updatedAt(), alert.endsAt());
-        return alert.updatedAt().plus(lifetime.dividedBy(2)).isBefore(now);
     }
 
     private void beat(Heartbeat heart) {

@@ -157,13 +157,11 @@ final class IsolationHold {
         }
     }
 
-    /// Senders refresh an alert several times before it expires.
     private boolean isAboutToExpire(Alert alert, Instant now) {
         if (!alert.isExpired(now.plus(MARGIN)) || alert.isResolved(now.minus(MARGIN))) {
             return false;
         }
-        Duration lifetime = Duration.between(alert.updatedAt(), alert.endsAt());
-        return lastPost.isBefore(alert.updatedAt().plus(lifetime.dividedBy(2)));
+        return lastPost.isBefore(alert.refreshDueAt());
     }
 
     /// The log has only a group's last notification, which may no longer list the resolution.

@@ -3,6 +3,7 @@ package tocsin.alert;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -109,6 +110,12 @@ public record Alert(
     /// its sender.
     public boolean isExpired(Instant at) {
         return isResolved(at) && endsAt.isAfter(updatedAt);
+    }
+
+    /// The time by which a working sender has refreshed it. Senders do so several times before an
+    /// alert expires.
+    public Instant refreshDueAt() {
+        return updatedAt.plus(Duration.between(updatedAt, endsAt).dividedBy(2));
     }
 
     /// The same alert, with its times shown in these offsets.
