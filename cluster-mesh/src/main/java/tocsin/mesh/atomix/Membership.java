@@ -92,13 +92,17 @@ final class Membership
                 Swim started = swim;
                 if (started != null) {
                     task.with(started);
-                    missing = started.missing();
-                    health = started.health();
+                    publish(started);
                 }
             });
         } catch (RejectedExecutionException e) {
             wire.dispatcher().refused("loop");
         }
+    }
+
+    private void publish(Swim state) {
+        missing = state.missing();
+        health = state.health();
     }
 
     @Override
@@ -113,8 +117,7 @@ final class Membership
                     Swim started = swim;
                     if (started != null) {
                         started.received(packet);
-                        missing = started.missing();
-                        health = started.health();
+                        publish(started);
                     }
                 };
         unicast.addListener(SUBJECT, heard, loop);
@@ -175,6 +178,8 @@ final class Membership
         if (started == null) {
             return;
         }
+        // A member that is cut off hears no packet, and its listeners must find the dead counted.
+        publish(started);
         Map<MemberId, Member> before = members;
         Map<MemberId, Member> now = new HashMap<>();
         for (Claim claim : started.members()) {

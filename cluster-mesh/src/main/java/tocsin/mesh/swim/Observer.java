@@ -2,7 +2,7 @@ package tocsin.mesh.swim;
 
 /// Receives membership events, on the membership loop.
 public interface Observer {
-    /// The set of members, or an address, changed.
+    /// The set of members or an address changed, or a former member was forgotten.
     void changed();
 
     /// A packet was refused, or a limit reached.

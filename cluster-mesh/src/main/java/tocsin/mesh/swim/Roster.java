@@ -77,7 +77,8 @@ final class Roster {
         return turn;
     }
 
-    void forget(Predicate<MemberState> which) {
-        others.values().removeIf(which);
+    /// Returns whether any member matched.
+    boolean forget(Predicate<MemberState> which) {
+        return others.values().removeIf(which);
     }
 }

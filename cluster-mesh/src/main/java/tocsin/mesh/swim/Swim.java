@@ -216,7 +216,9 @@ public final class Swim {
     }
 
     private void forget(long now) {
-        roster.forget(other -> other.isOver(now, timing.missedFor(), LEFT_RETENTION));
+        if (roster.forget(other -> other.isOver(now, timing.missedFor(), LEFT_RETENTION))) {
+            observer.changed();
+        }
     }
 
     /// Sends a packet, with any suspicion of the recipient as its first update.

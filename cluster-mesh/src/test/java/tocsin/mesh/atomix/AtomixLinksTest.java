@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -68,7 +69,35 @@ final class AtomixLinksTest {
         await(() -> a.allSupport("samples") && !a.supports("c", "leases"));
     }
 
+    @Test
+    void aMemberThatHearsNothingCountsItsPeerAsFailed() throws Exception {
+        try (var toA = new DroppingRelay();
+                var toB = new DroppingRelay()) {
+            List<Integer> ports = List.of(toA.port(), toB.port());
+            AtomixLinks a = join("a", toA.target(), ports, 0);
+            join("b", toB.target(), ports, 1);
+            await(() -> a.peers().size() == 1);
+            var failedWhenAlone = new CompletableFuture<Integer>();
+            a.watch(() -> {
+                if (a.peers().isEmpty()) {
+                    failedWhenAlone.complete(a.failed());
+                }
+            });
+
+            toA.drop();
+            toB.drop();
+
+            assertThat(failedWhenAlone.get(60, TimeUnit.SECONDS)).isEqualTo(1);
+        }
+    }
+
     private AtomixLinks join(String name, List<Integer> ports, int index, String... capabilities)
+            throws Exception {
+        return join(name, ports.get(index), ports, index, capabilities);
+    }
+
+    private AtomixLinks join(
+            String name, int listenPort, List<Integer> ports, int index, String... capabilities)
             throws Exception {
         var address = new InetSocketAddress("127.0.0.1", ports.get(index));
         AtomixLinks links =
@@ -77,7 +106,7 @@ final class AtomixLinksTest {
                         new AtomixSettings(
                                 name,
                                 "test",
-                                address,
+                                new InetSocketAddress("127.0.0.1", listenPort),
                                 address,
                                 "",
                                 ports.stream().map(port -> "127.0.0.1:" + port).toList(),
