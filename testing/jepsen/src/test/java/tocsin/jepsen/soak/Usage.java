@@ -28,7 +28,15 @@ final class Usage {
         for (File map : children(member.folder().resolve("state").toFile())) {
             add("state/" + map.getName(), map, usage);
         }
+        usage.put("samples bytes", allocatedBytes(member.folder().resolve("samples")));
         return usage;
+    }
+
+    /// The head's chunk files are sparse, and have their full length from the start. `du` fails if
+    /// a file disappears under it, and still prints the sum.
+    private static long allocatedBytes(Path directory) {
+        String output = Commands.run(List.of("du", "-s", "-B1", directory.toString())).output();
+        return Long.parseLong(output.split("\\s")[0]);
     }
 
     /// The size of the heap after a full collection.

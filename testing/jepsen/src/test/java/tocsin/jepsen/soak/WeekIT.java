@@ -71,6 +71,8 @@ final class WeekIT {
                 var cluster = cluster(clock)) {
             configure(0, sink);
             cluster.start();
+            awaitFirstEvaluation(cluster.member(0), clock.now());
+            long paged = 0;
             for (int hour = 0; hour < 24 * DAYS; hour += STEP_HOURS) {
                 clock.advance(Duration.ofHours(STEP_HOURS));
                 long began = System.nanoTime();
@@ -90,15 +92,27 @@ final class WeekIT {
                 }
                 Waiting.pause(PACE.minusNanos(System.nanoTime() - began));
                 measure(cluster, hour);
+                if (hour % 24 == 21) {
+                    long pages = sink.notificationCount("Busy", "firing");
+                    assertThat(pages).as("pages from rules by hour %d", hour).isGreaterThan(paged);
+                    paged = pages;
+                }
                 if (hour % 24 == 12) {
                     restart(cluster, hour / 24);
                 }
             }
-            assertThat(sink.notificationCount("Busy", "firing"))
-                    .as("pages from rules")
-                    .isGreaterThan(DAYS);
         }
         assertThat(growing()).as("still growing; see %s", MEASUREMENTS).isEmpty();
+    }
+
+    /// A step of the clock looks like a pause of all members, and only a group that has been
+    /// evaluated catches up after one. So new groups have a short interval.
+    private static void awaitFirstEvaluation(Member member, Instant now) {
+        writeSamples(member, 0, now);
+        Waiting.until(
+                "the rules are evaluated",
+                TIMEOUT,
+                () -> Http.get(member.uri("/api/v1/query?query=ALERTS")).body().contains("Busy"));
     }
 
     private Cluster cluster(SteppedClock clock) {
@@ -145,15 +159,15 @@ final class WeekIT {
                 """
                 groups:
                 - name: lasting
-                  interval: 5m
+                  interval: %2$s
                   rules:
                   - {record: 'service:load:sum', expr: 'sum by (service) (load)'}
                   - {alert: Busy, expr: 'load > 95', for: 5m}
                 - name: passing%1$d
-                  interval: 5m
+                  interval: 2s
                   rules: [{record: 'load:max%1$d', expr: 'max(load)'}]
                 """
-                        .formatted(version));
+                        .formatted(version, version == 0 ? "2s" : "5m"));
     }
 
     private static void writeSamples(Member member, int hour, Instant now) {
