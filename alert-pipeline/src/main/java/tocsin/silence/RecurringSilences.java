@@ -1,6 +1,7 @@
 package tocsin.silence;
 
 import tocsin.loop.EventLoop;
+import tocsin.loop.internal.SerialWrites;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.silence.RecurringEntry.Status;
@@ -15,7 +16,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 
 /// Stores recurring silences, and creates an ordinary silence for the current and the next window
 /// of each. Every member does so with the same IDs, so there is no leader to fail. Confined to the
@@ -40,7 +40,7 @@ public final class RecurringSilences {
     private int checksWithFile;
 
     private boolean started;
-    private CompletionStage<?> lastChange = CompletableFuture.completedFuture(true);
+    private final SerialWrites changes = new SerialWrites();
 
     /// The result of a change.
     public enum Result {
@@ -143,14 +143,7 @@ public final class RecurringSilences {
     ///
     /// @param replace whether it may replace one with the same name
     public CompletionStage<Result> save(RecurringSilence definition, boolean replace) {
-        return inTurn(() -> saveNow(definition, replace));
-    }
-
-    /// Runs a user's change after the previous one, which is visible only once it is durable.
-    private CompletionStage<Result> inTurn(Supplier<CompletionStage<Result>> change) {
-        CompletionStage<Result> result = lastChange.thenCompose(_ -> change.get());
-        lastChange = result.handle((_, _) -> true);
-        return result;
+        return changes.run(() -> saveNow(definition, replace));
     }
 
     private CompletionStage<Result> saveNow(RecurringSilence definition, boolean replace) {
@@ -199,7 +192,7 @@ public final class RecurringSilences {
 
     /// Like [#delete(String)], and records the user in the expired occurrences.
     public CompletionStage<Result> delete(String name, String user) {
-        return inTurn(() -> deleteNow(name, user));
+        return changes.run(() -> deleteNow(name, user));
     }
 
     private CompletionStage<Result> deleteNow(String name, String user) {

@@ -3,6 +3,7 @@ package tocsin.server.notebooks;
 import com.google.common.hash.Hashing;
 
 import tocsin.loop.EventLoop;
+import tocsin.loop.internal.SerialWrites;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.replica.WriteResult;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /// The notebooks of the cluster. Methods may be called from any thread.
 ///
@@ -31,7 +31,7 @@ public final class NotebookStore {
     private final ReplicatedMap<String, List<Revision>> map;
     private final EventLoop loop;
     private final String member;
-    private CompletionStage<?> lastWrite = CompletableFuture.completedFuture(true);
+    private final SerialWrites writes = new SerialWrites();
 
     /// Opens the map. Call this on `loop`.
     public NotebookStore(Replication replication, EventLoop loop, String member) {
@@ -75,15 +75,8 @@ public final class NotebookStore {
     /// Saves a notebook, or deletes it if `notebook` is empty.
     public CompletableFuture<Outcome> write(
             String id, String baseVersion, Optional<Notebook> notebook, String author) {
-        return loop.ask(() -> inTurn(() -> writeOnLoop(id, baseVersion, notebook, author)))
+        return loop.ask(() -> writes.run(() -> writeOnLoop(id, baseVersion, notebook, author)))
                 .thenCompose(written -> written);
-    }
-
-    /// Runs a write after the previous one, whose version is visible only once it is durable.
-    private CompletionStage<Outcome> inTurn(Supplier<CompletionStage<Outcome>> write) {
-        CompletionStage<Outcome> outcome = lastWrite.thenCompose(_ -> write.get());
-        lastWrite = outcome.handle((_, _) -> true);
-        return outcome;
     }
 
     private CompletionStage<Outcome> writeOnLoop(
