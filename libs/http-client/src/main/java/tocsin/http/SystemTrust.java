@@ -1,5 +1,7 @@
 package tocsin.http;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -25,9 +27,7 @@ final class SystemTrust extends X509ExtendedTrustManager {
     }
 
     SystemTrust(Map<String, String> environment) throws GeneralSecurityException {
-        var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init((KeyStore) null);
-        this.java = (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+        this.java = manager(null);
         this.environment = environment;
     }
 
@@ -39,6 +39,12 @@ final class SystemTrust extends X509ExtendedTrustManager {
         for (X509Certificate each : authorities) {
             store.setCertificateEntry("ca" + index++, each);
         }
+        return manager(store);
+    }
+
+    /// Without a store, it trusts what Java does.
+    private static X509ExtendedTrustManager manager(@Nullable KeyStore store)
+            throws GeneralSecurityException {
         var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(store);
         return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
