@@ -11,6 +11,7 @@ import tocsin.alert.Alert;
 import tocsin.pipeline.World.Member;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -133,17 +134,7 @@ final class IsolationHoldTest {
         world.network.cutOff("c", true);
         world.advance(15);
         Alert now = world.firing("Down", "1");
-        var _ =
-                a.pipeline.putFromRules(
-                        List.of(
-                                new Alert(
-                                        now.labels(),
-                                        now.annotations(),
-                                        world.start,
-                                        now.updatedAt(),
-                                        now.updatedAt(),
-                                        "",
-                                        false)));
+        sendFromRule(a, now, now.updatedAt(), now.updatedAt());
         for (int minute = 0; minute < minutes; minute++) {
             resendUnconfirmed(c);
             world.advance(60);
@@ -155,6 +146,10 @@ final class IsolationHoldTest {
 
     private void resendUnconfirmed(Member member) {
         Alert alert = world.firing("Down", "1");
+        sendFromRule(member, alert, alert.endsAt(), world.start);
+    }
+
+    private void sendFromRule(Member member, Alert alert, Instant endsAt, Instant updatedAt) {
         var _ =
                 member.pipeline.putFromRules(
                         List.of(
@@ -162,8 +157,8 @@ final class IsolationHoldTest {
                                         alert.labels(),
                                         alert.annotations(),
                                         world.start,
-                                        alert.endsAt(),
-                                        world.start,
+                                        endsAt,
+                                        updatedAt,
                                         "",
                                         false)));
     }

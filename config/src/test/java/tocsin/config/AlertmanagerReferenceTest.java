@@ -5,15 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-import tocsin.http.Destinations;
-import tocsin.http.Network;
-import tocsin.labels.MatcherParser;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -156,19 +152,8 @@ final class AlertmanagerReferenceTest {
         for (Shapes.Field parent : parents.reversed()) {
             yaml = (parent.isBlocks() ? "{%s: [%s]}" : "{%s: %s}").formatted(parent.name(), yaml);
         }
-        var rules =
-                new Network.Rules(
-                        Destinations.DEFAULT,
-                        Network.Limits.DEFAULT,
-                        "test",
-                        Map.of(),
-                        InstantSource.system());
         var problems = new Problems();
-        new AlertmanagerFile(
-                        new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),
-                        "http://localhost",
-                        Network.neverUsed(rules))
-                .read(Path.of("alertmanager.yml"), yaml, problems);
+        OfflineReader.with(Map.of()).read(Path.of("alertmanager.yml"), yaml, problems);
         return problems.report();
     }
 }

@@ -8,15 +8,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.http.Destinations;
-import tocsin.http.Network;
-import tocsin.labels.MatcherParser;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 
@@ -32,17 +28,7 @@ final class SubmittedFilesTest {
               webhook_configs: [{url: 'http://a/hunter2'}]
             """;
 
-    private final AlertmanagerFile reader =
-            new AlertmanagerFile(
-                    new MatcherParser(MatcherParser.Mode.FALLBACK, "test"),
-                    "http://localhost",
-                    new Network(
-                            new Network.Rules(
-                                    Destinations.DEFAULT,
-                                    Network.Limits.DEFAULT,
-                                    "test",
-                                    Map.of(),
-                                    InstantSource.system())));
+    private final AlertmanagerFile reader = OfflineReader.with(Map.of());
     private final Problems problems = new Problems();
 
     @TempDir Path folder;

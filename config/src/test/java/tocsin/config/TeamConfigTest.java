@@ -7,16 +7,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.http.Destinations;
-import tocsin.http.Network;
-import tocsin.labels.MatcherParser;
 import tocsin.routing.Route;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,16 +34,7 @@ final class TeamConfigTest {
 
     private AlertmanagerFile reader() {
         problems = new Problems();
-        return new AlertmanagerFile(
-                new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),
-                "http://localhost",
-                Network.neverUsed(
-                        new Network.Rules(
-                                Destinations.DEFAULT,
-                                Network.Limits.DEFAULT,
-                                "test",
-                                environment,
-                                InstantSource.system())));
+        return OfflineReader.with(environment);
     }
 
     private Path write(String name, String text) throws IOException {
