@@ -297,7 +297,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
 
     @Override
     public long completeSince() {
-        if (!settled) {
+        if (!settled || awaitsFirstAnswer()) {
             return NONE;
         }
         // Read first: a retry opens its gaps before it clears this.
@@ -308,6 +308,13 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
             }
         }
         return overCapacity ? OVER_CAPACITY : Math.max(strandedAt, blocks.completeSince());
+    }
+
+    /// A member that was alone sees its peers again before any has said what it missed. Rules would
+    /// meanwhile take its old samples for the end of the incidents that the peers have found.
+    private boolean awaitsFirstAnswer() {
+        return streams.values().stream().allMatch(stream -> stream.cursor().equals(Cursor.NONE))
+                && !client.peers().isEmpty();
     }
 
     /// Returns the progress of catching up.

@@ -197,6 +197,24 @@ final class SampleReplicationTest {
     }
 
     @Test
+    void aMemberThatWasAloneIsIncompleteUntilAPeerHasAnswered() throws Exception {
+        write("a", 900, 600);
+        awaitEqual();
+        cluster.isolated = "c";
+        cluster.get("c").replication().membershipSettled();
+        write("a", 600, 300);
+        assertThat(completeSince("c")).isEqualTo(SampleCoverage.ALL);
+
+        cluster.dropped = request -> request.from().equals("c");
+        cluster.isolated = "";
+        assertThat(completeSince("c")).isEqualTo(SampleCoverage.NONE);
+        assertThat(completeSince("a")).isEqualTo(SampleCoverage.ALL);
+
+        cluster.dropped = _ -> false;
+        awaitEqual();
+    }
+
+    @Test
     void anEmptyMemberCopiesTheHeadAndThenResumesTheBlocksAfterARestart() throws Exception {
         write("a", 9 * HOUR, 0);
         awaitEqual();
