@@ -3,11 +3,11 @@ package tocsin.storage.block;
 import org.roaringbitmap.IntIterator;
 
 import tocsin.labels.Labels;
+import tocsin.memory.Footprint;
 import tocsin.promql.source.Patience;
 import tocsin.storage.block.IndexWriter.ChunkRef;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.Encoding;
-import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.match.Search;
 import tocsin.storage.match.ValueTest;
@@ -22,6 +22,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
+import java.util.zip.CRC32C;
 
 /// A block open for reading. It needs no closing: its files are unmapped when it is garbage
 /// collected.
@@ -30,6 +32,10 @@ public final class Block {
 
     /// The cost of reading one index entry, in samples read.
     private static final long SERIES = 200;
+
+    private static final long SERIES_BYTES = 56;
+    private static final long LABEL_SET_BYTES = 80;
+    private static final long LABEL_BYTES = 40;
 
     private final Path folder;
     private volatile BlockMeta meta;
@@ -141,26 +147,52 @@ public final class Block {
         if (length > LARGEST_CHUNK) {
             throw file.wrong("invalid chunk size of " + length + " bytes");
         }
-        byte[] content = file.copy(cursor.position(), 1 + length);
-        if (file.u32(cursor.position() + 1 + length) != ByteOut.crc(content, 0, content.length)) {
+        int encoding = cursor.u8();
+        byte[] data = file.copy(cursor.position(), length);
+        var checksum = new CRC32C();
+        checksum.update(encoding);
+        checksum.update(data);
+        if (file.u32(cursor.position() + length) != (int) checksum.getValue()) {
             throw file.wrong("the checksum of the chunk at " + place.ref() + " does not match");
         }
-        byte[] data = new byte[(int) length];
-        System.arraycopy(content, 1, data, 0, data.length);
-        return Chunk.of(Encoding.of(content[0]), place.minTime(), place.maxTime(), data);
+        return Chunk.of(Encoding.of(encoding), place.minTime(), place.maxTime(), data);
+    }
+
+    List<ChunkRef> chunks(int series, long fromExclusive, long toInclusive)
+            throws CorruptDataException {
+        return index.chunks(series, fromExclusive, toInclusive);
     }
 
     /// The series that pass all tests, in order of labels.
     public List<BlockSeries> find(List<ValueTest> tests, Patience patience)
             throws CorruptDataException {
+        return find(tests, patience, new HashMap<>());
+    }
+
+    /// Like [#find(List, Patience)], for one of several blocks with mostly the same series.
+    ///
+    /// @param known label sets that the series share; new ones are added
+    public List<BlockSeries> find(
+            List<ValueTest> tests, Patience patience, Map<Labels, Labels> known)
+            throws CorruptDataException {
+        UnaryOperator<Labels> shared =
+                labels ->
+                        known.computeIfAbsent(
+                                labels,
+                                _ -> {
+                                    patience.reserve(
+                                            LABEL_SET_BYTES
+                                                    + LABEL_BYTES * labels.size()
+                                                    + Footprint.of(labels));
+                                    return labels;
+                                });
         try {
             var ids = Search.matching(index, tests, patience);
             var found = new ArrayList<BlockSeries>(ids.getCardinality());
             for (IntIterator each = ids.getIntIterator(); each.hasNext(); ) {
                 patience.spend(SERIES);
-                BlockSeries series = index.series(each.next(), this);
-                patience.reserve(series.heapBytes());
-                found.add(series);
+                patience.reserve(SERIES_BYTES);
+                found.add(index.series(each.next(), this, shared));
             }
             return found;
         } catch (UncheckedIOException e) {
@@ -182,7 +214,7 @@ public final class Block {
         }
 
         BlockSeries next() throws CorruptDataException {
-            return index.series(ids.next(), Block.this);
+            return index.series(ids.next(), Block.this, UnaryOperator.identity());
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /// The memory-mapped index of a block. The heap holds only the offsets of symbols and of every 32nd
 /// value of each label.
@@ -32,8 +33,6 @@ final class BlockIndex implements SearchableIndex {
     private final long symbolsAt;
     private final Map<String, LabelValues> names = new LinkedHashMap<>();
     private final RoaringBitmap all;
-
-    private record SeriesEntry(Labels labels, List<ChunkRef> chunks) {}
 
     /// The offsets of a label's values in the postings offset table.
     private static final class LabelValues {
@@ -242,31 +241,54 @@ final class BlockIndex implements SearchableIndex {
                 });
     }
 
-    BlockSeries series(int id, Block block) throws CorruptDataException {
-        SeriesEntry entry = entry(id);
-        return new BlockSeries(entry.labels(), block, entry.chunks(), id & 0xffffffffL);
-    }
-
-    private SeriesEntry entry(int id) throws CorruptDataException {
-        Cursor cursor = file.at(16 * (id & 0xffffffffL));
-        long length = cursor.uvarint();
-        var in = new ByteIn(file.checked(cursor.position(), length));
-        int count = in.count(2);
-        String[] pairs = new String[2 * count];
+    /// @param shared may replace the labels with equal ones
+    BlockSeries series(int id, Block block, UnaryOperator<Labels> shared)
+            throws CorruptDataException {
+        ByteIn in = entry(id);
+        String[] pairs = new String[2 * in.count(2)];
         for (int i = 0; i < pairs.length; i++) {
             pairs[i] = symbol(in.uvarint());
         }
-        int chunkCount = in.count(3);
-        var chunks = new ArrayList<ChunkRef>(chunkCount);
-        long before = 0;
-        long ref = 0;
-        for (int i = 0; i < chunkCount; i++) {
-            long minTime = i == 0 ? in.varint() : before + in.uvarint();
-            long maxTime = minTime + in.uvarint();
-            ref = i == 0 ? in.uvarint() : ref + in.varint();
-            chunks.add(new ChunkRef(minTime, maxTime, ref));
-            before = maxTime;
+        List<ChunkRef> chunks = chunks(in, Long.MIN_VALUE, Long.MAX_VALUE);
+        long minTime = chunks.isEmpty() ? Long.MAX_VALUE : chunks.getFirst().minTime();
+        long maxTime = chunks.isEmpty() ? Long.MIN_VALUE : chunks.getLast().maxTime();
+        return new BlockSeries(shared.apply(Labels.ofSorted(pairs)), block, id, minTime, maxTime);
+    }
+
+    /// The chunks of a series that overlap a range. They are read again each time, because a rule
+    /// over a month would otherwise hold a thousand references for each series.
+    List<ChunkRef> chunks(int id, long fromExclusive, long toInclusive)
+            throws CorruptDataException {
+        ByteIn in = entry(id);
+        for (int i = 2 * in.count(2); i > 0; i--) {
+            in.uvarint();
         }
-        return new SeriesEntry(Labels.ofSorted(pairs), chunks);
+        return chunks(in, fromExclusive, toInclusive);
+    }
+
+    private ByteIn entry(int id) throws CorruptDataException {
+        Cursor cursor = file.at(16 * (id & 0xffffffffL));
+        long length = cursor.uvarint();
+        return new ByteIn(file.checked(cursor.position(), length));
+    }
+
+    private static List<ChunkRef> chunks(ByteIn in, long fromExclusive, long toInclusive)
+            throws CorruptDataException {
+        int count = in.count(3);
+        var chunks = new ArrayList<ChunkRef>();
+        long maxTime = 0;
+        long ref = 0;
+        for (int i = 0; i < count; i++) {
+            long minTime = i == 0 ? in.varint() : maxTime + in.uvarint();
+            if (minTime > toInclusive) {
+                break;
+            }
+            maxTime = minTime + in.uvarint();
+            ref = i == 0 ? in.uvarint() : ref + in.varint();
+            if (maxTime > fromExclusive) {
+                chunks.add(new ChunkRef(minTime, maxTime, ref));
+            }
+        }
+        return chunks;
     }
 }

@@ -1,7 +1,6 @@
 package tocsin.storage.block;
 
 import tocsin.labels.Labels;
-import tocsin.memory.Footprint;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
@@ -21,14 +20,16 @@ import java.util.function.LongPredicate;
 public final class BlockSeries implements Series, ChunkedSeries {
     private final Labels labels;
     private final Block block;
-    private final List<ChunkRef> chunks;
-    private final long id;
+    private final int id;
+    private final long minTime;
+    private final long maxTime;
 
-    BlockSeries(Labels labels, Block block, List<ChunkRef> chunks, long id) {
+    BlockSeries(Labels labels, Block block, int id, long minTime, long maxTime) {
         this.labels = labels;
         this.block = block;
-        this.chunks = chunks;
         this.id = id;
+        this.minTime = minTime;
+        this.maxTime = maxTime;
     }
 
     @Override
@@ -36,42 +37,55 @@ public final class BlockSeries implements Series, ChunkedSeries {
         return labels;
     }
 
-    /// The series, its own copy of each label and its chunk references.
-    long heapBytes() {
-        return 128 + 40L * labels.size() + Footprint.of(labels) + 40L * chunks.size();
+    long id() {
+        return Integer.toUnsignedLong(id);
     }
 
-    long id() {
-        return id;
+    /// The time of the last sample, which may have been deleted.
+    public long maxTime() {
+        return maxTime;
+    }
+
+    private boolean overlaps(long fromExclusive, long toInclusive) {
+        return maxTime > fromExclusive && minTime <= toInclusive;
+    }
+
+    private List<ChunkRef> places(long fromExclusive, long toInclusive)
+            throws CorruptDataException {
+        return overlaps(fromExclusive, toInclusive)
+                ? block.chunks(id, fromExclusive, toInclusive)
+                : List.of();
     }
 
     /// Whether a chunk that is not entirely deleted overlaps the range.
     @Override
     public boolean mayHold(long fromExclusive, long toInclusive) {
-        for (ChunkRef place : chunks) {
-            if (place.maxTime() > fromExclusive && place.minTime() <= toInclusive) {
-                boolean deleted =
-                        block.deleted(id).stream()
-                                .anyMatch(each ->
-                                        each.holds(place.minTime()) && each.holds(place.maxTime()));
-                if (!deleted) {
-                    return true;
-                }
-            }
+        List<Interval> deleted = block.deleted(id());
+        try {
+            return places(fromExclusive, toInclusive).stream()
+                    .anyMatch(place -> !isDeleted(place, deleted));
+        } catch (CorruptDataException _) {
+            // Reading the series reports the damage.
+            return true;
         }
-        return false;
+    }
+
+    private static boolean isDeleted(ChunkRef place, List<Interval> deleted) {
+        return deleted.stream()
+                .anyMatch(each -> each.holds(place.minTime()) && each.holds(place.maxTime()));
     }
 
     @Override
     public void read(long fromExclusive, long toInclusive, SampleBuffer into)
             throws SourceException {
-        List<Interval> deleted = block.deleted(id);
+        if (!overlaps(fromExclusive, toInclusive)) {
+            return;
+        }
+        List<Interval> deleted = block.deleted(id());
         var all = deleted.isEmpty() ? into : new SampleBuffer();
         try {
-            for (ChunkRef place : chunks) {
-                if (place.maxTime() > fromExclusive && place.minTime() <= toInclusive) {
-                    block.chunk(place).read(fromExclusive, toInclusive, all);
-                }
+            for (ChunkRef place : places(fromExclusive, toInclusive)) {
+                block.chunk(place).read(fromExclusive, toInclusive, all);
             }
         } catch (CorruptDataException e) {
             throw new SourceException("a chunk of " + labels + ": " + e.getMessage(), e);
@@ -83,11 +97,8 @@ public final class BlockSeries implements Series, ChunkedSeries {
 
     /// Clips an inclusive range to the time span of the series.
     Optional<Interval> interval(long from, long to) {
-        if (chunks.isEmpty()) {
-            return Optional.empty();
-        }
-        long first = Math.max(from, chunks.getFirst().minTime());
-        long last = Math.min(to, chunks.getLast().maxTime());
+        long first = Math.max(from, minTime);
+        long last = Math.min(to, maxTime);
         return first <= last ? Optional.of(new Interval(first, last)) : Optional.empty();
     }
 
@@ -113,12 +124,9 @@ public final class BlockSeries implements Series, ChunkedSeries {
     /// Returns the chunks in order of time, re-encoding those that contain deleted samples.
     @Override
     public List<Chunk> chunks(long fromExclusive, long toInclusive) throws CorruptDataException {
-        List<Interval> deleted = block.deleted(id);
-        var all = new ArrayList<Chunk>(chunks.size());
-        for (ChunkRef place : chunks) {
-            if (place.maxTime() <= fromExclusive || place.minTime() > toInclusive) {
-                continue;
-            }
+        List<Interval> deleted = block.deleted(id());
+        var all = new ArrayList<Chunk>();
+        for (ChunkRef place : places(fromExclusive, toInclusive)) {
             Chunk chunk = block.chunk(place);
             boolean touched =
                     deleted.stream().anyMatch(each -> chunk.overlaps(each.from() - 1, each.to()));

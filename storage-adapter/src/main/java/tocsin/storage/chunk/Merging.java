@@ -60,6 +60,14 @@ public final class Merging {
         }
     }
 
+    /// Clears the hint of a sample that follows one from another source.
+    public static void detach(SampleBuffer samples, int index) {
+        FloatHistogram histogram = samples.histogram(index);
+        if (histogram != null) {
+            samples.replace(index, afterAnother(histogram));
+        }
+    }
+
     private static FloatHistogram afterAnother(FloatHistogram of) {
         return switch (of.counterResetHint()) {
             case GAUGE, UNKNOWN -> of;

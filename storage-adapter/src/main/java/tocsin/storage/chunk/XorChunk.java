@@ -6,6 +6,8 @@ import tocsin.storage.codec.CorruptDataException;
 
 /// Reads chunks of floats.
 final class XorChunk {
+    private static final int PEEKED = 57;
+
     private final BitIn in;
     private long valueBits;
     private int leading;
@@ -37,9 +39,18 @@ final class XorChunk {
             if (++i == count) {
                 return;
             }
-            distance = i == 1 ? in.uvarint() : distance + change();
+            // Most samples keep the interval, and repeat the value or the window of changed bits.
+            long ahead = i == 1 ? -1 : in.peek();
+            if (ahead >>> 62 == 0b00) {
+                in.skip(2);
+            } else if (ahead >>> 61 == 0b010 && significant > 0 && significant <= PEEKED - 3) {
+                in.skip(3 + significant);
+                valueBits ^= (ahead << 3) >>> (64 - significant) << (64 - leading - significant);
+            } else {
+                distance = i == 1 ? in.uvarint() : distance + change();
+                value();
+            }
             timestamp += distance;
-            value();
         }
     }
 

@@ -38,6 +38,19 @@ public final class BitIn {
         return (word((int) (from >>> 3)) << (int) (from & 7)) >>> (64 - count);
     }
 
+    /// The next 57 bits or more, in the high bits of the result, without consuming them.
+    public long peek() {
+        return word((int) (at >>> 3)) << (int) (at & 7);
+    }
+
+    /// Consumes bits that [#peek] has shown.
+    public void skip(int count) throws CorruptDataException {
+        at += count;
+        if (at > limit) {
+            throw new CorruptDataException("unexpected end of data at bit " + limit);
+        }
+    }
+
     /// Whether the next bit is set.
     public boolean bit() throws CorruptDataException {
         long from = at;

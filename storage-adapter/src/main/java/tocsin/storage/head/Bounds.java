@@ -1,5 +1,7 @@
 package tocsin.storage.head;
 
+import tocsin.storage.head.internal.Revisions;
+
 import java.util.concurrent.atomic.AtomicLong;
 
 /// The time range that the head holds and accepts. Each batch uses a [Window] of it.
@@ -16,6 +18,7 @@ public final class Bounds {
     private final AtomicLong newest = new AtomicLong(Long.MIN_VALUE);
     private final AtomicLong newestFed = new AtomicLong(Long.MIN_VALUE);
     private final AtomicLong oldest = new AtomicLong(Long.MAX_VALUE);
+    private final Revisions revisions = new Revisions();
     private volatile long notBefore = Long.MIN_VALUE;
 
     /// Creates bounds that initially accept any timestamp.
@@ -70,6 +73,10 @@ public final class Bounds {
     public void forgetBefore(long timestamp) {
         notBefore = Math.max(notBefore, timestamp);
         oldest.accumulateAndGet(timestamp, Math::max);
+    }
+
+    Revisions revisions() {
+        return revisions;
     }
 
     /// Extends the bounds; `fed` is true for clients' samples.

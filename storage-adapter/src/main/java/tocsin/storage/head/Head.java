@@ -15,6 +15,7 @@ import tocsin.storage.chunk.Chunk;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.head.Window.Sealed;
+import tocsin.storage.head.internal.Revisions;
 import tocsin.storage.wal.LogSink;
 import tocsin.storage.wal.WalRecords;
 
@@ -107,6 +108,11 @@ public final class Head {
 
     Logs logs() {
         return logs;
+    }
+
+    /// Tracks changes to the samples of the whole store, whose blocks report theirs here too.
+    public Revisions revisions() {
+        return bounds.revisions();
     }
 
     /// The newest exemplars.
@@ -431,6 +437,7 @@ public final class Head {
 
     /// Drops the samples that were written to blocks.
     public void forget(HeadCut written) {
+        revisions().moving();
         written.forgetLate();
         forgetBefore(written.before());
     }

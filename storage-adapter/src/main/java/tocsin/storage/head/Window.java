@@ -146,6 +146,7 @@ public final class Window {
     }
 
     void took(long timestamp) {
+        bounds.revisions().changed(timestamp);
         first = Math.min(first, timestamp);
         last = Math.max(last, timestamp);
     }

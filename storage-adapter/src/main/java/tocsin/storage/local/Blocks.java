@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
@@ -255,7 +256,9 @@ final class Blocks {
     }
 
     /// Applies time retention, then size retention.
-    void retain(long oldestMillis, long maxBytes) throws IOException {
+    ///
+    /// @param expired receives the end of each block that can no longer be read
+    void retain(long oldestMillis, long maxBytes, LongConsumer expired) throws IOException {
         var kept = new ArrayList<Block>();
         long bytes = 0;
         boolean full = false;
@@ -278,6 +281,7 @@ final class Blocks {
             put(kept);
             for (Block block : before) {
                 if (!kept.contains(block)) {
+                    expired.accept(block.meta().maxTime());
                     obsolete.add(block.folder());
                 }
             }

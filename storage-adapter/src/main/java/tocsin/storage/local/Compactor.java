@@ -104,7 +104,7 @@ final class Compactor {
         // Free space first, because nothing else succeeds on a full disk.
         blocks.deleteObsolete();
         long oldest = now.minus(settings.retention()).toEpochMilli();
-        blocks.retain(oldest, settings.retentionBytes());
+        blocks.retain(oldest, settings.retentionBytes(), head.revisions()::expired);
         if (isPartial()) {
             trimPartialHead(now);
             return;
@@ -119,7 +119,7 @@ final class Compactor {
         long largest = Math.min(LARGEST_BLOCK.toMillis(), settings.retention().toMillis() / 10);
         blocks.compact(range, largest, () -> BlockNames.next(now, random));
         if (head.bounds().oldest() < oldest && head.bounds().newest() < oldest) {
-            head.forgetBefore(oldest);
+            expireHead(oldest);
         }
         snapshots.renewIfLong();
     }
@@ -134,8 +134,13 @@ final class Compactor {
         long range = settings.blockRange().toMillis();
         long start = (now.toEpochMilli() / range - PARTIAL_HEAD_RANGES) * range;
         if (head.bounds().oldest() < start) {
-            head.forgetBefore(start);
+            expireHead(start);
         }
+    }
+
+    private void expireHead(long before) {
+        head.forgetBefore(before);
+        head.revisions().expired(before);
     }
 
     private void requireWholeHead() throws IOException {
@@ -176,7 +181,9 @@ final class Compactor {
         requireWholeHead();
         maintenance.lock();
         try {
-            reportLate(blocks.add(BlockFolders.install(downloaded, settings.folder())));
+            Block copied = blocks.add(BlockFolders.install(downloaded, settings.folder()));
+            head.revisions().changed(copied.meta().minTime());
+            reportLate(copied);
         } finally {
             maintenance.unlock();
         }
@@ -227,6 +234,7 @@ final class Compactor {
             cut = cut == null ? null : cut.without(tests, range);
             return head.delete(matchers, range) + blocks.delete(tests, range.from(), range.to());
         } finally {
+            head.revisions().changed(range.from());
             maintenance.unlock();
         }
     }

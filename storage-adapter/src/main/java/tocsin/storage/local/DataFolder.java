@@ -60,6 +60,6 @@ public final class DataFolder implements SeriesSource {
 
     @Override
     public Selector prepare(List<Matcher> matchers) {
-        return new StoreSelector(head.select(matchers), blocks, matchers);
+        return new StoreSelector(head, blocks, matchers);
     }
 }

@@ -41,6 +41,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -194,7 +195,17 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
 
     @Override
     public Selector prepare(List<Matcher> matchers) {
-        return new StoreSelector(head.select(matchers), blocks, matchers);
+        return new StoreSelector(head, blocks, matchers);
+    }
+
+    @Override
+    public OptionalLong revision() {
+        return OptionalLong.of(head.revisions().current());
+    }
+
+    @Override
+    public long oldestChange(long revision, long fromExclusive) {
+        return head.revisions().oldestChange(revision, fromExclusive);
     }
 
     @Override

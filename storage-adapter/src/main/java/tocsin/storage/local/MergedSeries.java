@@ -1,9 +1,12 @@
 package tocsin.storage.local;
 
+import org.jspecify.annotations.Nullable;
+
 import tocsin.labels.Labels;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
+import tocsin.storage.block.BlockSeries;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.ChunkedSeries;
 import tocsin.storage.chunk.Merging;
@@ -19,14 +22,27 @@ import java.util.List;
 /// block, because it may have a replacement.
 final class MergedSeries implements Series, ChunkedSeries {
     private final Labels labels;
-    private volatile List<Series> parts = List.of();
+    private volatile Parts parts = new Parts(List.of(), Long.MIN_VALUE, null);
+
+    /// @param all the blocks' series, then the head's
+    /// @param blocksEnd the time of the last sample in a block
+    private record Parts(List<Series> all, long blocksEnd, @Nullable MemSeries head) {}
 
     MergedSeries(Labels labels) {
         this.labels = labels;
     }
 
-    void parts(List<Series> of) {
-        parts = of;
+    void parts(List<BlockSeries> blocks, @Nullable MemSeries head) {
+        var all = new ArrayList<Series>(blocks.size() + 1);
+        long end = Long.MIN_VALUE;
+        for (BlockSeries each : blocks) {
+            all.add(each);
+            end = Math.max(end, each.maxTime());
+        }
+        if (head != null) {
+            all.add(head);
+        }
+        parts = new Parts(all, end, head);
     }
 
     @Override
@@ -36,7 +52,7 @@ final class MergedSeries implements Series, ChunkedSeries {
 
     @Override
     public boolean mayHold(long fromExclusive, long toInclusive) {
-        for (Series part : parts) {
+        for (Series part : parts.all()) {
             if (part.mayHold(fromExclusive, toInclusive)) {
                 return true;
             }
@@ -47,11 +63,36 @@ final class MergedSeries implements Series, ChunkedSeries {
     @Override
     public void read(long fromExclusive, long toInclusive, SampleBuffer into)
             throws SourceException {
-        List<Series> all = parts;
-        if (all.size() == 1) {
-            all.getFirst().read(fromExclusive, toInclusive, into);
-            return;
+        List<Series> all = parts.all();
+        int start = into.size();
+        for (int i = 0; i < all.size(); i++) {
+            int next = into.size();
+            all.get(i).read(fromExclusive, toInclusive, into);
+            if (next > start && into.size() > next) {
+                if (into.timestamp(next) <= into.timestamp(next - 1)) {
+                    into.truncate(start);
+                    readOverlapping(all, fromExclusive, toInclusive, into);
+                    return;
+                }
+                Merging.detach(into, next);
+            }
         }
+    }
+
+    @Override
+    public void readAgain(long fromExclusive, long toInclusive, SampleBuffer into)
+            throws SourceException {
+        Parts current = parts;
+        if (fromExclusive < current.blocksEnd()) {
+            read(fromExclusive, toInclusive, into);
+        } else if (current.head() != null) {
+            current.head().readAgain(fromExclusive, toInclusive, into);
+        }
+    }
+
+    private static void readOverlapping(
+            List<Series> all, long fromExclusive, long toInclusive, SampleBuffer into)
+            throws SourceException {
         var merged = new SampleBuffer();
         for (Series part : all) {
             var own = new SampleBuffer();
@@ -71,7 +112,7 @@ final class MergedSeries implements Series, ChunkedSeries {
     @Override
     public List<Chunk> chunks(long fromExclusive, long toInclusive) throws CorruptDataException {
         var chunks = new ArrayList<Chunk>();
-        for (Series part : parts) {
+        for (Series part : parts.all()) {
             if (part instanceof ChunkedSeries chunked) {
                 chunks.addAll(chunked.chunks(fromExclusive, toInclusive));
             }
@@ -100,7 +141,7 @@ final class MergedSeries implements Series, ChunkedSeries {
     public void last(long fromExclusive, long toInclusive, SampleBuffer into)
             throws SourceException {
         var best = new SampleBuffer();
-        for (Series part : parts.reversed()) {
+        for (Series part : parts.all().reversed()) {
             var own = new SampleBuffer();
             long after = best.size() == 0 ? fromExclusive : best.timestamp(0);
             part.last(after, toInclusive, own);

@@ -2,13 +2,13 @@ package tocsin.storage.local;
 
 import tocsin.labels.Labels;
 import tocsin.promql.source.Patience;
-import tocsin.promql.source.SeriesSource.Series;
+import tocsin.storage.block.BlockSeries;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/// Merges lists of series that are sorted by labels, grouping equal label sets.
+/// Merges the series of blocks, which are sorted by labels, grouping equal label sets.
 final class SeriesJoin {
     /// The cost of comparing two label sets, in samples read.
     private static final long COMPARISON = 10;
@@ -16,15 +16,15 @@ final class SeriesJoin {
     private SeriesJoin() {}
 
     /// One series, with its parts in the order of the lists.
-    record Joined(Labels labels, List<Series> parts) {}
+    record Joined(Labels labels, List<BlockSeries> parts) {}
 
     /// A position in one list.
     private static final class Reading {
-        private final List<? extends Series> list;
+        private final List<BlockSeries> list;
         private final int place;
         private int next;
 
-        Reading(List<? extends Series> list, int place) {
+        Reading(List<BlockSeries> list, int place) {
             this.list = list;
             this.place = place;
         }
@@ -33,12 +33,12 @@ final class SeriesJoin {
             return next < list.size();
         }
 
-        Series series() {
+        BlockSeries series() {
             return list.get(next);
         }
     }
 
-    static List<Joined> join(List<List<? extends Series>> lists, Patience patience) {
+    static List<Joined> join(List<List<BlockSeries>> lists, Patience patience) {
         var readings =
                 new PriorityQueue<Reading>((a, b) -> {
                     patience.spend(COMPARISON);
@@ -55,7 +55,7 @@ final class SeriesJoin {
         var joined = new ArrayList<Joined>(longest);
         for (Reading first = readings.poll(); first != null; first = readings.poll()) {
             patience.spend(COMPARISON);
-            Series series = first.series();
+            BlockSeries series = first.series();
             boolean same = !joined.isEmpty() && joined.getLast().labels().equals(series.labels());
             if (!same) {
                 joined.add(new Joined(series.labels(), new ArrayList<>(2)));

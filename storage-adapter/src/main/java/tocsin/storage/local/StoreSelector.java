@@ -11,6 +11,7 @@ import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.storage.block.Block;
 import tocsin.storage.block.BlockSeries;
+import tocsin.storage.head.Head;
 import tocsin.storage.head.HeadSelector;
 import tocsin.storage.head.MemSeries;
 import tocsin.storage.match.ValueTest;
@@ -32,88 +33,119 @@ final class StoreSelector implements Selector {
     private static final long MERGED_BYTES = 160;
 
     private final ReentrantLock lock = new ReentrantLock();
+    private final Head store;
     private final HeadSelector head;
     private final Blocks blocks;
     private final List<ValueTest> tests;
 
-    private @Nullable List<MemSeries> headOnly;
-    private Selection headSelection = Selection.EMPTY;
+    /// The last selection, and what it was made of.
+    private Selection selection = Selection.EMPTY;
 
-    private @Nullable List<MemSeries> mergedHead;
-    private List<Block> mergedBlocks = List.of();
-    private Selection mergedSelection = Selection.EMPTY;
-    private Map<Labels, MergedSeries> known = Map.of();
-    private Map<Block, List<BlockSeries>> found = new HashMap<>();
+    private @Nullable List<MemSeries> live;
+    private List<Block> touched = List.of();
+    private Map<Block, List<BlockSeries>> found = Map.of();
+    private List<SeriesJoin.Joined> inBlocks = List.of();
+    private List<MergedSeries> merged = List.of();
+    private volatile long moves;
+    private volatile long from = Long.MAX_VALUE;
 
-    StoreSelector(HeadSelector head, Blocks blocks, List<Matcher> matchers) {
-        this.head = head;
+    StoreSelector(Head head, Blocks blocks, List<Matcher> matchers) {
+        this.store = head;
+        this.head = head.select(matchers);
         this.blocks = blocks;
         this.tests = matchers.stream().map(ValueTest::new).toList();
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same list.
     public Selection select(long fromExclusive, long toInclusive, Patience patience)
             throws SourceException {
         lock.lock();
         try {
-            List<Block> touched = blocks.overlapping(fromExclusive, toInclusive);
-            List<MemSeries> live = head.series(patience);
-            return touched.isEmpty() ? headOnly(live) : merged(live, touched, patience);
+            moves = store.revisions().moves();
+            from = fromExclusive;
+            List<Block> overlapping = blocks.overlapping(fromExclusive, toInclusive);
+            List<MemSeries> inHead = head.series(patience);
+            if (!overlapping.equals(touched)) {
+                join(overlapping, inHead, patience);
+                live = null;
+            }
+            if (inHead != live) {
+                merged = touched.isEmpty() ? List.of() : merge(inHead, patience);
+                List<? extends Series> series = touched.isEmpty() ? inHead : merged;
+                selection = new Selection(Collections.unmodifiableList(series), List.of());
+                live = inHead;
+            }
+            return selection;
         } finally {
             lock.unlock();
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same list.
-    private Selection headOnly(List<MemSeries> live) {
-        if (live != headOnly) {
-            headOnly = live;
-            headSelection = new Selection(Collections.unmodifiableList(live), List.of());
-        }
-        return headSelection;
+    @Override
+    public boolean isOutdated() {
+        return moves != store.revisions().moves() && from < store.bounds().notBefore();
     }
 
-    @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same list.
-    private Selection merged(List<MemSeries> live, List<Block> touched, Patience patience)
+    /// Searches the blocks that are new, and groups the series of all by their labels.
+    private void join(List<Block> overlapping, List<MemSeries> inHead, Patience patience)
             throws SourceException {
-        if (live == mergedHead && touched.equals(mergedBlocks)) {
-            return mergedSelection;
+        var labels = new HashMap<Labels, Labels>();
+        if (!found.keySet().containsAll(overlapping)) {
+            patience.spend(SERIES * (inBlocks.size() + inHead.size()));
+            inBlocks.forEach(each -> labels.put(each.labels(), each.labels()));
+            inHead.forEach(each -> labels.put(each.labels(), each.labels()));
         }
         var searched = new HashMap<Block, List<BlockSeries>>();
-        var places = new ArrayList<List<? extends Series>>();
-        for (Block block : touched) {
+        var lists = new ArrayList<List<BlockSeries>>();
+        for (Block block : overlapping) {
             List<BlockSeries> of = found.get(block);
-            of = of == null ? search(block, patience) : of;
+            of = of == null ? search(block, labels, patience) : of;
             searched.put(block, of);
-            places.add(of);
+            lists.add(of);
         }
-        places.add(live);
-        patience.reserve(MERGED_BYTES * places.stream().mapToLong(List::size).max().orElse(0));
-        List<SeriesJoin.Joined> joined = SeriesJoin.join(places, patience);
-        var series = new ArrayList<MergedSeries>(joined.size());
-        Map<Labels, MergedSeries> next = HashMap.newHashMap(joined.size());
-        for (SeriesJoin.Joined one : joined) {
-            patience.spend(SERIES);
-            MergedSeries before = known.get(one.labels());
-            MergedSeries same = before == null ? new MergedSeries(one.labels()) : before;
-            next.put(one.labels(), same);
-            series.add(same);
-        }
-        // Existing series are modified only now, when nothing can fail any more.
-        for (int i = 0; i < joined.size(); i++) {
-            series.get(i).parts(joined.get(i).parts());
-        }
-        known = next;
+        inBlocks = SeriesJoin.join(lists, patience);
         found = searched;
-        mergedHead = live;
-        mergedBlocks = touched;
-        mergedSelection = new Selection(Collections.unmodifiableList(series), List.of());
-        return mergedSelection;
+        touched = overlapping;
     }
 
-    private List<BlockSeries> search(Block block, Patience patience) throws SourceException {
+    /// Pairs the series of the blocks with those of the head. All three lists are sorted by labels.
+    private List<MergedSeries> merge(List<MemSeries> inHead, Patience patience) {
+        int most = Math.max(inBlocks.size(), inHead.size());
+        patience.reserve(MERGED_BYTES * most);
+        // Existing series are modified below, so nothing may fail after this.
+        patience.spend(SERIES * most);
+        var all = new ArrayList<MergedSeries>(most);
+        for (int old = 0, young = 0, known = 0; old < inBlocks.size() || young < inHead.size(); ) {
+            int order =
+                    old == inBlocks.size()
+                            ? 1
+                            : young == inHead.size()
+                                    ? -1
+                                    : compare(
+                                            inBlocks.get(old).labels(), inHead.get(young).labels());
+            Labels labels = order < 0 ? inBlocks.get(old).labels() : inHead.get(young).labels();
+            while (known < merged.size() && compare(merged.get(known).labels(), labels) < 0) {
+                known++;
+            }
+            boolean exists = known < merged.size() && merged.get(known).labels().equals(labels);
+            MergedSeries series = exists ? merged.get(known++) : new MergedSeries(labels);
+            series.parts(
+                    order <= 0 ? inBlocks.get(old++).parts() : List.of(),
+                    order >= 0 ? inHead.get(young++) : null);
+            all.add(series);
+        }
+        return all;
+    }
+
+    private static int compare(Labels a, Labels b) {
+        return a.equals(b) ? 0 : a.compareTo(b);
+    }
+
+    private List<BlockSeries> search(Block block, Map<Labels, Labels> labels, Patience patience)
+            throws SourceException {
         try {
-            return block.find(tests, patience);
+            return block.find(tests, patience, labels);
         } catch (IOException e) {
             throw new SourceException(
                     "block " + block.meta().ulid() + " cannot be read: " + e.getMessage(), e);

@@ -52,6 +52,11 @@ public final class RecordedSeriesOverlay implements SeriesSource {
             }
 
             @Override
+            public boolean isOutdated() {
+                return recorded.isOutdated();
+            }
+
+            @Override
             public void close() {
                 stored.close();
                 recorded.close();

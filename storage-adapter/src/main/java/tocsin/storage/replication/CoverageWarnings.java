@@ -37,6 +37,11 @@ public final class CoverageWarnings implements SeriesSource {
             }
 
             @Override
+            public boolean isOutdated() {
+                return selector.isOutdated();
+            }
+
+            @Override
             public void close() {
                 selector.close();
             }

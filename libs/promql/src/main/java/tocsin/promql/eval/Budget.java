@@ -113,6 +113,11 @@ final class Budget implements AutoCloseable, Patience {
         work(count + 1L);
     }
 
+    /// Counts samples that an earlier evaluation read. A rule that reads none has no data.
+    void reuse(long count) {
+        loaded += count;
+    }
+
     static QueryException tooMany() {
         return new QueryException(TOO_MANY);
     }

@@ -32,6 +32,7 @@ final class CachedSelector implements AutoCloseable {
 
     @SuppressWarnings("ReferenceEquality") // the same instance means the same series
     Series[] select(Run run, long from, long to) {
+        verify(run);
         returns |= last != null && last != run;
         last = run;
         Selection found;
@@ -50,6 +51,20 @@ final class CachedSelector implements AutoCloseable {
         }
         UnaryOperator<Series> view = run.view();
         return view == null ? series : Arrays.stream(series).map(view).toArray(Series[]::new);
+    }
+
+    /// Whether the view of an evaluation left all of its series as they are stored.
+    boolean isStored(Series[] selected) {
+        return Arrays.equals(selected, series);
+    }
+
+    /// Makes the engine repeat an evaluation that may have missed samples.
+    @SuppressWarnings("ReferenceEquality") // evaluations compare by identity
+    void verify(Run run) {
+        if (last == run && selector.isOutdated()) {
+            throw new QueryException(
+                    QueryException.Kind.BUSY, "samples moved to a block during the query");
+        }
     }
 
     /// The shape of the last selection.

@@ -185,12 +185,7 @@ final class Calls {
         return switch (name) {
             case "absent_over_time" -> Absence.overTime(call, compiler.range(plain(call, 0)));
             case "quantile_over_time" -> quantileOverTime(call);
-            case "predict_linear" -> {
-                ScalarNode seconds = scalar(call, 1);
-                plain(call, 0);
-                yield compiler.rangeCall(
-                        call, 0, (run, grid) -> RangeFunctions.predict(seconds.scalar(run, grid)));
-            }
+            case "predict_linear" -> prediction(call);
             case "double_exponential_smoothing" -> smoothing(call);
             default -> null;
         };
@@ -221,6 +216,25 @@ final class Calls {
             throw refused(extension, call.function().name());
         }
         return argument;
+    }
+
+    private VectorNode prediction(Expr.Call call) {
+        ScalarNode seconds = scalar(call, 1);
+        plain(call, 0);
+        return compiler.rangeCall(
+                call,
+                0,
+                new RangeCall.Function() {
+                    @Override
+                    public RangeFunction of(Run run, Grid grid) {
+                        return RangeFunctions.predict(seconds.scalar(run, grid));
+                    }
+
+                    @Override
+                    public double ahead(Run run, Grid grid) {
+                        return seconds.scalar(run, grid)[0];
+                    }
+                });
     }
 
     private VectorNode quantileOverTime(Expr.Call call) {

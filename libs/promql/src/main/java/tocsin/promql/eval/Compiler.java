@@ -16,6 +16,7 @@ import java.util.Map;
 /// Compiles an expression to nodes. Identical subexpressions share a node.
 final class Compiler {
     private final SeriesSource source;
+    private final PlanCaches caches;
     private final EngineOptions options;
     private final EngineMetrics metrics;
     private final @Nullable Sharing sharing;
@@ -25,12 +26,13 @@ final class Compiler {
     private boolean findsResets;
 
     Compiler(
-            SeriesSource source,
+            PlanCaches caches,
             EngineOptions options,
             EngineMetrics metrics,
             @Nullable Sharing sharing,
             Expr expr) {
-        this.source = source;
+        this.caches = caches;
+        this.source = caches.source();
         this.options = options;
         this.metrics = metrics;
         this.sharing = sharing;
@@ -47,6 +49,10 @@ final class Compiler {
 
     SeriesSource source() {
         return source;
+    }
+
+    PlanCaches caches() {
+        return caches;
     }
 
     /// The selections created so far. The caller closes them.
@@ -87,7 +93,17 @@ final class Compiler {
     /// Shares the result with other queries that contain the same expression.
     private VectorNode common(Expr expr, String key) {
         VectorNode node = wrapped(expr);
-        return sharing == null ? node : sharing.share(expr, key, node, metrics);
+        if (sharing == null || !sharing.isShared(expr)) {
+            return node;
+        }
+        List<CachedSelector> read = selections;
+        VectorNode verified =
+                (run, grid) -> {
+                    Vector result = node.vector(run, grid);
+                    read.forEach(each -> each.verify(run));
+                    return result;
+                };
+        return sharing.share(key, verified, metrics);
     }
 
     private VectorNode wrapped(Expr expr) {
@@ -126,12 +142,14 @@ final class Compiler {
     RangeNode range(Expr given) {
         Expr expr = Expr.bare(given);
         return switch (expr) {
-            case Expr.MatrixSelector matrix -> new RangeSelector(matrix, cached(matrix.selector()));
+            case Expr.MatrixSelector matrix ->
+                    new RangeSelector(matrix, cached(matrix.selector()), caches);
             case Expr.Subquery subquery ->
                     new Subquery(
                             subquery,
                             vectorOrScalar(subquery.inner()),
-                            () -> options.subqueryStep().get().toMillis());
+                            () -> options.subqueryStep().get().toMillis(),
+                            caches);
             default -> throw misplaced(expr);
         };
     }
@@ -212,7 +230,8 @@ final class Compiler {
                 range(call.argument(argument)),
                 function,
                 call.argument(argument).position(),
-                options);
+                options,
+                caches);
     }
 
     VectorNode rangeCall(Expr.Call call, RangeFunction function) {

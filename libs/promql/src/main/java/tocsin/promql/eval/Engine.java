@@ -264,7 +264,8 @@ public final class Engine {
     Plan plan(Expr expr, @Nullable Sharing sharing) {
         return new Plan(
                 expr,
-                new Compiler(source, options, metrics, sharing, expr),
+                new Compiler(
+                        new PlanCaches(source, limits.plans()), options, metrics, sharing, expr),
                 limits.plans().lease());
     }
 
@@ -409,7 +410,8 @@ public final class Engine {
         Duration lookback = wishes.lookback();
         long millis = (lookback == null ? options.lookback() : lookback).toMillis();
         var run = new Run(time, millis, budget, notes, wishes.view());
-        Result.Value value = prepared.with(budget, plan -> evaluation.of(plan, run));
+        Result.Value value =
+                prepared.with(budget, plan -> plan.verified(run, evaluation.of(plan, run)));
         return new Result(value, notes.warnings(), notes.infos(), budget.stats());
     }
 }

@@ -22,6 +22,7 @@ final class Plan implements AutoCloseable {
     private static final long RESULT_BYTES = 64;
 
     private final MemoryLease retained;
+    private final PlanCaches caches;
     private long peakSeries;
     private final Expr expr;
     private final Root root;
@@ -42,6 +43,7 @@ final class Plan implements AutoCloseable {
 
     Plan(Expr expr, Compiler compiler, MemoryLease retained) {
         this.retained = retained;
+        this.caches = compiler.caches();
         this.expr = expr;
         this.root =
                 switch (expr.type()) {
@@ -60,10 +62,17 @@ final class Plan implements AutoCloseable {
     /// Reserves what an evaluation left in the plan, and returns whether to keep it. A plan whose
     /// input has halved is rebuilt to release memory.
     boolean retain(Budget budget) {
+        caches.repeat();
         peakSeries = Math.max(peakSeries, budget.selectedSeries());
         return 2 * budget.selectedSeries() >= peakSeries
                 && !retained.shouldYield()
                 && retained.tryGrow(Math.max(0, budget.planBytes() - retained.size()));
+    }
+
+    /// Returns the result of an evaluation, unless it may have missed samples.
+    Value verified(Run run, Value result) {
+        selections.forEach(each -> each.verify(run));
+        return result;
     }
 
     Value instant(Run run) {
@@ -181,6 +190,7 @@ final class Plan implements AutoCloseable {
     @Override
     public void close() {
         selections.forEach(CachedSelector::close);
+        caches.close();
         retained.close();
     }
 }

@@ -6,8 +6,11 @@ import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.window.RangeFunction;
 import tocsin.promql.window.Window;
+import tocsin.promql.window.internal.CondensedWindow;
+import tocsin.promql.window.internal.Evaluation;
 
-/// A range function. Each series is read once, and a window slides over its samples.
+/// A range function. Each series is read once, and a window slides over its samples. A rule keeps
+/// its long windows between evaluations instead.
 final class RangeCall implements VectorNode {
     private final RangeNode argument;
     private final Function function;
@@ -16,11 +19,18 @@ final class RangeCall implements VectorNode {
     private final boolean keepsName;
     private final boolean counts;
     private final Relabel.Cache unnamed;
+    private final String name;
+    private final @Nullable KeptWindows kept;
     private @Nullable CounterNames counterNames;
 
     /// Binds the scalar arguments for one evaluation.
     interface Function {
         RangeFunction of(Run run, Grid grid);
+
+        /// How many seconds the function looks ahead at the first step.
+        default double ahead(Run run, Grid grid) {
+            return 0;
+        }
     }
 
     RangeCall(
@@ -28,7 +38,10 @@ final class RangeCall implements VectorNode {
             RangeNode argument,
             Function function,
             int position,
-            EngineOptions options) {
+            EngineOptions options,
+            PlanCaches caches) {
+        this.name = name;
+        this.kept = CondensedWindow.supports(name) ? new KeptWindows(caches.lease()) : null;
         this.counts = name.equals("rate") || name.equals("increase");
         this.argument = argument;
         this.function = function;
@@ -43,10 +56,34 @@ final class RangeCall implements VectorNode {
         RangeFunction bound = function.of(run, grid);
         RangeNode.Ranges ranges = argument.ranges(run, grid);
         Shape shape = ranges.shape();
-        int steps = grid.steps();
+        var window = new Window(run.notes().at(position), options.startTimestamps());
+        RangeNode.Updates updates = ranges.updates();
+        Vector vector;
+        if (kept == null || updates == null) {
+            vector = run.held(scan(run, ranges, bound, window));
+        } else {
+            long end = ranges.place().end(0);
+            var times = new Evaluation.Times(grid.start(), end - ranges.place().range(), end);
+            var evaluation = new Evaluation(name, bound, function.ahead(run, grid), window, times);
+            vector = run.held(kept.evaluate(run, ranges, updates, evaluation, window));
+        }
+        if (counts) {
+            boolean typed = options.typeAndUnitLabels();
+            counterNames = CounterNames.of(shape, counterNames, typed, run.budget());
+            counterNames.remark(vector, run.notes(), position);
+        }
+        if (keepsName) {
+            return vector;
+        }
+        return unnamed.apply(run, vector, !options.delayedNameRemoval());
+    }
+
+    private static Vector scan(
+            Run run, RangeNode.Ranges ranges, RangeFunction bound, Window window) {
+        Shape shape = ranges.shape();
+        int steps = ranges.place().grid().steps();
         double[] values = new double[run.budget().room(shape.size(), steps)];
         @Nullable FloatHistogram @Nullable [] histograms = null;
-        var window = new Window(run.notes().at(position), options.startTimestamps());
         for (int row = 0; row < shape.size(); row++) {
             SampleBuffer samples = ranges.read(row);
             window.open(samples, shape.labels(row));
@@ -57,16 +94,7 @@ final class RangeCall implements VectorNode {
             slide(run, ranges.place(), samples, window, target);
             run.budget().histograms(histograms, row, steps);
         }
-        var vector = run.held(new Vector(shape, steps, values, histograms, null));
-        if (counts) {
-            boolean typed = options.typeAndUnitLabels();
-            counterNames = CounterNames.of(shape, counterNames, typed, run.budget());
-            counterNames.remark(vector, run.notes(), position);
-        }
-        if (keepsName) {
-            return vector;
-        }
-        return unnamed.apply(run, vector, !options.delayedNameRemoval());
+        return new Vector(shape, steps, values, histograms, null);
     }
 
     private record Target(

@@ -20,6 +20,20 @@ interface RangeNode {
 
         /// The samples of a row, without stale markers, valid until the next is read.
         SampleBuffer read(int row);
+
+        /// Null unless the caller may keep the window of a single step for the next evaluation.
+        default @Nullable Updates updates() {
+            return null;
+        }
+    }
+
+    /// What a caller needs to bring the windows that it kept up to date.
+    interface Updates {
+        /// The oldest timestamp at which samples may differ since the last `Updates` of this node.
+        long changedFrom();
+
+        /// Like [Ranges#read], for a part of the window.
+        SampleBuffer read(int row, long fromExclusive, long toInclusive);
     }
 
     /// Where windows lie.

@@ -39,6 +39,13 @@ final class Shape {
         return drops[row];
     }
 
+    /// Identifies a row across shapes.
+    record Row(Labels labels, boolean drops) {}
+
+    Row row(int row) {
+        return new Row(labels[row], drops[row]);
+    }
+
     static final class Builder {
         private final List<Labels> labels = new ArrayList<>();
         private final List<Boolean> drops = new ArrayList<>();

@@ -112,11 +112,12 @@ public final class Sharing {
                                 && !written.contains(matcher.value()));
     }
 
-    /// Wraps the node in a cache lookup if the expression is shared.
-    VectorNode share(Expr expr, String key, VectorNode node, EngineMetrics metrics) {
-        if (occurrences.getOrDefault(SubexpressionCache.key(expr), 0) < 2) {
-            return node;
-        }
+    boolean isShared(Expr expr) {
+        return occurrences.getOrDefault(SubexpressionCache.key(expr), 0) >= 2;
+    }
+
+    /// Wraps the node of a shared expression in a cache lookup.
+    VectorNode share(String key, VectorNode node, EngineMetrics metrics) {
         return (run, grid) -> {
             if (!grid.equals(Grid.instant(run.query().start())) || run.query().steps() != 1) {
                 return node.vector(run, grid);

@@ -6,6 +6,7 @@ import tocsin.promql.value.SampleBuffer;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// Where samples come from. Implementations may be called from many threads and may block.
@@ -41,6 +42,20 @@ public interface SeriesSource {
         return Long.MAX_VALUE;
     }
 
+    /// Names the current state of all samples, for [#oldestChange]. It is empty if the source
+    /// cannot see them change, and rules then read their whole windows in each evaluation.
+    default OptionalLong revision() {
+        return OptionalLong.empty();
+    }
+
+    /// A timestamp before which no sample was added, replaced or removed since a revision;
+    /// [Long#MAX_VALUE] if none was.
+    ///
+    /// @param fromExclusive samples up to this time do not matter to the caller
+    default long oldestChange(long revision, long fromExclusive) {
+        return Long.MIN_VALUE;
+    }
+
     /// A reusable selector.
     interface Selector extends AutoCloseable {
         /// Returns the distinct matching series that may have samples in `(fromExclusive,
@@ -57,6 +72,12 @@ public interface SeriesSource {
         /// Selects without cancellation.
         default Selection select(long fromExclusive, long toInclusive) throws SourceException {
             return select(fromExclusive, toInclusive, Patience.ENDLESS);
+        }
+
+        /// Whether samples have moved since the last selection was made, so that reading its series
+        /// may have missed some. A new selection finds them.
+        default boolean isOutdated() {
+            return false;
         }
 
         @Override

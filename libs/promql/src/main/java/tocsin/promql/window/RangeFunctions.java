@@ -17,7 +17,7 @@ public final class RangeFunctions {
             case "resets" -> window -> Changes.count(window, true);
             case "changes" -> window -> Changes.count(window, false);
             case "deriv" -> OverTime.floats(Regression::derivative);
-            case "count_over_time" -> Window::count;
+            case "count_over_time" -> Window::total;
             case "present_over_time" -> _ -> 1;
             case "last_over_time" -> window -> OverTime.give(window, window.to - 1);
             case "first_over_time" -> window -> OverTime.give(window, window.from);

@@ -81,7 +81,7 @@ final class Rates {
         long firstTime = window.times[window.from];
         long lastTime = window.times[window.to - 1];
         double sampled = (lastTime - firstTime) / 1e3;
-        int gaps = window.count() - 1;
+        int gaps = window.total() - 1;
         double average = gaps == 0 ? 0 : sampled / gaps;
         double threshold = average * THRESHOLD;
         double start = (firstTime - window.start) / 1e3;

@@ -22,6 +22,7 @@ public final class Window {
     private Labels labels = Labels.EMPTY;
     private boolean histograms;
     private boolean plain;
+    private int omitted;
     private @Nullable FloatHistogram result;
 
     long[] times = NO_TIMES;
@@ -70,6 +71,13 @@ public final class Window {
 
     /// Sets the index range of the samples.
     public void see(int newFrom, int newTo) {
+        see(newFrom, newTo, 0);
+    }
+
+    /// Sets the index range, and the number of samples that were omitted from it because only their
+    /// count affects the result.
+    public void see(int newFrom, int newTo, int newOmitted) {
+        omitted = newOmitted;
         from = newFrom;
         to = newTo;
     }
@@ -77,6 +85,11 @@ public final class Window {
     /// The number of samples seen.
     public int count() {
         return to - from;
+    }
+
+    /// The number of samples in the range, omitted ones included.
+    int total() {
+        return count() + omitted;
     }
 
     /// Whether the series has only floats and no start timestamps.
@@ -169,7 +182,8 @@ public final class Window {
         notes.info(message + Quoting.quote(labels.get(Labels.METRIC_NAME)));
     }
 
-    double give(FloatHistogram histogram) {
+    /// Sets a histogram as the result, and returns what the function then returns.
+    public double give(FloatHistogram histogram) {
         result = histogram;
         return 0;
     }

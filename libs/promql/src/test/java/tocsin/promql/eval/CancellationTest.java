@@ -67,7 +67,13 @@ final class CancellationTest {
         long lookback = Duration.ofMinutes(5).toMillis();
         long deadline = System.nanoTime() + Duration.ofMinutes(5).toNanos();
         Expr expr = Parser.parse(query, ParserOptions.ALL);
-        var compiler = new Compiler(MEMORY, EngineOptions.SCRIPTS, metrics, null, expr);
+        var compiler =
+                new Compiler(
+                        new PlanCaches(MEMORY, Engine.Limits.SERVER.plans()),
+                        EngineOptions.SCRIPTS,
+                        metrics,
+                        null,
+                        expr);
         VectorNode node = compiler.vector(expr);
         try (var budget =
                 new Budget(Engine.Limits.SERVER, new AtomicLong(), 1L << 40, deadline, counting)) {
