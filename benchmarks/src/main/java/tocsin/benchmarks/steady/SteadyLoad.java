@@ -1,20 +1,16 @@
 package tocsin.benchmarks.steady;
 
-import tocsin.jepsen.process.Http;
-import tocsin.jepsen.process.ProcessUsage;
 import tocsin.jepsen.process.Waiting;
 import tocsin.jepsen.process.WriteRequest;
 
-import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 
 /// Sends the same samples to several stacks, and prints the CPU time and memory of each.
 ///
 /// Without arguments, it prints the rules. Otherwise they are: series, warm-up seconds, measured
-/// seconds, and `name,url,pid[,pid]` for each stack.
+/// seconds, and each [Stack].
 public final class SteadyLoad {
     private static final long INTERVAL_MILLIS = 15_000;
 
@@ -28,41 +24,6 @@ public final class SteadyLoad {
     private final int hosts;
     private final List<Stack> stacks;
     private long roundStart = System.currentTimeMillis() - HISTORY_MILLIS;
-
-    private record Stack(String name, URI url, List<ProcessUsage> processes) {
-        static Stack parse(String argument) {
-            List<String> parts = List.of(argument.split(",", -1));
-            return new Stack(
-                    parts.get(0),
-                    URI.create(parts.get(1)),
-                    parts.stream()
-                            .skip(2)
-                            .map(pid -> new ProcessUsage(Long.parseLong(pid)))
-                            .toList());
-        }
-
-        double cpuSeconds() {
-            return processes.stream().mapToDouble(ProcessUsage::cpuSeconds).sum();
-        }
-
-        long residentMebibytes() {
-            return processes.stream().mapToLong(ProcessUsage::residentMebibytes).sum();
-        }
-
-        /// Shows that all stacks did the same work.
-        String work() {
-            List<String> health =
-                    Http.get(url.resolve("/api/v1/rules")).json().findValuesAsText("health");
-            return "%d of %d rules ok, %d alerts"
-                    .formatted(
-                            Collections.frequency(health, "ok"),
-                            health.size(),
-                            Http.get(url.resolve("/api/v1/alerts"))
-                                    .json()
-                                    .at("/data/alerts")
-                                    .size());
-        }
-    }
 
     private SteadyLoad(int hosts, List<Stack> stacks) {
         this.hosts = hosts;
@@ -83,21 +44,7 @@ public final class SteadyLoad {
             load.round();
         }
         load.run(Long.parseLong(arguments[1]));
-        load.measure(Long.parseLong(arguments[2]));
-    }
-
-    private void measure(long seconds) {
-        List<Double> before = stacks.stream().map(Stack::cpuSeconds).toList();
-        run(seconds);
-        for (int i = 0; i < stacks.size(); i++) {
-            Stack stack = stacks.get(i);
-            System.out.printf(
-                    "%-24s cpu %6.2f s  rss %5d MiB  %s%n",
-                    stack.name(),
-                    stack.cpuSeconds() - before.get(i),
-                    stack.residentMebibytes(),
-                    stack.work());
-        }
+        Stack.measure(load.stacks, () -> load.run(Long.parseLong(arguments[2])));
     }
 
     private void run(long seconds) {
@@ -116,8 +63,7 @@ public final class SteadyLoad {
                 fleet.scrape(host, due, request);
             }
             byte[] body = request.body();
-            stacks.forEach(stack ->
-                    Http.postSamples(stack.url().resolve("/api/v1/write"), body).required());
+            stacks.forEach(stack -> stack.write(body));
         }
         roundStart += INTERVAL_MILLIS;
     }

@@ -71,9 +71,11 @@ public final class Batch {
 
         void add(int ref, long timestamp, long raw) {
             if (floats == refs.length) {
-                refs = Arrays.copyOf(refs, 2 * floats);
-                timestamps = Arrays.copyOf(timestamps, 2 * floats);
-                bits = Arrays.copyOf(bits, 2 * floats);
+                // Three steps reach the 2,000 samples of a usual request.
+                int capacity = floats < 128 ? 128 : floats < 2_048 ? 4 * floats : 2 * floats;
+                refs = Arrays.copyOf(refs, capacity);
+                timestamps = Arrays.copyOf(timestamps, capacity);
+                bits = Arrays.copyOf(bits, capacity);
             }
             refs[floats] = ref;
             timestamps[floats] = timestamp;

@@ -61,7 +61,12 @@ final class Arrivals implements ArrivalListener {
 
     @Override
     public void late(Labels series, long timestamp) {
-        late.merge(SeriesName.of(series), new Range(timestamp, timestamp), Range::with);
+        SeriesName name = SeriesName.of(series);
+        Range known = late.get(name);
+        // A backlog reports millions of samples, and few of them extend a range.
+        if (known == null || timestamp < known.oldest() || timestamp > known.newest()) {
+            late.merge(name, new Range(timestamp, timestamp), Range::with);
+        }
         if (!announced.get() && announced.compareAndSet(false, true)) {
             loop.surely(onLate);
         }

@@ -55,6 +55,11 @@ public final class Http {
         return send(HttpRequest.newBuilder(uri).GET());
     }
 
+    /// A GET that may take longer than usual.
+    public static Answer get(URI uri, Duration timeout) {
+        return send(HttpRequest.newBuilder(uri).GET(), timeout);
+    }
+
     /// A POST of JSON.
     public static Answer post(URI uri, String json) {
         return send(
@@ -86,11 +91,13 @@ public final class Http {
     }
 
     private static Answer send(HttpRequest.Builder request) {
+        return send(request, Duration.ofSeconds(10));
+    }
+
+    private static Answer send(HttpRequest.Builder request, Duration timeout) {
         try {
             HttpResponse<String> answer =
-                    CLIENT.send(
-                            request.timeout(Duration.ofSeconds(10)).build(),
-                            BodyHandlers.ofString());
+                    CLIENT.send(request.timeout(timeout).build(), BodyHandlers.ofString());
             return new Answer(answer.statusCode(), answer.body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
