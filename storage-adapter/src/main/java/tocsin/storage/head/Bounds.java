@@ -1,7 +1,5 @@
 package tocsin.storage.head;
 
-import tocsin.storage.head.internal.Revisions;
-
 import java.util.concurrent.atomic.AtomicLong;
 
 /// The time range that the head holds and accepts. Each batch uses a [Window] of it.

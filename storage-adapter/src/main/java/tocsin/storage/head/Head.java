@@ -15,7 +15,6 @@ import tocsin.storage.chunk.Chunk;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.head.Window.Sealed;
-import tocsin.storage.head.internal.Revisions;
 import tocsin.storage.wal.LogSink;
 import tocsin.storage.wal.WalRecords;
 
@@ -110,9 +109,29 @@ public final class Head {
         return logs;
     }
 
-    /// Tracks changes to the samples of the whole store, whose blocks report theirs here too.
-    public Revisions revisions() {
-        return bounds.revisions();
+    /// See [tocsin.promql.source.SeriesSource#revision].
+    public long revision() {
+        return bounds.revisions().current();
+    }
+
+    /// See [tocsin.promql.source.SeriesSource#oldestChange].
+    public long oldestChange(long revision, long fromExclusive) {
+        return bounds.revisions().oldestChange(revision, fromExclusive);
+    }
+
+    /// Reports that samples from a time on were deleted, or added to the store as a block.
+    public void reportChange(long timestamp) {
+        bounds.revisions().changed(timestamp);
+    }
+
+    /// Reports that samples before a time have left the store.
+    public void reportExpiry(long timestamp) {
+        bounds.revisions().expired(timestamp);
+    }
+
+    /// How often samples have moved from the head to blocks.
+    public long moves() {
+        return bounds.revisions().moves();
     }
 
     /// The newest exemplars.
@@ -437,7 +456,7 @@ public final class Head {
 
     /// Drops the samples that were written to blocks.
     public void forget(HeadCut written) {
-        revisions().moving();
+        bounds.revisions().moving();
         written.forgetLate();
         forgetBefore(written.before());
     }

@@ -104,7 +104,7 @@ final class Compactor {
         // Free space first, because nothing else succeeds on a full disk.
         blocks.deleteObsolete();
         long oldest = now.minus(settings.retention()).toEpochMilli();
-        blocks.retain(oldest, settings.retentionBytes(), head.revisions()::expired);
+        blocks.retain(oldest, settings.retentionBytes(), head::reportExpiry);
         if (isPartial()) {
             trimPartialHead(now);
             return;
@@ -140,7 +140,7 @@ final class Compactor {
 
     private void expireHead(long before) {
         head.forgetBefore(before);
-        head.revisions().expired(before);
+        head.reportExpiry(before);
     }
 
     private void requireWholeHead() throws IOException {
@@ -182,7 +182,7 @@ final class Compactor {
         maintenance.lock();
         try {
             Block copied = blocks.add(BlockFolders.install(downloaded, settings.folder()));
-            head.revisions().changed(copied.meta().minTime());
+            head.reportChange(copied.meta().minTime());
             reportLate(copied);
         } finally {
             maintenance.unlock();
@@ -234,7 +234,7 @@ final class Compactor {
             cut = cut == null ? null : cut.without(tests, range);
             return head.delete(matchers, range) + blocks.delete(tests, range.from(), range.to());
         } finally {
-            head.revisions().changed(range.from());
+            head.reportChange(range.from());
             maintenance.unlock();
         }
     }

@@ -200,12 +200,12 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
 
     @Override
     public OptionalLong revision() {
-        return OptionalLong.of(head.revisions().current());
+        return OptionalLong.of(head.revision());
     }
 
     @Override
     public long oldestChange(long revision, long fromExclusive) {
-        return head.revisions().oldestChange(revision, fromExclusive);
+        return head.oldestChange(revision, fromExclusive);
     }
 
     @Override

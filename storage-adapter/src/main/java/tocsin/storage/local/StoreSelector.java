@@ -62,7 +62,7 @@ final class StoreSelector implements Selector {
             throws SourceException {
         lock.lock();
         try {
-            moves = store.revisions().moves();
+            moves = store.moves();
             from = fromExclusive;
             List<Block> overlapping = blocks.overlapping(fromExclusive, toInclusive);
             List<MemSeries> inHead = head.series(patience);
@@ -84,7 +84,7 @@ final class StoreSelector implements Selector {
 
     @Override
     public boolean isOutdated() {
-        return moves != store.revisions().moves() && from < store.bounds().notBefore();
+        return moves != store.moves() && from < store.bounds().notBefore();
     }
 
     /// Searches the blocks that are new, and groups the series of all by their labels.

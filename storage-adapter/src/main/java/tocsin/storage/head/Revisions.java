@@ -1,4 +1,4 @@
-package tocsin.storage.head.internal;
+package tocsin.storage.head;
 
 import java.util.Map;
 import java.util.NavigableMap;
@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// again, which costs only time. Thread-safe.
 ///
 /// A writer reports a change once it is readable, and a reader takes the revision before it reads.
-public final class Revisions {
+final class Revisions {
     /// Timestamps are rounded down to this, so that most revisions replace the previous entry.
     private static final long GRAIN_MILLIS = 5_000;
 
@@ -32,14 +32,14 @@ public final class Revisions {
     private long expiredBefore = Long.MIN_VALUE;
 
     /// Reports that samples at or after a timestamp were added, replaced or deleted.
-    public void changed(long timestamp) {
+    void changed(long timestamp) {
         if (timestamp < pending.get()) {
             pending.accumulateAndGet(timestamp, Math::min);
         }
     }
 
     /// Reports that samples before a timestamp were removed.
-    public void expired(long timestamp) {
+    void expired(long timestamp) {
         lock.lock();
         try {
             expiredIn = ++current;
@@ -51,17 +51,17 @@ public final class Revisions {
 
     /// Reports that the head is about to drop samples which new blocks hold. They do not change,
     /// but a selection without those blocks will miss them.
-    public void moving() {
+    void moving() {
         moves.incrementAndGet();
     }
 
     /// How often samples have moved.
-    public long moves() {
+    long moves() {
         return moves.get();
     }
 
     /// See [tocsin.promql.source.SeriesSource#revision].
-    public long current() {
+    long current() {
         lock.lock();
         try {
             long changed = pending.getAndSet(Long.MAX_VALUE);
@@ -87,7 +87,7 @@ public final class Revisions {
     }
 
     /// See [tocsin.promql.source.SeriesSource#oldestChange].
-    public long oldestChange(long revision, long fromExclusive) {
+    long oldestChange(long revision, long fromExclusive) {
         lock.lock();
         try {
             if (revision < expiredIn && fromExclusive < expiredBefore) {
