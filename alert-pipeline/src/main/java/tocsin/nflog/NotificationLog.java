@@ -145,11 +145,12 @@ public final class NotificationLog {
     }
 
     /// Records a notification that another system sent, unless this log has a later one. Further
-    /// calls for the same notification add the alerts that have arrived since.
+    /// calls for the same notification add the alerts that have arrived since. A notification that
+    /// contained none of the known alerts still replaces an older entry.
     public void inherit(LogKey key, LogEntry sent, Duration repeatInterval) {
         Basis basis = basis(key, Set.of());
         Optional<LogEntry> last = basis.last();
-        if ((sent.firing().isEmpty() && sent.resolved().isEmpty())
+        if ((last.isEmpty() && sent.firing().isEmpty() && sent.resolved().isEmpty())
                 || last.filter(own -> own.at().isAfter(sent.at())).isPresent()) {
             return;
         }

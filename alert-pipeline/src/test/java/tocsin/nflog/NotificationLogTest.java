@@ -2,6 +2,7 @@ package tocsin.nflog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +18,30 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 final class NotificationLogTest {
+    @Test
+    void anAlertThatALaterInheritedNotificationLacksNoLongerCountsAsNotified() {
+        var loop = new SimLoop();
+        Duration repeat = Duration.ofHours(4);
+        var log =
+                new NotificationLog(
+                        new HomeReplication("a").open(new LogSchema(), loop), loop, repeat);
+        var key = new LogKey("group", "pager", "webhook", 0);
+        Set<Fingerprint> alert = Set.of(new Fingerprint(1));
+        log.record(key, log.basis(key, Set.of()), alert, Set.of(), Map.of(), repeat);
+        loop.advance(Duration.ofMinutes(1));
+        var ofOtherAlerts =
+                new LogEntry(
+                        loop.now(),
+                        Set.of(),
+                        Set.of(),
+                        Set.of(),
+                        Map.of(),
+                        loop.now().plus(repeat));
+        log.inherit(key, ofOtherAlerts, repeat);
+        assertThat(log.last(key).orElseThrow().notified()).isEmpty();
+        assertThat(log.last(key).orElseThrow().awaited()).isEqualTo(alert);
+    }
+
     @ParameterizedTest
     @CsvSource({"5000, 5000, 0", "50007, 50000, 7"})
     void resolutionsAreCarriedOverOrCounted(int pending, int carried, int expectedDropped) {
