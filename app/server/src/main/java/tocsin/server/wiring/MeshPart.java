@@ -368,6 +368,6 @@ public final class MeshPart {
     }
 
     MemberModes modes(EventLoop loop, boolean shadow) {
-        return new MemberModes(cluster(loop), links::supports, shadow);
+        return new MemberModes(cluster(loop), links::supports, this::unreachablePeers, shadow);
     }
 }

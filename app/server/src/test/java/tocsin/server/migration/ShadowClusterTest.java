@@ -68,6 +68,23 @@ class ShadowClusterTest {
         }
     }
 
+    @Test
+    void aShadowMemberThatStartsWithoutItsPeersLeavesNotificationsToThem() throws Throwable {
+        try (var site = new Installation(root)) {
+            Files.writeString(root.resolve("tocsin.yml"), "{}");
+            String shadow = "--shadow.alertmanager-url=" + site.alertmanager("old").url();
+            Endpoint alone = start(site, 1, shadow, "--cluster.settle-timeout=1s");
+            alone.fire("Early/1");
+            eventually(() -> assertThat(alone.get("/api/tocsin/v1/outbox")).contains("Early"));
+            assertThat(alone.get("/api/tocsin/v1/shadow"))
+                    .contains("Unreachable peers: 2")
+                    .doesNotContain("Early");
+
+            start(site, 0, "--cluster.settle-timeout=1s");
+            eventually(() -> assertThat(site.pages()).containsExactly("Early firing"));
+        }
+    }
+
     private Endpoint start(Installation site, int index, String... more) throws Exception {
         var flags = new ArrayList<>(List.of(more));
         flags.add("--cluster.peer-name=m" + index);

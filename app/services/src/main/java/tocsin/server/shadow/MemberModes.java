@@ -19,10 +19,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.function.IntSupplier;
 
 /// The cluster as delivery must see it when shadow members and paging members meet. A recorded
-/// notification counts as sent, so a shadow member stands by unless all peers are in shadow mode
-/// too. A paging member ignores shadow peers, and so never waits for them.
+/// notification counts as sent, so a shadow member stands by unless it reaches all peers and they
+/// are in shadow mode too: one that it cannot reach may be paging. A paging member ignores shadow
+/// peers, and so never waits for them.
 ///
 /// Members announce their mode as a mesh capability, which always describes the running process.
 /// Thread-safe if the cluster's member list is.
@@ -36,6 +38,7 @@ public final class MemberModes implements Peers {
 
     private final ClusterView cluster;
     private final BiPredicate<String, String> supports;
+    private final IntSupplier unreachable;
     private final boolean shadow;
 
     /// Whether each peer was last seen in this member's mode.
@@ -44,7 +47,13 @@ public final class MemberModes implements Peers {
     /// Wraps a cluster view.
     ///
     /// @param supports whether this member shares a capability with a peer
-    public MemberModes(ClusterView cluster, BiPredicate<String, String> supports, boolean shadow) {
+    /// @param unreachable the number of peers that failed, or that are configured and not live
+    public MemberModes(
+            ClusterView cluster,
+            BiPredicate<String, String> supports,
+            IntSupplier unreachable,
+            boolean shadow) {
+        this.unreachable = unreachable;
         this.cluster = cluster;
         this.supports = supports;
         this.shadow = shadow;
@@ -92,6 +101,21 @@ public final class MemberModes implements Peers {
                                 + peers);
     }
 
+    /// Why this shadow member records nothing, if its peers are the reason.
+    public Optional<String> pause() {
+        return shadow ? mix().or(this::missingPeers) : Optional.empty();
+    }
+
+    private Optional<String> missingPeers() {
+        int missing = unreachable.getAsInt();
+        return missing <= 0
+                ? Optional.empty()
+                : Optional.of(
+                        "Shadow mode records nothing until it reaches all peers, because one may be"
+                                + " paging. Unreachable peers: "
+                                + missing);
+    }
+
     /// A shadow member remembers paging peers that are down or cut off. What it recorded meanwhile
     /// would never be sent.
     private Set<String> peersInOtherMode() {
@@ -129,7 +153,8 @@ public final class MemberModes implements Peers {
     @Override
     public boolean isStandby() {
         return shadow
-                && !(peersInOtherMode().isEmpty()
+                && !(unreachable.getAsInt() <= 0
+                        && peersInOtherMode().isEmpty()
                         && cluster.live().stream().allMatch(this::isInSameMode));
     }
 

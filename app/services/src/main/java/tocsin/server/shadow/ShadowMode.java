@@ -162,7 +162,7 @@ public final class ShadowMode implements AutoCloseable {
                             sentByAlertmanager.accept(
                                     each.key(copy.groupKey(), copy.receiver()), copy));
         }
-        return modes.mix().isPresent()
+        return modes.pause().isPresent()
                 ? CompletableFuture.completedFuture(null)
                 : log.add(Observation.of(true, loop.now(), copy, local.find()));
     }
@@ -176,7 +176,7 @@ public final class ShadowMode implements AutoCloseable {
         List<Observation> all = loop.ask(log::all).join();
         var warnings = new ArrayList<String>();
         problem().ifPresent(warnings::add);
-        modes.mix().ifPresent(warnings::add);
+        modes.pause().ifPresent(warnings::add);
         if (all.stream().noneMatch(Observation::fromAlertmanager)) {
             warnings.add(
                     "No copies have arrived from Alertmanager. Give each of its receivers a webhook"
