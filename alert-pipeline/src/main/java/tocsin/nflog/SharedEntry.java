@@ -116,7 +116,7 @@ public record SharedEntry(
 
     /// Combines concurrent versions. A repeated resolution is harmless and a missing one is not, so
     /// a resolution wins only if it is later by more than the clock skew.
-    LogEntry together() {
+    public LogEntry together() {
         if (beside.isEmpty()) {
             return latest;
         }

@@ -10,6 +10,7 @@ import tocsin.loop.EventLoop;
 import tocsin.replica.MapSchema;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
+import tocsin.replica.Versioned;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 
 /// The replicated maps of a member. Thread-safe; each map belongs to the loop that opened it.
 public final class Mesh implements Replication, AutoCloseable {
@@ -84,6 +87,31 @@ public final class Mesh implements Replication, AutoCloseable {
     /// @throws tocsin.durable.NewerFormatException if it has one
     public static void checkFormat(Path folder, MapSchema<?, ?> schema) throws IOException {
         DurableLog.checkFormat(folder, record -> Entry.decode(schema, record));
+    }
+
+    /// Reads the log in `folder` without changing it. Expired entries may be among the result.
+    ///
+    /// @param each gets every key with its merged value
+    /// @return the number of corrupt bytes that were skipped
+    /// @throws IllegalArgumentException if a record does not fit the schema
+    public static <K, V> long read(Path folder, MapSchema<K, V> schema, BiConsumer<K, V> each)
+            throws IOException {
+        var entries = new HashMap<K, Versioned<V>>();
+        long corrupt =
+                DurableLog.read(
+                        folder,
+                        record -> {
+                            switch (Entry.decode(schema, record)) {
+                                case Entry.Written<K, V>(K key, Versioned<V> value) ->
+                                        entries.merge(key, value, schema::merge);
+                                case Entry.Dropped<K, V>(K key, long upTo) ->
+                                        entries.computeIfPresent(
+                                                key,
+                                                (_, old) -> old.stamp().hlc() <= upTo ? null : old);
+                            }
+                        });
+        entries.forEach((key, entry) -> each.accept(key, entry.value()));
+        return corrupt;
     }
 
     private void on(MapReplica<?, ?> replica, Runnable task) {

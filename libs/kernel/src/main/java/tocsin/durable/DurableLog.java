@@ -95,6 +95,18 @@ public final class DurableLog implements RecordLog {
         }
     }
 
+    /// Passes each record with a valid checksum to `each`, oldest first, without changing any file.
+    ///
+    /// @return the number of corrupt bytes that were skipped
+    /// @throws java.nio.file.NoSuchFileException if a running process compacts the log meanwhile
+    public static long read(Path folder, Consumer<byte[]> each) throws IOException {
+        long corrupt = 0;
+        for (Path file : segments(folder)) {
+            corrupt += Segment.read(file, each).lost();
+        }
+        return corrupt;
+    }
+
     /// Writes records in the format of a segment, and returns their number.
     public static int writeSegment(Iterable<byte[]> records, OutputStream out) throws IOException {
         int count = 0;

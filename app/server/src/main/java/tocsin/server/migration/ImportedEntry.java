@@ -1,5 +1,8 @@
 package tocsin.server.migration;
 
+import static tocsin.server.migration.SnapshotWriter.message;
+import static tocsin.server.migration.SnapshotWriter.time;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.airlift.compress.v3.xxhash.XxHash64JavaHasher;
@@ -10,6 +13,7 @@ import tocsin.labels.Labels;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.codec.ProtoOut;
 
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
@@ -18,8 +22,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
-/// The last notification that Alertmanager sent for a group and integration.
+/// The last notification for a group and integration, as Alertmanager's log has it.
 ///
 /// @param firing alerts by their [#hash], which differs from their fingerprint
 public record ImportedEntry(
@@ -64,6 +69,20 @@ public record ImportedEntry(
                                 entry.numbers(7),
                                 data,
                                 record.time(2, "expires_at"))));
+    }
+
+    /// Encodes a record of the `nflog` file.
+    ProtoOut encode(LogKey key) {
+        ProtoOut receiver =
+                message().text(1, key.receiver()).text(2, key.integration()).varint(3, key.index());
+        ProtoOut entry = message().text(1, key.group()).message(2, receiver).message(5, time(at));
+        firing.stream().sorted().forEach(hash -> entry.varint(6, hash));
+        resolved.stream().sorted().forEach(hash -> entry.varint(7, hash));
+        new TreeMap<>(receiverData)
+                .forEach((name, value) ->
+                        entry.message(
+                                8, message().text(1, name).message(2, message().text(1, value))));
+        return message().message(1, entry).message(2, time(expiresAt));
     }
 
     /// An entry from a clock that is ahead must not override Tocsin's later notifications.

@@ -1,5 +1,8 @@
 package tocsin.server.migration;
 
+import static tocsin.server.migration.SnapshotWriter.message;
+import static tocsin.server.migration.SnapshotWriter.time;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.slf4j.Logger;
@@ -9,14 +12,17 @@ import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.silence.Silence;
 import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.codec.ProtoOut;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.UUID;
 
-/// Decodes Alertmanager's `silences` file.
+/// Decodes and encodes Alertmanager's `silences` file.
 final class SilenceSnapshot {
     private static final Logger LOG = LoggerFactory.getLogger(SilenceSnapshot.class);
     private static final List<MatchType> TYPES =
@@ -50,6 +56,36 @@ final class SilenceSnapshot {
             }
         }
         return silences;
+    }
+
+    /// Matchers go into the field that every version of Alertmanager reads.
+    ///
+    /// @param retention how long Alertmanager keeps the silence after its end
+    static ProtoOut encode(Silence silence, Duration retention, Instant now) {
+        // Alertmanager has no flag for an expiry, so one from a clock that is ahead must end now.
+        Instant endsAt = silence.expired() ? earlier(silence.endsAt(), now) : silence.endsAt();
+        ProtoOut stored = message().text(1, silence.id());
+        for (Matcher matcher : silence.matchers()) {
+            stored.message(
+                    2,
+                    message()
+                            .varint(1, TYPES.indexOf(matcher.type()))
+                            .text(2, matcher.name())
+                            .text(3, matcher.value()));
+        }
+        stored.message(3, time(earlier(silence.startsAt(), endsAt)))
+                .message(4, time(endsAt))
+                .message(5, time(earlier(silence.updatedAt(), now)))
+                .text(8, silence.createdBy())
+                .text(9, silence.comment());
+        new TreeMap<>(silence.annotations())
+                .forEach((name, value) ->
+                        stored.message(10, message().text(1, name).text(2, value)));
+        return message().message(1, stored).message(2, time(endsAt.plus(retention)));
+    }
+
+    private static Instant earlier(Instant a, Instant b) {
+        return a.isBefore(b) ? a : b;
     }
 
     private static List<List<SnapshotMessage>> matcherSets(SnapshotMessage stored)

@@ -1,4 +1,4 @@
-/// Imports Alertmanager's silences and notification log.
+/// Imports and exports Alertmanager's silences and notification log.
 @NullMarked
 package tocsin.server.migration;
 

@@ -19,6 +19,7 @@ import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.migration.AlertmanagerImport;
 import tocsin.server.migration.ImportedLog;
+import tocsin.server.migration.SecondSwitch;
 import tocsin.server.shadow.AlertmanagerClient;
 import tocsin.server.shadow.MemberModes;
 import tocsin.server.shadow.ObservationSchema;
@@ -93,9 +94,25 @@ final class MigrationPart {
         }
     }
 
-    /// Reads Alertmanager's files, before the pipeline creates its own. A damaged file stops only
-    /// the first start: a leftover must not take down a member that has been paging.
-    static Optional<AlertmanagerImport> readFiles(Path directory) throws StartException {
+    /// Reads Alertmanager's files and clears what they outdate, before the pipeline opens its maps.
+    static Optional<AlertmanagerImport> prepare(Options options) throws StartException {
+        Path directory = options.storage().path();
+        Optional<AlertmanagerImport> files = readFiles(directory);
+        boolean follows = options.shadow().enabled();
+        try {
+            SecondSwitch.prepare(
+                    directory,
+                    follows || files.isPresent(),
+                    follows || files.filter(AlertmanagerImport::hasSilences).isPresent());
+        } catch (IOException e) {
+            throw new StartException("cannot use the data directory " + directory + ": " + e, e);
+        }
+        return files;
+    }
+
+    /// A damaged file stops only the first start: a leftover must not take down a member that has
+    /// been paging.
+    private static Optional<AlertmanagerImport> readFiles(Path directory) throws StartException {
         try {
             return AlertmanagerImport.read(directory);
         } catch (IOException e) {

@@ -75,7 +75,7 @@ public final class PipelinePart {
             Lifecycle lifecycle,
             PrometheusRegistry registry)
             throws StartException {
-        Optional<AlertmanagerImport> files = MigrationPart.readFiles(options.storage().path());
+        Optional<AlertmanagerImport> files = MigrationPart.prepare(options);
         HistoryPart history = HistoryPart.open(options, mesh, lifecycle, registry);
         ExecutorService senders =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("send-", 0).factory());

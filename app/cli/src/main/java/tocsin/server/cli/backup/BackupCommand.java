@@ -5,6 +5,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.server.cli.command.CommandException;
+import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
 
 import java.io.IOException;
@@ -50,7 +51,7 @@ public final class BackupCommand implements Callable<Integer> {
             return 0;
         } catch (IOException e) {
             throw new CommandException(
-                    "cannot back up to " + file + ": " + BackupFiles.describe(e));
+                    "cannot back up to " + file + ": " + CommandFiles.describe(e));
         }
     }
 

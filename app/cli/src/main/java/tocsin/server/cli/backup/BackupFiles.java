@@ -2,9 +2,6 @@ package tocsin.server.cli.backup;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /// File operations that both subcommands need.
@@ -16,14 +13,5 @@ final class BackupFiles {
         try (FileChannel channel = FileChannel.open(path)) {
             channel.force(true);
         }
-    }
-
-    static String describe(IOException e) {
-        return switch (e) {
-            case NoSuchFileException _ -> e.getMessage() + ": no such file or directory";
-            case AccessDeniedException _ -> e.getMessage() + ": permission denied";
-            case FileAlreadyExistsException _ -> e.getMessage() + ": file exists";
-            default -> String.valueOf(e.getMessage());
-        };
     }
 }

@@ -5,6 +5,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.server.cli.command.CommandException;
+import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
 import tocsin.storage.block.BlockFolders;
 
@@ -50,7 +51,7 @@ public final class RestoreCommand implements Callable<Integer> {
             globals.streams().out().print(done + " (" + manifest.summary() + ")\n");
             return 0;
         } catch (IOException e) {
-            throw new CommandException("cannot restore " + file + ": " + BackupFiles.describe(e));
+            throw new CommandException("cannot restore " + file + ": " + CommandFiles.describe(e));
         }
     }
 

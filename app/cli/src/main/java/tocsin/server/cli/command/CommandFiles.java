@@ -4,7 +4,10 @@ import tocsin.files.TextFiles;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -37,5 +40,15 @@ public final class CommandFiles {
         } catch (IOException e) {
             throw new CommandException("cannot write " + file + ": " + e.getMessage());
         }
+    }
+
+    /// The path and cause of a failure.
+    public static String describe(IOException e) {
+        return switch (e) {
+            case NoSuchFileException _ -> e.getMessage() + ": no such file or directory";
+            case AccessDeniedException _ -> e.getMessage() + ": permission denied";
+            case FileAlreadyExistsException _ -> e.getMessage() + ": file exists";
+            default -> String.valueOf(e.getMessage());
+        };
     }
 }
