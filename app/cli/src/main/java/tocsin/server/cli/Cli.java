@@ -27,6 +27,7 @@ import tocsin.server.cli.config.ConfigShow;
 import tocsin.server.cli.config.RoutesShow;
 import tocsin.server.cli.config.RoutesTest;
 import tocsin.server.cli.config.TemplateRenderCommand;
+import tocsin.server.cli.export.ExportCommand;
 import tocsin.server.cli.kubernetes.SyncRules;
 import tocsin.server.cli.outbox.OutboxCommands;
 import tocsin.server.cli.outbox.ReceiverCommands;
@@ -83,6 +84,7 @@ public final class Cli {
                     entry("cluster", g -> group(new ClusterShow(g), new ClusterMembers(g))),
                     entry("config", Cli::config),
                     entry("explain", Explain::new),
+                    entry("export", ExportCommand::new),
                     entry("history", HistoryCommand::new),
                     entry("noise", NoiseCommand::new),
                     entry("kubernetes", g -> group(new SyncRules(g))),
