@@ -5,9 +5,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import tocsin.labels.Labels;
 import tocsin.loop.VirtualLoop;
 import tocsin.memory.MemoryBudget;
-import tocsin.memory.MemoryUse;
 import tocsin.promql.eval.Engine;
-import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.source.SeriesSource;
@@ -23,14 +21,11 @@ import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleCoverage;
 import tocsin.rules.TemplateExpander;
-import tocsin.rules.memory.MemorySeries;
-import tocsin.rules.memory.Overlay;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Function;
 
 /// Evaluates rules over stored samples in virtual time, with the server's scheduler. Recorded
 /// series stay in memory for as long as any rule can read them.
@@ -40,9 +35,8 @@ public final class RuleReplay {
 
     private final VirtualLoop loop;
     private final RuleManager rules;
-    private final MemorySeries written = new MemorySeries();
     private final Duration reach;
-    private final BoundedResults results;
+    private final ReplayedStorages storages;
 
     /// The inputs of a replay.
     ///
@@ -67,33 +61,32 @@ public final class RuleReplay {
     /// @param end the latest evaluation time
     /// @param alerts called on the loop
     public RuleReplay(VirtualLoop loop, Parts parts, Instant end, AlertSink alerts) {
+        this(loop, parts, _ -> parts.history(), end, alerts);
+    }
+
+    /// Starts a replay whose groups read different storages.
+    ///
+    /// @param historyOf the stored samples of a group; the same instance for the same storage
+    public RuleReplay(
+            VirtualLoop loop,
+            Parts parts,
+            Function<RuleGroupSpec, SeriesSource> historyOf,
+            Instant end,
+            AlertSink alerts) {
         this.loop = loop;
-        Set<String> names = names(parts.groups());
+        this.storages = new ReplayedStorages(parts, historyOf, end.toEpochMilli());
         MemoryBudget memory = parts.limits().evaluations().budget();
-        this.results = new BoundedResults(written, memory.pool(MemoryUse.SERIES));
-        var registry = new PrometheusRegistry();
-        var engine =
-                new Engine(
-                        new Overlay(parts.history(), written, names),
-                        parts.options(),
-                        parts.limits(),
-                        new EngineMetrics(registry));
         var around =
                 new RuleManager.Surroundings(
                         loop,
                         Runnable::run,
                         new LoneReplication(),
-                        new WindowedExpressions(
-                                engine, names, end.toEpochMilli(), parts.limits().plans()),
-                        results,
+                        storages,
+                        storages,
                         alerts,
-                        parts.templating()
-                                .of(
-                                        engine,
-                                        parts.settings().externalUrl(),
-                                        parts.settings().externalLabels()),
+                        storages,
                         GroupOwnership.ALL,
-                        new RuleMetrics(registry));
+                        new RuleMetrics(new PrometheusRegistry()));
         var opened =
                 RuleManager.open(
                         around,
@@ -106,18 +99,6 @@ public final class RuleReplay {
         var updated = rules.update(parts.groups());
         loop.settle();
         updated.join();
-    }
-
-    private static Set<String> names(List<RuleGroupSpec> groups) {
-        var names = new HashSet<>(Set.of("ALERTS", "ALERTS_FOR_STATE"));
-        for (RuleGroupSpec group : groups) {
-            for (RuleSpec rule : group.rules()) {
-                if (rule instanceof RuleSpec.Recording) {
-                    names.add(rule.name());
-                }
-            }
-        }
-        return names;
     }
 
     private static Duration reach(Parts parts) {
@@ -134,7 +115,7 @@ public final class RuleReplay {
     /// Advances to a time, and drops results that no rule can read any more.
     public void advanceTo(Instant at) {
         loop.advanceTo(at);
-        results.dropBefore(at.minus(reach).toEpochMilli());
+        storages.dropResultsBefore(at.minus(reach).toEpochMilli());
     }
 
     /// The groups as they are now.

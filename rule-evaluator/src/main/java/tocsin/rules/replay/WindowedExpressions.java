@@ -1,7 +1,6 @@
 package tocsin.rules.replay;
 
 import tocsin.labels.Labels;
-import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryPool;
@@ -9,11 +8,14 @@ import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.Prepared;
 import tocsin.promql.eval.QueryException;
 import tocsin.promql.eval.Result;
+import tocsin.promql.source.SeriesSource;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.promql.PromqlExpressions;
+import tocsin.rules.replay.internal.QuerySource;
+import tocsin.rules.replay.internal.RemoteSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +23,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /// Evaluates many steps ahead with one range query, if an expression reads only stored samples.
-/// Other expressions may read what a rule is about to record, so they run step by step.
+/// Other expressions may read what a rule is about to record, so they run step by step. A storage
+/// that evaluates queries itself gets those of the first kind.
 public final class WindowedExpressions implements Expressions {
     private static final int FIRST_STEPS = 64;
     private static final int MAX_STEPS = 1_920;
@@ -30,6 +33,7 @@ public final class WindowedExpressions implements Expressions {
     private static final long POINT_BYTES = 48;
 
     private final Engine engine;
+    private final SeriesSource history;
     private final MemoryPool windows;
     private final Expressions single;
     private final Set<String> written;
@@ -40,10 +44,17 @@ public final class WindowedExpressions implements Expressions {
     /// @param written the metric names that replayed rules record
     /// @param endMillis the latest evaluation time
     public WindowedExpressions(Engine engine, Set<String> written, long endMillis) {
-        this(engine, written, endMillis, Engine.Limits.SERVER.plans());
+        this(engine, engine.source(), written, endMillis, Engine.Limits.SERVER.plans());
     }
 
-    WindowedExpressions(Engine engine, Set<String> written, long endMillis, MemoryPool windows) {
+    /// @param history the stored samples among those that the engine reads
+    WindowedExpressions(
+            Engine engine,
+            SeriesSource history,
+            Set<String> written,
+            long endMillis,
+            MemoryPool windows) {
+        this.history = history;
         this.windows = windows;
         this.engine = engine;
         this.single = new PromqlExpressions(engine);
@@ -53,25 +64,62 @@ public final class WindowedExpressions implements Expressions {
 
     @Override
     public Expression compile(String text) {
-        Expression plain = single.compile(text);
+        Expression local = single.compile(text);
+        if (!local.selectors().stream().allMatch(this::isHistory)) {
+            return local;
+        }
+        Expression plain =
+                history instanceof QuerySource server ? server.expressions().compile(text) : local;
         // `@ start()` and `@ end()` depend on the query's range.
-        boolean readsHistoryOnly =
-                !plain.canonical().contains("@ ")
-                        && plain.selectors().stream().allMatch(this::isHistory);
-        return readsHistoryOnly ? new Windowed(plain, engine.prepare(text)) : plain;
+        return plain.canonical().contains("@ ") ? plain : new Windowed(plain, rangeQuery(text));
     }
 
+    /// Whether a selector can match none of the metrics that the replay writes.
     private boolean isHistory(List<Matcher> selector) {
-        return selector.stream()
-                .anyMatch(matcher ->
-                        matcher.name().equals(Labels.METRIC_NAME)
-                                && matcher.type() == MatchType.EQUAL
-                                && !written.contains(matcher.value()));
+        List<Matcher> byName =
+                selector.stream().filter(each -> each.name().equals(Labels.METRIC_NAME)).toList();
+        return written.stream()
+                .noneMatch(name -> byName.stream().allMatch(each -> each.matches(name)));
+    }
+
+    private RangeQuery rangeQuery(String text) {
+        if (history instanceof QuerySource server) {
+            return (from, to, step) -> server.range(text, from, to, step);
+        }
+        if (history instanceof RemoteSource) {
+            // A prepared query would keep the samples of its last range.
+            return (from, to, step) ->
+                    samples(engine.range(text, from, to, step, Engine.Wishes.none()));
+        }
+        Prepared prepared = engine.prepare(text);
+        return (from, to, step) -> samples(prepared.range(from, to, step, Engine.Wishes.none()));
+    }
+
+    private static List<Sample> samples(Result result) throws EvaluationException {
+        if (!(result.value() instanceof Result.Value.Matrix(List<Result.Series> series))) {
+            throw new EvaluationException("the result of a range query is not a matrix");
+        }
+        var samples = new ArrayList<Sample>();
+        for (Result.Series each : series) {
+            for (Result.Point point : each.points()) {
+                samples.add(
+                        new Sample(
+                                each.labels(),
+                                point.timestampMillis(),
+                                point.value(),
+                                point.histogram()));
+            }
+        }
+        return samples;
+    }
+
+    private interface RangeQuery {
+        List<Sample> run(long from, long to, long step) throws EvaluationException;
     }
 
     private final class Windowed implements Expression {
         private final Expression plain;
-        private final Prepared prepared;
+        private final RangeQuery query;
         private long last = Long.MIN_VALUE;
         private final MemoryLease memory = windows.lease();
         private long from;
@@ -79,9 +127,9 @@ public final class WindowedExpressions implements Expressions {
         private int steps = FIRST_STEPS;
         private List<List<Sample>> window = List.of();
 
-        private Windowed(Expression plain, Prepared prepared) {
+        private Windowed(Expression plain, RangeQuery query) {
             this.plain = plain;
-            this.prepared = prepared;
+            this.query = query;
         }
 
         @Override
@@ -129,57 +177,38 @@ public final class WindowedExpressions implements Expressions {
             if (count < 2) {
                 return;
             }
-            Result.Value value;
+            List<Sample> samples;
             try {
-                value =
-                        prepared.range(
-                                        atMillis,
-                                        atMillis + (count - 1) * distance,
-                                        distance,
-                                        Engine.Wishes.none())
-                                .value();
-            } catch (QueryException e) {
+                samples = query.run(atMillis, atMillis + (count - 1) * distance, distance);
+            } catch (QueryException | EvaluationException e) {
                 // One failing step fails the range. Instant queries report it at the right time.
                 steps = Math.max(2, steps / 8);
                 return;
             }
-            if (value instanceof Result.Value.Matrix(List<Result.Series> series)) {
-                if (!memory.tryGrow(
-                        POINT_BYTES
-                                * series.stream().mapToLong(each -> each.points().size()).sum())) {
-                    steps = Math.max(2, steps / 8);
-                    return;
-                }
-                from = atMillis;
-                step = distance;
-                window = spread(series, count);
+            if (!memory.tryGrow(POINT_BYTES * samples.size())) {
+                steps = Math.max(2, steps / 8);
+                return;
             }
+            from = atMillis;
+            step = distance;
+            window = spread(samples, count);
         }
 
-        private List<List<Sample>> spread(List<Result.Series> series, int count) {
+        private List<List<Sample>> spread(List<Sample> samples, int count) {
             var spread = new ArrayList<List<Sample>>(count);
             for (int i = 0; i < count; i++) {
                 spread.add(List.of());
             }
-            long points = 0;
-            for (Result.Series each : series) {
-                for (Result.Point point : each.points()) {
-                    int place = (int) ((point.timestampMillis() - from) / step);
-                    List<Sample> at = spread.get(place);
-                    if (at.isEmpty()) {
-                        at = new ArrayList<>(4);
-                        spread.set(place, at);
-                    }
-                    at.add(
-                            new Sample(
-                                    each.labels(),
-                                    point.timestampMillis(),
-                                    point.value(),
-                                    point.histogram()));
-                    points++;
+            for (Sample sample : samples) {
+                int place = (int) ((sample.timestampMillis() - from) / step);
+                List<Sample> at = spread.get(place);
+                if (at.isEmpty()) {
+                    at = new ArrayList<>(4);
+                    spread.set(place, at);
                 }
+                at.add(sample);
             }
-            long room = points == 0 ? MAX_STEPS : MAX_POINTS / (points / count + 1);
+            long room = samples.isEmpty() ? MAX_STEPS : MAX_POINTS / (samples.size() / count + 1);
             steps = (int) Math.min(Math.clamp(room, 16, MAX_STEPS), 4L * steps);
             return spread;
         }

@@ -12,10 +12,11 @@ import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Decodes a response of the instant query API.
+/// Decodes a response of the query API.
 final class QueryAnswer {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -31,6 +32,33 @@ final class QueryAnswer {
     /// @throws EvaluationException if the query failed or its result is partial
     static List<Sample> read(String server, Transport.Answer answer, PartialAnswers partial)
             throws IOException, EvaluationException {
+        return result(data(server, answer, partial));
+    }
+
+    /// Like [#read], for a matrix. The samples of each series are in time order.
+    static List<Sample> readMatrix(String server, Transport.Answer answer, PartialAnswers partial)
+            throws IOException, EvaluationException {
+        JsonNode data = data(server, answer, partial);
+        if (!data.path("resultType").asText().equals("matrix")) {
+            throw new EvaluationException(server + ": the result is not a matrix");
+        }
+        var samples = new ArrayList<Sample>();
+        for (JsonNode series : data.path("result")) {
+            Labels labels = labels(series.path("metric"));
+            int first = samples.size();
+            for (String kind : List.of("values", "histograms")) {
+                for (JsonNode pair : series.path(kind)) {
+                    samples.add(sample(labels, pair));
+                }
+            }
+            samples.subList(first, samples.size())
+                    .sort(Comparator.comparingLong(Sample::timestampMillis));
+        }
+        return samples;
+    }
+
+    private static JsonNode data(String server, Transport.Answer answer, PartialAnswers partial)
+            throws IOException, EvaluationException {
         JsonNode root = parse(answer);
         if (!root.path("status").asText().equals("success")) {
             String failure = RemoteErrors.describe(answer.status(), answer.body());
@@ -42,7 +70,7 @@ final class QueryAnswer {
         if (partial == PartialAnswers.FAIL) {
             requireComplete(server, root);
         }
-        return result(root.path("data"));
+        return root.path("data");
     }
 
     private static JsonNode parse(Transport.Answer answer) throws IOException {

@@ -13,6 +13,7 @@ import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Printer;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
+import tocsin.promql.source.SeriesSource;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
@@ -100,58 +101,80 @@ public final class RemoteExpressions implements Expressions {
 
         @Override
         public List<Sample> evaluate(long atMillis) throws EvaluationException {
-            String form = form(atMillis);
-            var failures = new StringBuilder();
-            for (URI server : settings.servers()) {
-                try {
-                    Transport.Answer answer = query(server, form);
-                    if (answer.status() / 100 != 5 && answer.status() != 429) {
-                        return parse(server, answer);
-                    }
-                    failure(
-                            failures,
-                            server,
-                            RemoteErrors.describe(answer.status(), answer.body()));
-                } catch (IOException e) {
-                    if (e.getCause() instanceof MemoryLimitException limit) {
-                        throw tooLarge(limit);
-                    }
-                    failure(failures, server, RemoteErrors.describe(e));
-                }
-            }
-            throw new EvaluationException("query failed on all servers: " + failures);
-        }
-
-        private List<Sample> parse(URI server, Transport.Answer response)
-                throws IOException, EvaluationException {
-            try (MemoryLease lease = memory.lease()) {
-                lease.grow(PARSED_SIZE * response.body().length);
-                return QueryAnswer.read(Transport.shown(server), response, settings.partial());
-            } catch (MemoryLimitException e) {
-                throw tooLarge(e);
-            }
-        }
-
-        private String form(long atMillis) {
-            return "query="
-                    + URLEncoder.encode(query, StandardCharsets.UTF_8)
-                    + "&time="
-                    + BigDecimal.valueOf(atMillis, 3).toPlainString()
-                    + "&timeout="
-                    + settings.timeout().toMillis()
-                    + "ms";
+            return request("query", form(query, "&time=" + seconds(atMillis)), false);
         }
     }
 
-    private Transport.Answer query(URI server, String form) throws IOException {
-        if (strictServers.contains(server)) {
-            return post(server, form);
+    /// The storage's samples, fetched with range selectors. They have no stale markers.
+    public SeriesSource history() {
+        return new QueryHistory(this);
+    }
+
+    /// Runs an instant query whose result is a matrix.
+    List<Sample> matrix(String query, long atMillis) throws EvaluationException {
+        return request("query", form(query, "&time=" + seconds(atMillis)), true);
+    }
+
+    List<Sample> range(String query, long from, long to, long step) throws EvaluationException {
+        String times = "&start=" + seconds(from) + "&end=" + seconds(to) + "&step=" + seconds(step);
+        return request("query_range", form(query, times), true);
+    }
+
+    private String form(String query, String times) {
+        return "query="
+                + URLEncoder.encode(query, StandardCharsets.UTF_8)
+                + times
+                + "&timeout="
+                + settings.timeout().toMillis()
+                + "ms";
+    }
+
+    private static String seconds(long millis) {
+        return BigDecimal.valueOf(millis, 3).toPlainString();
+    }
+
+    private List<Sample> request(String endpoint, String form, boolean matrix)
+            throws EvaluationException {
+        var failures = new StringBuilder();
+        for (URI server : settings.servers()) {
+            try {
+                Transport.Answer answer = query(server, endpoint, form);
+                if (answer.status() / 100 != 5 && answer.status() != 429) {
+                    return parse(server, answer, matrix);
+                }
+                failure(failures, server, RemoteErrors.describe(answer.status(), answer.body()));
+            } catch (IOException e) {
+                if (e.getCause() instanceof MemoryLimitException limit) {
+                    throw tooLarge(limit);
+                }
+                failure(failures, server, RemoteErrors.describe(e));
+            }
         }
-        Transport.Answer first = post(server, form + "&" + NO_CACHE + "=1");
+        throw new EvaluationException("query failed on all servers: " + failures);
+    }
+
+    private List<Sample> parse(URI server, Transport.Answer response, boolean matrix)
+            throws IOException, EvaluationException {
+        try (MemoryLease lease = memory.lease()) {
+            lease.grow(PARSED_SIZE * response.body().length);
+            String shown = Transport.shown(server);
+            return matrix
+                    ? QueryAnswer.readMatrix(shown, response, settings.partial())
+                    : QueryAnswer.read(shown, response, settings.partial());
+        } catch (MemoryLimitException e) {
+            throw tooLarge(e);
+        }
+    }
+
+    private Transport.Answer query(URI server, String endpoint, String form) throws IOException {
+        if (strictServers.contains(server)) {
+            return post(server, endpoint, form);
+        }
+        Transport.Answer first = post(server, endpoint, form + "&" + NO_CACHE + "=1");
         if (!mayRejectParameter(first)) {
             return first;
         }
-        Transport.Answer second = post(server, form);
+        Transport.Answer second = post(server, endpoint, form);
         if (second.status() / 100 == 2 && strictServers.add(server)) {
             LOG.atInfo()
                     .addKeyValue("server", Transport.shown(server))
@@ -167,9 +190,9 @@ public final class RemoteExpressions implements Expressions {
                         || RemoteErrors.reason(answer.body()).contains(NO_CACHE));
     }
 
-    private Transport.Answer post(URI server, String form) throws IOException {
+    private Transport.Answer post(URI server, String endpoint, String form) throws IOException {
         return transport.post(
-                StorageUrls.resolve(server, "api/v1/query", null),
+                StorageUrls.resolve(server, "api/v1/" + endpoint, null),
                 HEADERS,
                 form.getBytes(StandardCharsets.UTF_8),
                 settings.timeout());

@@ -3,17 +3,25 @@ package tocsin.server.replay;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryLease;
+import tocsin.memory.MemoryLimitException;
+import tocsin.memory.MemoryPool;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.parse.Parser;
+import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
+import tocsin.rules.EvaluationException;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
+import tocsin.rules.replay.internal.QuerySource;
+import tocsin.rules.replay.internal.RemoteSource;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +41,18 @@ final class MissingSamples {
     private MissingSamples() {}
 
     static List<String> warnings(ReplayRun.Input input, List<RuleGroupSpec> groups) {
+        return groups.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                input.samples(), LinkedHashMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .flatMap(each -> warnings(input, each.getKey(), each.getValue()).stream())
+                .toList();
+    }
+
+    private static List<String> warnings(
+            ReplayRun.Input input, SeriesSource storage, List<RuleGroupSpec> groups) {
         List<RuleSpec> rules = groups.stream().flatMap(group -> group.rules().stream()).toList();
         Map<String, Set<String>> readers = new TreeMap<>();
         for (RuleSpec rule : rules) {
@@ -46,7 +66,7 @@ final class MissingSamples {
         readers.keySet().removeAll(Set.of("ALERTS", "ALERTS_FOR_STATE"));
         var warnings = new ArrayList<String>();
         readers.forEach((metric, names) ->
-                gap(input, metric)
+                gap(input, storage, metric)
                         .ifPresent(gap ->
                                 warnings.add(
                                         "Missing data: %s %s (read by %s%s)"
@@ -85,26 +105,26 @@ final class MissingSamples {
         };
     }
 
-    private static Optional<String> gap(ReplayRun.Input input, String metric) {
-        long from = input.from().toEpochMilli();
-        long length = input.to().toEpochMilli() - from;
-        long lookback = input.options().lookback().toMillis();
+    private static Optional<String> gap(
+            ReplayRun.Input input, SeriesSource storage, String metric) {
+        long length = Duration.between(input.from(), input.to()).toMillis();
         int periods = Math.clamp(length / MIN_PERIOD.toMillis(), 1, MAX_PERIODS);
-        int empty = 0;
-        try (SeriesSource.Selector selector =
-                input.samples().prepare(List.of(Matcher.equal(Labels.METRIC_NAME, metric)))) {
-            List<SeriesSource.Series> series =
-                    selector.select(from - lookback, from + length).series();
-            for (int i = 0; i < periods; i++) {
-                empty +=
-                        hasSample(
-                                        series,
-                                        from + length * i / periods - lookback,
-                                        from + length * (i + 1) / periods)
-                                ? 0
-                                : 1;
-            }
-        } catch (SourceException e) {
+        var range =
+                new Periods(
+                        input.to().toEpochMilli(),
+                        Math.max(1, length / periods),
+                        periods,
+                        input.options().lookback().toMillis());
+        Matcher name = Matcher.equal(Labels.METRIC_NAME, metric);
+        long empty;
+        try {
+            empty =
+                    periods
+                            - (storage instanceof QuerySource server
+                                    ? countByQuery(server, name, range)
+                                    : countBySamples(
+                                            storage, name, range, input.limits().evaluations()));
+        } catch (SourceException | EvaluationException | MemoryLimitException e) {
             return Optional.of("cannot be read: " + e.getMessage());
         }
         return empty == 0
@@ -113,6 +133,58 @@ final class MissingSamples {
                         empty == periods
                                 ? "has no samples in the range"
                                 : "has no samples in " + 100 * empty / periods + "% of the range");
+    }
+
+    /// Consecutive periods, in milliseconds. A sample also counts for the lookback after it.
+    private record Periods(long lastEnd, long length, int count, long lookback) {
+        long end(int index) {
+            return lastEnd - (count - 1 - index) * length;
+        }
+
+        /// Tries the end of each period first, so that a remote storage rarely sends all of it.
+        long countWhere(SampleTest test) throws SourceException {
+            int found = 0;
+            for (int i = 0; i < count; i++) {
+                long recent = end(i) - lookback;
+                if (test.hasSample(recent, end(i)) || test.hasSample(recent - length, recent)) {
+                    found++;
+                }
+            }
+            return found;
+        }
+    }
+
+    private interface SampleTest {
+        boolean hasSample(long fromExclusive, long toInclusive) throws SourceException;
+    }
+
+    private static long countByQuery(QuerySource server, Matcher name, Periods periods)
+            throws EvaluationException {
+        String query =
+                "count(count_over_time({%s}[%ds]))"
+                        .formatted(name, Math.ceilDiv(periods.length() + periods.lookback(), 1000));
+        return server.range(query, periods.end(0), periods.lastEnd(), periods.length()).size();
+    }
+
+    private static long countBySamples(
+            SeriesSource storage, Matcher name, Periods periods, MemoryPool memory)
+            throws SourceException {
+        try (SeriesSource.Selector selector = storage.prepare(List.of(name))) {
+            if (storage instanceof RemoteSource) {
+                return periods.countWhere((from, to) -> fetchesSample(selector, from, to, memory));
+            }
+            long start = periods.end(-1) - periods.lookback();
+            List<SeriesSource.Series> all = selector.select(start, periods.lastEnd()).series();
+            return periods.countWhere((from, to) -> hasSample(all, from, to));
+        }
+    }
+
+    private static boolean fetchesSample(
+            SeriesSource.Selector selector, long from, long to, MemoryPool memory)
+            throws SourceException {
+        try (MemoryLease lease = memory.lease()) {
+            return hasSample(selector.select(from, to, charging(lease)).series(), from, to);
+        }
     }
 
     private static boolean hasSample(List<SeriesSource.Series> all, long from, long to)
@@ -127,5 +199,17 @@ final class MissingSamples {
             }
         }
         return false;
+    }
+
+    private static Patience charging(MemoryLease lease) {
+        return new Patience() {
+            @Override
+            public void spend(long work) {}
+
+            @Override
+            public void reserve(long bytes) {
+                lease.grow(bytes);
+            }
+        };
     }
 }

@@ -21,6 +21,7 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleSpec;
+import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.replay.RuleReplay;
 import tocsin.server.replay.ReplayReport.Episode;
 import tocsin.server.replay.ReplayReport.Notice;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /// Runs one configuration over stored samples and recorded alerts, in virtual time.
@@ -75,16 +77,30 @@ public final class ReplayRun {
 
     /// The data and time range that both sides of a comparison share.
     ///
+    /// @param samples the storage of a group; the same instance for the same storage
     /// @param nanos measures the run's duration
     public record Input(
-            SeriesSource samples,
+            Function<RuleGroupSpec, SeriesSource> samples,
             Recording recording,
             Instant from,
             Instant to,
             Night night,
             EngineOptions options,
             Engine.Limits limits,
-            LongSupplier nanos) {}
+            LongSupplier nanos) {
+        /// An input whose groups all read one storage.
+        public Input(
+                SeriesSource samples,
+                Recording recording,
+                Instant from,
+                Instant to,
+                Night night,
+                EngineOptions options,
+                Engine.Limits limits,
+                LongSupplier nanos) {
+            this((RuleGroupSpec _) -> samples, recording, from, to, night, options, limits, nanos);
+        }
+    }
 
     /// The configuration to replay.
     ///
@@ -178,7 +194,7 @@ public final class ReplayRun {
         }
         var parts =
                 new RuleReplay.Parts(
-                        input.samples(),
+                        new MemorySeries(),
                         change.groups(),
                         change.settings(),
                         input.options(),
@@ -188,6 +204,7 @@ public final class ReplayRun {
                 new RuleReplay(
                         loop,
                         parts,
+                        input.samples(),
                         input.to(),
                         alerts -> {
                             alerts.forEach(alert -> track(alert, loop.now()));

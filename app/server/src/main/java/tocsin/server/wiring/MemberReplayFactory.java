@@ -9,11 +9,11 @@ import tocsin.pipeline.PipelineConfig;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.parse.ParserOptions;
-import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSettings;
 import tocsin.server.api.tocsin.ReplayResource;
+import tocsin.server.cli.rules.ReplayStorages;
 import tocsin.server.explain.ExplainSource;
 import tocsin.server.reload.ConfigPart;
 import tocsin.server.replay.Recording;
@@ -28,16 +28,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/// Builds replays of the running or a submitted configuration over this member's data.
+/// Builds replays of the running or a submitted configuration over this member's storages.
 ///
 /// @param relabel applies external labels and relabelling to the alerts of rules
 /// @param externalUrl for links in alerts
 record MemberReplayFactory(
         ConfigPart config,
         Engine.Limits limits,
-        SeriesSource samples,
+        Supplier<ReplayStorages> storages,
         ExplainSource recorded,
         UnaryOperator<List<Alert>> relabel,
         String externalUrl)
@@ -73,7 +75,10 @@ record MemberReplayFactory(
                         recorded.synchronize());
         var input =
                 new Input(
-                        samples,
+                        storages.get()
+                                .open(
+                                        Stream.concat(now.rules().stream(), groups.stream())
+                                                .toList()),
                         recording,
                         range.from(),
                         range.to(),

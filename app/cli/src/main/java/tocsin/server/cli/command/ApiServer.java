@@ -2,6 +2,7 @@ package tocsin.server.cli.command;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.config.Storages;
 import tocsin.http.Destinations;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
@@ -34,6 +35,8 @@ public final class ApiServer implements AutoCloseable {
     private static final int MAX_RESPONSE_BYTES = Integer.MAX_VALUE - 8;
 
     private final String base;
+    private final URI withParameters;
+    private final HttpSettings settings;
     private final Duration timeout;
     private final Network network;
     private final HttpSender sender;
@@ -52,7 +55,8 @@ public final class ApiServer implements AutoCloseable {
             Duration timeout,
             Map<String, String> environment) {
         URI server = parse(url);
-        HttpSettings settings = ClientSettings.of(server, configFile);
+        this.withParameters = WebUrl.withoutLogin(server);
+        this.settings = ClientSettings.of(server, configFile);
         this.base =
                 WebUrl.withoutLogin(server)
                         .toString()
@@ -147,6 +151,11 @@ public final class ApiServer implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new CommandException(call + "interrupted");
         }
+    }
+
+    /// This server as a storage that evaluates queries.
+    public Storages.Source.Query asStorage() {
+        return new Storages.Source.Query(List.of(withParameters), timeout, false, settings);
     }
 
     Destinations destinations() {

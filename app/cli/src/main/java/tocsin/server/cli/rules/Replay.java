@@ -1,15 +1,23 @@
 package tocsin.server.cli.rules;
 
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 import tocsin.config.RuleFiles;
+import tocsin.config.Storages;
+import tocsin.config.TocsinFile;
 import tocsin.duration.DurationText;
 import tocsin.history.EventStore;
-import tocsin.labels.Labels;
+import tocsin.http.Destinations;
+import tocsin.http.Network;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.parse.ParserOptions;
+import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSettings;
 import tocsin.server.cli.command.CommandException;
@@ -27,6 +35,7 @@ import tocsin.server.replay.ReplayRun.Change;
 import tocsin.server.replay.ReplayText;
 import tocsin.server.replay.TimeInput;
 import tocsin.storage.local.DataFolder;
+import tocsin.version.Version;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
@@ -35,12 +44,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
-/// `replay`: runs rules and routing over a data directory, and compares two configurations.
+/// `replay`: runs rules and routing over stored samples, and compares two configurations.
 @Command(
         name = "replay",
         mixinStandardHelpOptions = true,
@@ -48,7 +58,12 @@ import java.util.concurrent.Callable;
 public final class Replay implements Callable<Integer> {
     private static final int INCOMPLETE = 3;
 
+    private static final Network.Limits STORAGE_LIMITS =
+            new Network.Limits(Duration.ofSeconds(10), Duration.ofMinutes(5), 256 << 20);
+
     private final Globals globals;
+
+    @Spec @Nullable CommandSpec spec;
 
     @Option(
             names = "--from",
@@ -66,6 +81,16 @@ public final class Replay implements Callable<Integer> {
             defaultValue = "data",
             description = "Tocsin or Prometheus data directory; it may be in use.")
     Path data = Path.of("data");
+
+    @Option(
+            names = "--url",
+            description = "Evaluate the rules on this server with Prometheus's query API.")
+    Optional<String> url = Optional.empty();
+
+    @Option(
+            names = "--tocsin.config",
+            description = "Take the storages and evaluation settings from this tocsin.yml.")
+    Optional<Path> tocsinConfig = Optional.empty();
 
     @Option(names = "--rules", description = "Rule files, as globs; repeatable.")
     List<String> rules = List.of();
@@ -124,16 +149,30 @@ public final class Replay implements Callable<Integer> {
         if (!start.isBefore(end)) {
             throw new CommandException("start time is not before end time");
         }
+        var client =
+                new Network.Rules(
+                        Destinations.DEFAULT,
+                        STORAGE_LIMITS,
+                        "tocsin/" + Version.TOCSIN,
+                        System.getenv(),
+                        InstantSource.system());
+        try (var network = new Network(client)) {
+            return replay(start, end, settings(), network);
+        }
+    }
+
+    private int replay(Instant start, Instant end, TocsinFile.Read own, Network network)
+            throws InterruptedException {
         boolean compares = !beforeRules.isEmpty() || beforeConfig.isPresent();
-        Change changed = change(rules, config);
+        Change changed = change(rules, config, own);
         Change original =
                 compares
                         ? change(
                                 beforeRules.isEmpty() ? rules : beforeRules,
-                                beforeConfig.or(() -> config))
+                                beforeConfig.or(() -> config),
+                                own)
                         : changed;
-        ReplayRun.Input input =
-                input(start, end, Recording.alertNames(original.groups(), changed.groups()));
+        ReplayRun.Input input = input(start, end, original, changed, own, network);
         Optional<Run> before =
                 compares ? Optional.of(run(input, original, "before")) : Optional.empty();
         var report =
@@ -164,30 +203,101 @@ public final class Replay implements Callable<Integer> {
         }
     }
 
-    private ReplayRun.Input input(Instant start, Instant end, Set<String> ruleNames) {
+    /// The settings of `--tocsin.config`.
+    private TocsinFile.Read settings() {
+        var problems = new Problems();
+        TocsinFile.Read read =
+                tocsinConfig
+                        .map(path -> TocsinFile.read(path, ConfigFiles.text(path), problems))
+                        .orElse(TocsinFile.Read.DEFAULTS);
+        if (!problems.isEmpty()) {
+            throw new CommandException(problems.report().strip());
+        }
+        return read;
+    }
+
+    /// `--url` replaces the storages of the file.
+    private Storages storages(TocsinFile.Read own) {
+        return url.map(
+                        address -> {
+                            var storage =
+                                    new Storages.Storage(
+                                            "url",
+                                            globals.server(address).asStorage(),
+                                            Optional.empty());
+                            return new Storages(
+                                    List.of(storage), storage.name(), storage.name(), List.of());
+                        })
+                .orElse(own.storages());
+    }
+
+    private SeriesSource onDisk(Storages storages, String name) {
         Path samples = data.resolve("samples");
         Path folder = Files.isDirectory(samples) ? samples : data;
+        for (Storages.Storage storage : storages.all()) {
+            if (storage.name().equals(name)
+                    && storage.source() instanceof Storages.Source.Folder(Path path)) {
+                folder = path;
+            }
+        }
+        try {
+            return DataFolder.open(folder);
+        } catch (IOException e) {
+            throw new CommandException("cannot read " + folder + ": " + e.getMessage());
+        }
+    }
+
+    private ReplayRun.Input input(
+            Instant start,
+            Instant end,
+            Change original,
+            Change changed,
+            TocsinFile.Read own,
+            Network network) {
+        Storages storages = storages(own);
+        // Rules on remote storages need no data directory, but a misspelt one is an error.
+        if (!Files.isDirectory(data) && (isGiven("--data") || changed.groups().isEmpty())) {
+            throw new CommandException("cannot read " + data + ": no such directory");
+        }
         var options =
                 new EngineOptions(
                         ParserOptions.SERVER,
                         EngineOptions.SERVER.lookback(),
-                        () -> length(interval),
+                        changed.settings()::interval,
                         false,
                         false,
                         false);
+        Engine.Limits limits = Engine.Limits.SERVER;
         try {
             return new ReplayRun.Input(
-                    DataFolder.open(folder),
-                    new Recording(EventStore.read(data.resolve("history")), ruleNames),
+                    new ReplayStorages(
+                                    storages,
+                                    name -> onDisk(storages, name),
+                                    network,
+                                    limits.evaluations())
+                            .open(
+                                    Stream.concat(
+                                                    original.groups().stream(),
+                                                    changed.groups().stream())
+                                            .toList()),
+                    new Recording(
+                            EventStore.read(data.resolve("history")),
+                            Recording.alertNames(original.groups(), changed.groups())),
                     start,
                     end,
                     night(),
                     options,
-                    Engine.Limits.SERVER,
+                    limits,
                     System::nanoTime);
         } catch (IOException e) {
-            throw new CommandException("cannot read " + folder + ": " + e.getMessage());
+            throw new CommandException("cannot read " + data + ": " + e.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("storages: " + e.getMessage());
         }
+    }
+
+    private boolean isGiven(String flag) {
+        return spec != null && spec.commandLine().getParseResult().hasMatchedOption(flag);
     }
 
     private Night night() {
@@ -206,10 +316,17 @@ public final class Replay implements Callable<Integer> {
         }
     }
 
-    private Change change(List<String> globs, Optional<Path> routing) {
+    private Change change(List<String> globs, Optional<Path> routing, TocsinFile.Read own) {
         var problems = new Problems();
+        // The patterns in storage.groups expect absolute paths, as rule_files gives them.
+        List<String> patterns =
+                tocsinConfig.isEmpty()
+                        ? globs
+                        : globs.stream()
+                                .map(glob -> Path.of(glob).toAbsolutePath().normalize().toString())
+                                .toList();
         List<RuleGroupSpec> groups =
-                RuleFiles.read(globs, RuleSyntax.of(ParserOptions.SERVER), problems);
+                RuleFiles.read(patterns, RuleSyntax.of(ParserOptions.SERVER), problems);
         if (!problems.isEmpty()) {
             throw new CommandException(problems.report().strip());
         }
@@ -219,11 +336,13 @@ public final class Replay implements Callable<Integer> {
         RuleSettings defaults = RuleSettings.defaults("http://localhost");
         var settings =
                 new RuleSettings(
-                        length(interval),
-                        defaults.queryOffset(),
-                        defaults.resendDelay(),
+                        tocsinConfig.isEmpty() || isGiven("--interval")
+                                ? length(interval)
+                                : own.evaluation().interval(),
+                        own.evaluation().queryOffset(),
+                        own.evaluation().resendDelay(),
                         defaults.externalUrl(),
-                        Labels.EMPTY,
+                        own.externalLabels(),
                         defaults.operation());
         return new Change(
                 groups,

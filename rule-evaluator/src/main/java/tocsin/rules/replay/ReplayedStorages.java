@@ -1,0 +1,125 @@
+package tocsin.rules.replay;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import tocsin.memory.MemoryUse;
+import tocsin.promql.eval.Engine;
+import tocsin.promql.eval.EngineMetrics;
+import tocsin.promql.source.SeriesSource;
+import tocsin.rules.Expression;
+import tocsin.rules.Expressions;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleSpec;
+import tocsin.rules.SampleSink;
+import tocsin.rules.TemplateExpander;
+import tocsin.rules.memory.MemorySeries;
+import tocsin.rules.memory.Overlay;
+import tocsin.rules.replay.internal.RemoteSource;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Gives each replayed group its storage. A rule sees the results of the rules on the same storage,
+/// and they stay in memory.
+final class ReplayedStorages implements Expressions, SampleSink, TemplateExpander {
+    private final Function<RuleGroupSpec, SeriesSource> historyOf;
+    private final Map<SeriesSource, Storage> storages = new HashMap<>();
+    private final Storage fallback;
+
+    private record Storage(
+            Expressions expressions, BoundedResults results, TemplateExpander templates) {}
+
+    ReplayedStorages(
+            RuleReplay.Parts parts,
+            Function<RuleGroupSpec, SeriesSource> historyOf,
+            long endMillis) {
+        this.historyOf = historyOf;
+        parts.groups().stream()
+                .collect(Collectors.groupingBy(historyOf))
+                .forEach((history, groups) ->
+                        storages.put(history, open(parts, history, names(groups), endMillis)));
+        fallback =
+                storages.computeIfAbsent(
+                        parts.history(),
+                        history -> open(parts, history, names(List.of()), endMillis));
+    }
+
+    private static Storage open(
+            RuleReplay.Parts parts, SeriesSource history, Set<String> names, long endMillis) {
+        Engine.Limits limits = parts.limits();
+        var written = new MemorySeries();
+        SeriesSource stored =
+                history instanceof RemoteSource
+                        ? new ReadAhead(history, endMillis, limits.plans())
+                        : history;
+        var engine =
+                new Engine(
+                        new Overlay(stored, written, names),
+                        parts.options(),
+                        limits,
+                        new EngineMetrics(new PrometheusRegistry()));
+        return new Storage(
+                new WindowedExpressions(engine, history, names, endMillis, limits.plans()),
+                new BoundedResults(written, limits.evaluations().budget().pool(MemoryUse.SERIES)),
+                parts.templating()
+                        .of(
+                                engine,
+                                parts.settings().externalUrl(),
+                                parts.settings().externalLabels()));
+    }
+
+    private static Set<String> names(List<RuleGroupSpec> groups) {
+        var names = new HashSet<>(Set.of("ALERTS", "ALERTS_FOR_STATE"));
+        for (RuleGroupSpec group : groups) {
+            for (RuleSpec rule : group.rules()) {
+                if (rule instanceof RuleSpec.Recording) {
+                    names.add(rule.name());
+                }
+            }
+        }
+        return names;
+    }
+
+    private Storage of(RuleGroupSpec group) {
+        return storages.getOrDefault(historyOf.apply(group), fallback);
+    }
+
+    void dropResultsBefore(long millis) {
+        storages.values().forEach(storage -> storage.results().dropBefore(millis));
+    }
+
+    @Override
+    public Expression compile(String text) {
+        return fallback.expressions().compile(text);
+    }
+
+    @Override
+    public Expressions expressionsOf(RuleGroupSpec group) {
+        return of(group).expressions();
+    }
+
+    @Override
+    public List<Refused> append(List<Sample> samples) {
+        return fallback.results().append(samples);
+    }
+
+    @Override
+    public SampleSink sinkOf(RuleGroupSpec group) {
+        return of(group).results();
+    }
+
+    @Override
+    public String expand(String text, Data data) {
+        return fallback.templates().expand(text, data);
+    }
+
+    @Override
+    public TemplateExpander templatesOf(RuleGroupSpec group) {
+        return of(group).templates();
+    }
+}
