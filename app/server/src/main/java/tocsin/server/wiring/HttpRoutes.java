@@ -134,7 +134,7 @@ record HttpRoutes(
                 new MemberReplayFactory(
                         config,
                         storages.queries().limits(),
-                        store.store(),
+                        storages::forReplay,
                         explainService().source(),
                         alertmanagers::labelled,
                         externalUrl);

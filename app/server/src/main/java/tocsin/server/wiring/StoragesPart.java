@@ -26,6 +26,7 @@ import tocsin.rules.SampleCoverage;
 import tocsin.rules.SampleSink;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
 import tocsin.rules.promql.PromqlExpressions;
+import tocsin.server.cli.rules.ReplayStorages;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
@@ -355,6 +356,23 @@ public final class StoragesPart {
     /// The components that rules use.
     public RoutedStorages rules() {
         return rules;
+    }
+
+    /// The current storages, for one replay.
+    ReplayStorages forReplay() {
+        loading.lock();
+        try {
+            Map<String, SeriesSource> onDisk = new LinkedHashMap<>();
+            open.forEach(
+                    (name, each) -> each.side().source().ifPresent(from -> onDisk.put(name, from)));
+            return new ReplayStorages(
+                    own.get().storages(),
+                    name -> onDisk.getOrDefault(name, store.store()),
+                    network,
+                    store.memory().pool(MemoryUse.QUERIES));
+        } finally {
+            loading.unlock();
+        }
     }
 
     /// The query settings.
