@@ -145,42 +145,54 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: tocsin
         app.kubernetes.io/instance: tocsin
-        app.kubernetes.io/version: "0.3.0"
         app.kubernetes.io/managed-by: Helm
+        app.kubernetes.io/name: tocsin
+        app.kubernetes.io/version: 0.3.0
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       securityContext:
+        fsGroup: 65534
+        runAsGroup: 65534
         runAsNonRoot: true
         runAsUser: 65534
-        runAsGroup: 65534
-        fsGroup: 65534
-        seccompProfile: {type: RuntimeDefault}
+        seccompProfile:
+          type: RuntimeDefault
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: tocsin
-                    app.kubernetes.io/instance: tocsin
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: tocsin
+                  app.kubernetes.io/name: tocsin
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/instance: tocsin
+              app.kubernetes.io/name: tocsin
+          maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
       containers:
         - name: tocsin
           image: "tocsin:0.3.0"
           imagePullPolicy: IfNotPresent
           securityContext:
-            readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
-            capabilities: {drop: [ALL]}
+            capabilities:
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           args:
             - --config.file=/etc/tocsin/alertmanager.yml
             - --tocsin.config=/etc/tocsin/tocsin.yml
             - --config.auto-reload-interval=15s
             - --storage.path=/data
+            - --storage.samples.retention-size=6442450944
             - --cluster.advertise-address=[$(POD_IP)]:9094
             # The headless Service, which members resolve periodically.
             - --cluster.peer=tocsin:9094

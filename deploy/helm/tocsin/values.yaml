@@ -88,6 +88,8 @@ reloadInterval: 15s
 storage:
   size: 10Gi
   className: ""           # default: the cluster's default class
+  # The size at which the oldest samples are deleted, such as 20Gi; 0 for no limit. Default: 60% of the volume.
+  samplesRetentionSize: ""
 
 # How long a terminating member keeps serving, until the Service has removed it. Set 0 before Kubernetes 1.30.
 preStopSeconds: 5
@@ -107,5 +109,32 @@ extraVolumes: []          # - {name: slack, secret: {secretName: slack}}
 extraVolumeMounts: []     # - {name: slack, mountPath: /etc/slack, readOnly: true}
 
 podAnnotations: {}
+podLabels: {}
+priorityClassName: ""
+runtimeClassName: ""
+schedulerName: ""
+terminationGracePeriodSeconds: 60
+dnsPolicy: ""
+dnsConfig: {}
+hostAliases: []
+
 nodeSelector: {}
 tolerations: []
+# Members prefer different nodes, unless this has a podAntiAffinity of its own.
+affinity: {}
+# A constraint without a labelSelector applies to the members. An empty list turns the spreading off.
+topologySpreadConstraints:
+  - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway}
+
+# Each field replaces the chart's, and null removes it. The group and fsGroup follow runAsUser, which is 65534.
+podSecurityContext: {}
+# The same for the chart's containers, which have a read-only root and no capabilities.
+containerSecurityContext: {}
+# Leaves the user and groups to OpenShift. `auto` does so if the cluster has OpenShift's API.
+openShift: auto
+
+# Pods get no API token from it. It is also created if it has annotations, or for prometheusRules, unless it has a name.
+serviceAccount:
+  create: false
+  name: ""                # default: the release's name if it is created
+  annotations: {}         # such as eks.amazonaws.com/role-arn, for SNS

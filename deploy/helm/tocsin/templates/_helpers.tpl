@@ -15,9 +15,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 securityContext:
-  readOnlyRootFilesystem: true
-  allowPrivilegeEscalation: false
-  capabilities: {drop: [ALL]}
+  {{- include "tocsin.containerSecurityContext" . | nindent 2 }}
 {{- end }}
 
 {{- define "tocsin.externalUrl" -}}

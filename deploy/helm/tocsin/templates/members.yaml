@@ -6,6 +6,8 @@
 {{- $secured := or (not (empty $webConfig)) (contains "--web.config.file" $flags) }}
 {{- $probePort := ternary "probes" "http" $secured }}
 {{- $prefix := ternary "" (include "tocsin.prefix" .) $secured }}
+{{- /* Also here, because `helm template` does not print the notes. */}}
+{{- include "tocsin.unknownValues" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -23,36 +25,34 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "tocsin.labels" . | nindent 8 }}
+        {{- include "tocsin.podLabels" . | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations:
         {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      terminationGracePeriodSeconds: 60
+      terminationGracePeriodSeconds: {{ hasKey .Values "terminationGracePeriodSeconds" | ternary .Values.terminationGracePeriodSeconds 60 | int }}
       automountServiceAccountToken: false
-      {{- if $syncRules }}
-      serviceAccountName: {{ .Release.Name }}
+      {{- with include "tocsin.serviceAccountName" . }}
+      serviceAccountName: {{ quote . }}
       {{- end }}
       {{- with .Values.imagePullSecrets }}
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}
       {{- end }}
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 65534
-        runAsGroup: 65534
-        fsGroup: 65534
-        seccompProfile: {type: RuntimeDefault}
+        {{- include "tocsin.podSecurityContext" . | nindent 8 }}
       affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    {{- include "tocsin.selector" . | nindent 20 }}
+        {{- include "tocsin.affinity" . | nindent 8 }}
+      {{- if .Values.topologySpreadConstraints }}
+      topologySpreadConstraints:
+        {{- include "tocsin.topologySpreadConstraints" . | nindent 8 }}
+      {{- end }}
+      {{- range $field := list "priorityClassName" "runtimeClassName" "schedulerName" "dnsPolicy" "dnsConfig" "hostAliases" }}
+      {{- with get $.Values $field }}
+      {{ $field }}: {{ toJson . }}
+      {{- end }}
+      {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector:
         {{- toYaml . | nindent 8 }}
@@ -79,6 +79,9 @@ spec:
             {{- end }}
             - --config.auto-reload-interval={{ .Values.reloadInterval }}
             - --storage.path=/data
+            {{- range include "tocsin.retentionArgs" . | fromJsonArray }}
+            - {{ . }}
+            {{- end }}
             - --cluster.advertise-address=[$(POD_IP)]:9094
             # The headless Service, which members resolve periodically.
             - --cluster.peer={{ .Release.Name }}:9094

@@ -1,12 +1,5 @@
 {{- if (.Values.prometheusRules).enabled }}
 apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: {{ .Release.Name }}
-  labels:
-    {{- include "tocsin.labels" . | nindent 4 }}
----
-apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ .Release.Name }}-rule-sync
@@ -44,6 +37,6 @@ metadata:
     {{- include "tocsin.labels" $ | nindent 4 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: {{ $kind }}, name: {{ $name | quote }}}
 subjects:
-  - {kind: ServiceAccount, name: {{ $.Release.Name }}, namespace: {{ $.Release.Namespace | quote }}}
+  - {kind: ServiceAccount, name: {{ include "tocsin.serviceAccountName" $ | quote }}, namespace: {{ $.Release.Namespace | quote }}}
 {{- end }}
 {{- end }}

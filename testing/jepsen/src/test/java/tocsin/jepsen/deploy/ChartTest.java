@@ -22,6 +22,8 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -387,6 +389,145 @@ class ChartTest {
                                 render("prometheusRules: {enabled: true, allNamespaces: true}"),
                                 "ClusterRoleBinding"))
                 .hasSize(1);
+    }
+
+    @Test
+    void commonPodSettingsReachThePod() throws IOException {
+        List<Object> objects =
+                render(
+                        """
+                        priorityClassName: critical
+                        runtimeClassName: gvisor
+                        schedulerName: own
+                        terminationGracePeriodSeconds: 90
+                        dnsPolicy: Default
+                        dnsConfig: {options: [{name: ndots, value: "2"}]}
+                        hostAliases: [{ip: 192.0.2.1, hostnames: [pager]}]
+                        podLabels: {team: sre, app.kubernetes.io/name: other}
+                        affinity:
+                          nodeAffinity:
+                            requiredDuringSchedulingIgnoredDuringExecution:
+                              nodeSelectorTerms: [{matchExpressions: [{key: pool, operator: Exists}]}]
+                        containerSecurityContext: {readOnlyRootFilesystem: false}
+                        """);
+        assertThat(pods(objects).getMetadata().getLabels())
+                .containsEntry("team", "sre")
+                .containsEntry("app.kubernetes.io/name", "tocsin");
+        var pod = pods(objects).getSpec();
+        assertThat(pod)
+                .extracting(
+                        "priorityClassName",
+                        "runtimeClassName",
+                        "schedulerName",
+                        "terminationGracePeriodSeconds",
+                        "dnsPolicy")
+                .containsExactly("critical", "gvisor", "own", 90L, "Default");
+        assertThat(pod.getDnsConfig().getOptions()).hasSize(1);
+        assertThat(pod.getHostAliases()).hasSize(1);
+        assertThat(pod.getAffinity().getNodeAffinity()).isNotNull();
+        assertThat(pod.getAffinity().getPodAntiAffinity()).isNotNull();
+        assertThat(member(objects).getSecurityContext())
+                .extracting("readOnlyRootFilesystem", "allowPrivilegeEscalation")
+                .containsExactly(false, false);
+    }
+
+    @Test
+    void membersSpreadOverZones() throws IOException {
+        String required =
+                "topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone,"
+                        + " whenUnsatisfiable: DoNotSchedule}]";
+        for (var each : Map.of("{}", "ScheduleAnyway", required, "DoNotSchedule").entrySet()) {
+            StatefulSet members = only(render(each.getKey()), StatefulSet.class).getFirst();
+            assertThat(members.getSpec().getTemplate().getSpec().getTopologySpreadConstraints())
+                    .singleElement()
+                    .extracting("topologyKey", "whenUnsatisfiable", "labelSelector")
+                    .containsExactly(
+                            "topology.kubernetes.io/zone",
+                            each.getValue(),
+                            members.getSpec().getSelector());
+        }
+        assertThat(
+                        pods(render("topologySpreadConstraints: []"))
+                                .getSpec()
+                                .getTopologySpreadConstraints())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {}                                          | 65534      | 65534
+                    podSecurityContext: {runAsUser: 1000710000} | 1000710000 | 1000710000
+                    podSecurityContext: {fsGroup: 0}            | 65534      | 0
+                    podSecurityContext: {fsGroup: null}         | 65534      |
+                    openShift: true                             |            |
+                    """)
+    void theUserCanBeChosenOrLeftToOpenShift(String values, Long user, Long volumeGroup)
+            throws IOException {
+        assertThat(pods(render(values)).getSpec().getSecurityContext())
+                .extracting("runAsUser", "runAsGroup", "fsGroup", "runAsNonRoot")
+                .containsExactly(user, user, volumeGroup, true);
+    }
+
+    @Test
+    void theServiceAccountIsCreatedOrNamed() throws IOException {
+        List<Object> annotated = render("serviceAccount: {annotations: {role: pager}}");
+        assertThat(pods(annotated).getSpec().getServiceAccountName()).isEqualTo("tocsin");
+        assertThat(ofKind(annotated, "ServiceAccount"))
+                .extracting(account -> account.at("/metadata/annotations/role").asText())
+                .containsExactly("pager");
+        assertThat(ofKind(render("prometheusRules: {enabled: true}"), "ServiceAccount")).hasSize(1);
+
+        List<Object> named =
+                render("{serviceAccount: {name: own}, prometheusRules: {enabled: true}}");
+        assertThat(pods(named).getSpec().getServiceAccountName()).isEqualTo("own");
+        assertThat(ofKind(named, "ServiceAccount")).isEmpty();
+        assertThat(ofKind(named, "RoleBinding").getFirst().at("/subjects/0/name").asText())
+                .isEqualTo("own");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {}                                               | samples=6442450944
+                    storage: {size: 1.5Ti}                           | samples=989560464998
+                    storage: {size: 2G}                              | samples=1200000000 history=200000000
+                    storage: {size: 20000000000}                     | samples=12000000000
+                    storage: {samplesRetentionSize: 8Gi}             | samples=8589934592
+                    storage: {samplesRetentionSize: 0}               | samples=0
+                    extraArgs: [--storage.samples.retention-size=1GB] | samples=1GB
+                    """)
+    void retentionFollowsTheSizeOfTheVolume(String values, String limits) throws IOException {
+        Container member = member(render(values));
+        assertValidArguments(member);
+        assertThat(member.getArgs())
+                .filteredOn(flag -> flag.contains(".retention-size"))
+                .map(flag -> flag.replaceAll("--storage\\.|\\.retention-size", ""))
+                .containsExactly(limits.split(" ", -1));
+    }
+
+    @Test
+    void onlyUnknownValuesGiveAWarning() throws IOException {
+        assertThat(rendered()).doesNotContain("WARNING");
+        Path values =
+                Files.writeString(
+                        folder.resolve("values.yaml"),
+                        "{replica: 5, storage: {class: fast}, global: {a: b}}");
+        String yaml =
+                new Helm(CHART)
+                        .template()
+                        .withName("tocsin")
+                        .withNamespace("default")
+                        .withValuesFile(values)
+                        .call();
+        assertThat(yaml.lines().filter(line -> line.startsWith("# WARNING")))
+                .map(line -> line.split("\"", -1)[1])
+                .containsExactly("replica", "storage.class");
+        assertThat(objects(yaml)).isEqualTo(objects(rendered()));
     }
 
     @Test
