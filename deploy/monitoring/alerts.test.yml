@@ -6,13 +6,14 @@ tests:
     input_series:
       - {series: 'up{job="tocsin", instance="healthy"}', values: 1x60}
       - {series: 'up{job="tocsin", instance="failing"}', values: 1x9 0x50}
+      - {series: 'tocsin_runbooks_served{job="tocsin", instance="healthy", url="https://tocsin.example.org/runbooks"}', values: 1x60}
     alert_rule_test:
       - {alertname: TocsinMemberDown, eval_time: 14m, exp_alerts: []}
       - alertname: TocsinMemberDown
         eval_time: 21m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing cannot be scraped.", runbook: "docs/monitoring.md#tocsinmemberdown"}
+            exp_annotations: {summary: "failing cannot be scraped.", runbook: "https://tocsin.example.org/runbooks#tocsinmemberdown"}
 
   - interval: 1m
     input_series:

@@ -1,4 +1,4 @@
-# Alerts on Tocsin itself, for Tocsin or Prometheus. The runbooks are in docs/monitoring.md.
+# Alerts on Tocsin itself, for Tocsin or Prometheus. Each links to its runbook on a live member, or else names it in the manual.
 groups:
   - name: tocsin
     rules:
@@ -8,14 +8,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot be scraped."
-          runbook: docs/monitoring.md#tocsinmemberdown
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinmemberdown'
 
       - alert: TocsinMemberRestarting
         expr: changes(process_start_time_seconds{job="tocsin"}[30m]) > 3
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} keeps restarting."
-          runbook: docs/monitoring.md#tocsinmemberrestarting
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinmemberrestarting'
 
       - alert: TocsinPeerUnreachable
         expr: alertmanager_cluster_failed_peers{job="tocsin"} > 0
@@ -23,7 +23,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot reach all of its peers."
-          runbook: docs/monitoring.md#tocsinpeerunreachable
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinpeerunreachable'
 
       - alert: TocsinReplicationLagging
         expr: max without (map) (tocsin_mesh_replication_lag_seconds{job="tocsin"}) > 30
@@ -31,7 +31,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has changes that a peer has not acknowledged."
-          runbook: docs/monitoring.md#tocsinreplicationlagging
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinreplicationlagging'
 
       - alert: TocsinSamplesIncomplete
         expr: tocsin_sample_replication_complete{job="tocsin"} == 0
@@ -39,7 +39,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} lacks samples that its peers have."
-          runbook: docs/monitoring.md#tocsinsamplesincomplete
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinsamplesincomplete'
 
       - alert: TocsinReloadFailed
         expr: alertmanager_config_last_reload_successful{job="tocsin"} == 0 or tocsin_rule_files_quarantined{job="tocsin"} > 0
@@ -47,7 +47,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has an invalid configuration or rule file."
-          runbook: docs/monitoring.md#tocsinreloadfailed
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinreloadfailed'
 
       - alert: TocsinConfigMismatch
         expr: max without (config) (tocsin_cluster_config_mismatch_peers{job="tocsin"}) > 0
@@ -55,7 +55,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has a different configuration than a peer."
-          runbook: docs/monitoring.md#tocsinconfigmismatch
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinconfigmismatch'
 
       - alert: TocsinNotificationsFailing
         expr: |
@@ -66,7 +66,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} fails to deliver to {{ $labels.integration }}."
-          runbook: docs/monitoring.md#tocsinnotificationsfailing
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinnotificationsfailing'
 
       - alert: TocsinDeadLetters
         expr: max by (job, namespace, receiver) (tocsin_outbox_entries{job="tocsin", state="dead"}) > 0
@@ -74,14 +74,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Notifications to {{ $labels.receiver }} were not delivered."
-          runbook: docs/monitoring.md#tocsindeadletters
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsindeadletters'
 
       - alert: TocsinAlertsRejected
         expr: increase(tocsin_alerts_limited_total{job="tocsin"}[10m]) > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} is rejecting new alerts."
-          runbook: docs/monitoring.md#tocsinalertsrejected
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinalertsrejected'
 
       - alert: TocsinRuleFailures
         expr: increase(prometheus_rule_evaluation_failures_total{job="tocsin"}[5m]) > 0
@@ -89,7 +89,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} fails to evaluate {{ $labels.rule_group }}."
-          runbook: docs/monitoring.md#tocsinrulefailures
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinrulefailures'
 
       - alert: TocsinRuleEvaluationsMissed
         expr: increase(prometheus_rule_group_iterations_missed_total{job="tocsin"}[5m]) > 0
@@ -97,7 +97,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} skips evaluations of {{ $labels.rule_group }}."
-          runbook: docs/monitoring.md#tocsinruleevaluationsmissed
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinruleevaluationsmissed'
 
       - alert: TocsinMemoryNearLimit
         expr: |
@@ -107,7 +107,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is near its memory limit for {{ $labels.use }}."
-          runbook: docs/monitoring.md#tocsinmemorynearlimit
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinmemorynearlimit'
 
       - alert: TocsinDiskWritesFailing
         expr: |
@@ -117,7 +117,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot write to its data directory."
-          runbook: docs/monitoring.md#tocsindiskwritesfailing
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsindiskwritesfailing'
 
       - alert: TocsinEventLoopSaturated
         expr: rate(tocsin_loop_busy_seconds_total{job="tocsin"}[5m]) > 0.9
@@ -125,4 +125,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has a saturated {{ $labels.loop }} loop."
-          runbook: docs/monitoring.md#tocsineventloopsaturated
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsineventloopsaturated'
