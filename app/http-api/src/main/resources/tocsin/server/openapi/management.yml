@@ -16,6 +16,8 @@ paths:
     get: {summary: Get the OpenAPI description, responses: {"200": {description: OK, content: {application/json: {schema: {type: object}}}}}}
   /api/docs:
     get: {summary: Browse the OpenAPI description, responses: {"200": {$ref: "#/components/responses/Page"}}}
+  /runbooks:
+    get: {summary: Read the runbooks of the alerts on Tocsin itself, responses: {"200": {$ref: "#/components/responses/Page"}}}
   /-/login:
     get:
       summary: Start an OpenID Connect login

@@ -59,6 +59,7 @@ import tocsin.server.flags.Options;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.Errors;
 import tocsin.server.http.MetricsPage;
+import tocsin.server.metrics.RunbooksMetric;
 import tocsin.server.openapi.OpenApiResource;
 import tocsin.server.reload.ConfigPart;
 import tocsin.server.replay.Replays;
@@ -158,6 +159,7 @@ record HttpRoutes(
                                 store.store()),
                         mesh::view));
         pages.add(new OpenApiResource(externalUrl));
+        RunbooksMetric.register(registry, externalUrl);
         pages.add(new MetricsPage(registry));
         return pages;
     }

@@ -44,6 +44,7 @@ import tocsin.server.ui.status.HealthChecks;
 import tocsin.server.ui.status.Received;
 import tocsin.server.ui.status.ReceiverPage;
 import tocsin.server.ui.status.RoutesPage;
+import tocsin.server.ui.status.RunbooksPage;
 import tocsin.server.ui.status.ShadowPage;
 import tocsin.server.ui.status.StatusPages;
 
@@ -100,6 +101,7 @@ public final class UserInterface {
                 assets,
                 new BannerPage(render),
                 new ApiPage(render),
+                new RunbooksPage(render),
                 new ShadowPage(ports.shadow(), ports.alerting()::now, render),
                 new AlertsPage(finder, render),
                 new AlertPage(snapshots, alertRules, render),
