@@ -34,6 +34,7 @@ import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.ClusterMetrics;
+import tocsin.server.migration.KnownPeers;
 import tocsin.server.shadow.MemberModes;
 import tocsin.storage.otlp.OtlpReceiver;
 import tocsin.storage.replication.SampleReplication;
@@ -53,6 +54,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /// The mesh of a member: its name, its links, its maps and their logs.
 public final class MeshPart {
@@ -367,7 +369,15 @@ public final class MeshPart {
         return mesh.snapshot();
     }
 
-    MemberModes modes(EventLoop loop, boolean shadow) {
-        return new MemberModes(cluster(loop), links::supports, this::unreachablePeers, shadow);
+    MemberModes modes(EventLoop loop, boolean shadow, Path directory) {
+        IntSupplier unreachable = this::unreachablePeers;
+        if (options.listen().isPresent() && options.peers().isEmpty()) {
+            var known = new KnownPeers(directory);
+            Runnable observe = () -> known.observe(links.peers().size());
+            links.watch(observe);
+            observe.run();
+            unreachable = () -> Math.max(unreachablePeers(), known.most() - links.peers().size());
+        }
+        return new MemberModes(cluster(loop), links::supports, unreachable, shadow);
     }
 }

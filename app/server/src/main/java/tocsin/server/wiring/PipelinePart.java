@@ -82,7 +82,7 @@ public final class PipelinePart {
         lifecycle.opened("senders", senders::shutdownNow);
         LoopThread loop = lifecycle.opened("pipeline", new LoopThread("pipeline", LOOP_LIMIT));
         PipelineConfig observed = telemetry.use(config);
-        MemberModes modes = mesh.modes(loop, options.shadow().enabled());
+        MemberModes modes = mesh.modes(loop, options.shadow().enabled(), options.storage().path());
         AlertPipeline pipeline =
                 loop.ask(() ->
                                 new AlertPipeline(

@@ -85,6 +85,24 @@ class ShadowClusterTest {
         }
     }
 
+    @Test
+    void aShadowMemberWithoutPeerFlagsRemembersThatItHadPeers() throws Throwable {
+        try (var site = new Installation(root)) {
+            Files.writeString(root.resolve("tocsin.yml"), "{}");
+            String shadow = "--shadow.alertmanager-url=" + site.alertmanager("old").url();
+            Endpoint seed = site.tocsin(new Endpoint(FreePort.find()), "m0", mesh.get(0), shadow);
+            Endpoint paging = start(site, 1, "--cluster.settle-timeout=1s");
+            eventually(() -> assertThat(root.resolve("m0/member-peers")).hasContent("1"));
+            site.stop(paging);
+            site.stop(seed);
+
+            site.tocsin(seed, "m0", mesh.get(0), shadow).fire("Early/1");
+            eventually(() -> assertThat(seed.get("/api/tocsin/v1/outbox")).contains("Early"));
+            start(site, 1, "--cluster.settle-timeout=1s");
+            eventually(() -> assertThat(site.pages()).containsExactly("Early firing"));
+        }
+    }
+
     private Endpoint start(Installation site, int index, String... more) throws Exception {
         var flags = new ArrayList<>(List.of(more));
         flags.add("--cluster.peer-name=m" + index);
