@@ -38,8 +38,7 @@ final class ReplayTransport implements Transport {
             HttpSender.Whole response =
                     sender.query(new HttpSender.Request("POST", target, body, headers, timeout));
             int status = response.status();
-            // 400 and 422 are about one query.
-            if (status / 100 == 2 || status == 400 || status == 422) {
+            if (status / 100 == 2 || isAboutOneQuery(response)) {
                 byServer.remove(server);
             } else {
                 String reason = RemoteErrors.describe(status, response.body());
@@ -56,5 +55,11 @@ final class ReplayTransport implements Transport {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
+    }
+
+    /// The status alone does not show it: VictoriaMetrics responds with 400 to a wrong path.
+    private static boolean isAboutOneQuery(HttpSender.Whole response) {
+        return (response.status() == 400 || response.status() == 422)
+                && RemoteErrors.isPrometheusError(response.body());
     }
 }
