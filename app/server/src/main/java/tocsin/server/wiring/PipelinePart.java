@@ -75,14 +75,14 @@ public final class PipelinePart {
             Lifecycle lifecycle,
             PrometheusRegistry registry)
             throws StartException {
-        Optional<AlertmanagerImport> files = MigrationPart.readFiles(options.storage().path());
+        Optional<AlertmanagerImport> files = MigrationPart.prepare(options);
         HistoryPart history = HistoryPart.open(options, mesh, lifecycle, registry);
         ExecutorService senders =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("send-", 0).factory());
         lifecycle.opened("senders", senders::shutdownNow);
         LoopThread loop = lifecycle.opened("pipeline", new LoopThread("pipeline", LOOP_LIMIT));
         PipelineConfig observed = telemetry.use(config);
-        MemberModes modes = mesh.modes(loop, options.shadow().enabled());
+        MemberModes modes = mesh.modes(loop, options.shadow().enabled(), options.storage().path());
         AlertPipeline pipeline =
                 loop.ask(() ->
                                 new AlertPipeline(
