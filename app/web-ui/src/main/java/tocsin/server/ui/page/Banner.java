@@ -5,6 +5,7 @@ import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -41,13 +42,21 @@ public final class Banner {
         }
     }
 
+    /// The notices of one page. A phone shows only the first, and the number of the others.
+    record Notices(List<Notice> all) {
+        String others() {
+            return all.size() > 1 ? (all.size() - 1) + " more" : "";
+        }
+    }
+
     /// Reports one condition, or nothing while all is well.
     @FunctionalInterface
     public interface Check {
         Optional<Notice> run() throws InterruptedException;
     }
 
-    /// Returns the previous notices while another request is refreshing them.
+    /// Critical notices come first. Returns the previous notices while another request is
+    /// refreshing them.
     List<Notice> notices() {
         if (refreshing.tryLock()) {
             try {
@@ -56,6 +65,9 @@ public final class Banner {
                             checks.stream()
                                     .flatMap(check -> run(check).stream())
                                     .distinct()
+                                    .sorted(
+                                            Comparator.comparing(
+                                                    notice -> !notice.level().equals("critical")))
                                     .toList();
                     refreshedAt = clock.get();
                 }

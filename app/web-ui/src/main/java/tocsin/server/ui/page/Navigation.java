@@ -2,32 +2,47 @@ package tocsin.server.ui.page;
 
 import java.util.List;
 
-/// The entries of the navigation bar. A page selects its entry by name.
-final class Navigation {
-    private static final List<Section> SECTIONS =
-            List.of(
-                    new Section("Alerts", ""),
-                    new Section("Silences", "silences"),
-                    new Section("Explain", "explain"),
-                    new Section("History", "history"),
-                    new Section("Noise", "noise"),
-                    new Section("Query", "graph"),
-                    new Section("Notebooks", "notebooks"),
-                    new Section("Rules", "rules"),
-                    new Section("Routes", "routes"),
-                    new Section("Receivers", "receivers"),
-                    new Section("Cluster", "cluster"),
-                    new Section("Status", "status"));
-
-    private Navigation() {}
-
-    private record Section(String name, String path) {}
-
+/// The menu, as one page shows it. A page selects its entry by name.
+///
+/// @param direct the entries that are always visible
+record Navigation(List<Item> direct, List<Group> groups) {
     record Item(String name, String path, boolean current) {}
 
-    static List<Item> items(String current) {
-        return SECTIONS.stream()
-                .map(each -> new Item(each.name(), each.path(), each.name().equals(current)))
-                .toList();
+    /// Entries that open under one heading.
+    record Group(String heading, List<Item> items) {
+        boolean hasCurrent() {
+            return items.stream().anyMatch(Item::current);
+        }
+    }
+
+    static Navigation of(String current) {
+        return new Navigation(
+                List.of(item("Alerts", "", current), item("Silences", "silences", current)),
+                List.of(
+                        group(
+                                "Investigate",
+                                item("Explain", "explain", current),
+                                item("History", "history", current),
+                                item("Noise", "noise", current),
+                                item("Query", "graph", current),
+                                item("Notebooks", "notebooks", current)),
+                        group(
+                                "Configuration",
+                                item("Rules", "rules", current),
+                                item("Routes", "routes", current),
+                                item("Receivers", "receivers", current)),
+                        group(
+                                "System",
+                                item("Cluster", "cluster", current),
+                                item("Shadow report", "shadow", current),
+                                item("Status", "status", current))));
+    }
+
+    private static Item item(String name, String path, String current) {
+        return new Item(name, path, name.equals(current));
+    }
+
+    private static Group group(String heading, Item... items) {
+        return new Group(heading, List.of(items));
     }
 }

@@ -99,8 +99,8 @@ public final class Rendering {
     record Frame(
             String title,
             String root,
-            List<Navigation.Item> navigation,
-            Callable<List<Banner.Notice>> bannerNotices,
+            Navigation navigation,
+            Callable<Banner.Notices> banner,
             Function<String, String> asset,
             boolean hasEditor,
             String user,
@@ -191,8 +191,8 @@ public final class Rendering {
         return new Frame(
                 page.title(),
                 root,
-                Navigation.items(page.section()),
-                notices,
+                Navigation.of(page.section()),
+                () -> new Banner.Notices(notices.call()),
                 name -> root + assets.link(name),
                 assets.has("editor.js"),
                 caller.name(),

@@ -8,6 +8,7 @@ const zoneNames = new Intl.DateTimeFormat("en-GB", { timeZoneName: "short" });
 const utcSwitch = one("#utc");
 
 export const isUtc = () => utcSwitch.checked;
+export const zoneName = () => (isUtc() ? "UTC" : zoneNames.resolvedOptions().timeZone);
 export const onZoneChange = (listener) => utcSwitch.addEventListener("change", listener);
 
 /** The wall-clock time in the selected zone, in the format of a datetime-local input. */
@@ -53,7 +54,7 @@ function markTimestamps(parent) {
 /** Converts absolute times. Relative ones, such as "3m ago", get the converted time as a tooltip. */
 export function localize(parent) {
   markTimestamps(parent);
-  for (const label of all("[data-zone]", parent)) label.textContent = isUtc() ? "UTC" : zoneNames.resolvedOptions().timeZone;
+  for (const label of all("[data-zone]", parent)) label.textContent = zoneName();
   for (const time of all("time[datetime]", parent)) {
     const date = new Date(time.dateTime);
     if (isNaN(date)) continue;

@@ -1,6 +1,7 @@
 // Behaviour that all pages share.
 import { all, on, one, onShortcut, preference, root, savePreference } from "./dom.js";
 import { page, Region } from "./live.js";
+import { zoneName } from "./time.js";
 
 const POLL_SECONDS = 5;
 
@@ -22,6 +23,22 @@ function announceChanges(container) {
   });
 }
 
+/** A phone's menu shows all groups at once. Elsewhere a group closes when the user turns to something else. */
+function manageMenu(menu) {
+  const groups = all("details", menu);
+  const closeOthers = (target) => {
+    if (!menu.matches(":popover-open")) groups.filter((group) => !group.contains(target)).forEach((group) => (group.open = false));
+  };
+  menu.addEventListener("beforetoggle", (event) => groups.forEach((group) => (group.open = event.newState === "open")));
+  for (const type of ["pointerdown", "focusin"]) document.addEventListener(type, (event) => closeOthers(event.target));
+  menu.addEventListener("keydown", (event) => {
+    if (event.key !== "Escape") return;
+    event.target.closest("details")?.querySelector("summary").focus();
+    closeOthers(null);
+  });
+}
+
+manageMenu(one("#menu"));
 followAlertmanagerLink();
 addEventListener("hashchange", followAlertmanagerLink);
 
@@ -37,9 +54,16 @@ for (const container of all("[data-embed]")) {
 }
 
 for (const field of all("[data-remember]")) {
-  field.value ||= preference(field.dataset.remember);
+  field.value ||= preference(field.dataset.remember) || (field.dataset.default ?? "");
+  field.addEventListener("focus", () => field.value === field.dataset.default && field.select());
   field.addEventListener("change", () => savePreference(field.dataset.remember, field.value));
 }
+
+// An on-screen keyboard would cover the button that submits the form.
+if (matchMedia("(pointer: coarse)").matches) all("[popover] [autofocus]").forEach((field) => (field.autofocus = false));
+
+// Saves computing the report twice: see zone.js.
+on("click", '.bar a[href$="/noise"]', (link) => (link.search = new URLSearchParams({ timeZone: zoneName() })));
 
 on("click", "[data-opens]", (button) => document.getElementById(button.dataset.opens).showModal());
 on("click", "[data-closes]", (button) => button.closest("dialog").close());
