@@ -25,7 +25,8 @@ public record AlertRow(
         LinkedText synopsis,
         List<Note> notes,
         String source,
-        List<Mute> mutes) {
+        List<Mute> mutes,
+        boolean awaitsAck) {
     private static final List<String> SUMMARIES = List.of("summary", "description", "message");
 
     /// A label that links to the alerts that have it.
@@ -55,7 +56,8 @@ public record AlertRow(
                 LinkedText.of(summaryOf(alert)),
                 notes(alert.annotations().without(Set.of(summaryKey(alert)))),
                 Link.safe(alert.generatorUrl()),
-                mutesOf(listed, snapshot));
+                mutesOf(listed, snapshot),
+                listed.awaitsAck());
     }
 
     boolean hasNotes() {
@@ -102,7 +104,13 @@ public record AlertRow(
                                                         ? ""
                                                         : ": " + ack.comment()),
                                         "")));
-        status.silencedBy().forEach(id -> mutes.add(new Mute("silenced by", id, "silences/" + id)));
+        for (String id : status.silencedBy()) {
+            mutes.add(
+                    new Mute(
+                            "silenced by",
+                            snapshot.silenceNames().getOrDefault(id, id),
+                            "silences/" + id));
+        }
         for (String source : status.inhibitedBy()) {
             mutes.add(
                     new Mute(

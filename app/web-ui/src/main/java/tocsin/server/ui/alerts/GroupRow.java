@@ -30,6 +30,7 @@ record GroupRow(
         List<AlertRow.Chip> groupChips,
         String excerpt,
         String responders,
+        boolean awaitsAck,
         String receivers,
         Ago since,
         String toggleHref,
@@ -65,6 +66,7 @@ record GroupRow(
                 AlertRow.chips(group.labels().without(Set.of(Labels.ALERT_NAME)), query),
                 summary.substring(0, Math.min(MAX_EXCERPT, summary.length())),
                 respondersOf(group.alerts()),
+                group.alerts().stream().anyMatch(ListedAlert::awaitsAck),
                 Phrases.list(group.receivers()),
                 Ago.of(
                         group.alerts().stream()

@@ -39,6 +39,11 @@ public record ListedAlert(
         return view.alert().labels();
     }
 
+    /// Whether it can still notify, and nobody has acknowledged it.
+    boolean awaitsAck() {
+        return ack.isEmpty() && !state.isSuppressed();
+    }
+
     /// Keeps the first occurrence of each alert.
     static List<ListedAlert> distinct(Stream<ListedAlert> alerts) {
         var seen = new BitSet();

@@ -18,16 +18,22 @@ import java.util.Set;
 /// All alerts at one time.
 ///
 /// @param alerts each alert once
+/// @param silenceNames the author and comment of each silence that mutes an alert, by ID
 public record Snapshot(
         Instant at,
         List<NotificationGroup> groups,
         List<ListedAlert> alerts,
         Map<Fingerprint, ListedAlert> byFingerprint,
-        Set<String> alertNames) {
+        Set<String> alertNames,
+        Map<String, String> silenceNames) {
     /// A group as the routing tree forms it.
     public record NotificationGroup(Labels labels, String receiver, List<ListedAlert> alerts) {}
 
-    static Snapshot of(Instant at, List<GroupView> views, Map<Fingerprint, Acknowledgement> acks) {
+    static Snapshot of(
+            Instant at,
+            List<GroupView> views,
+            Map<Fingerprint, Acknowledgement> acks,
+            Map<String, String> silenceNames) {
         var groups = new ArrayList<NotificationGroup>();
         var alerts = new ArrayList<ListedAlert>();
         var byFingerprint = new HashMap<Fingerprint, ListedAlert>();
@@ -54,7 +60,7 @@ public record Snapshot(
             }
             groups.add(new NotificationGroup(group.labels(), group.receiver(), members));
         }
-        return new Snapshot(at, groups, alerts, byFingerprint, names);
+        return new Snapshot(at, groups, alerts, byFingerprint, names, silenceNames);
     }
 
     /// Empty if the alert is not firing or the text is not a fingerprint.

@@ -10,11 +10,14 @@ import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.GroupView;
 import tocsin.server.api.tocsin.AckService;
+import tocsin.server.ui.page.SilenceNames;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /// Caches the alerts, so that the load on the pipeline does not grow with the number of open pages.
@@ -78,9 +81,17 @@ public final class Snapshots {
         Map<Fingerprint, Acknowledgement> byAlert = new HashMap<>();
         acks.acknowledged().forEach(each -> byAlert.put(each.alert().fingerprint(), each.by()));
         List<GroupView> groups = alerting.groups(AlertFilter.ALL).rest();
-        Snapshot loaded = Snapshot.of(alerting.now(), groups, byAlert);
+        Snapshot loaded = Snapshot.of(alerting.now(), groups, byAlert, silenceNames(groups));
         latest = loaded;
         return loaded;
+    }
+
+    private Map<String, String> silenceNames(List<GroupView> groups) throws InterruptedException {
+        Set<String> ids = new HashSet<>();
+        for (GroupView group : groups) {
+            group.alerts().forEach(alert -> ids.addAll(alert.status().silencedBy()));
+        }
+        return SilenceNames.of(ids, alerting);
     }
 
     private void loadAndRelease() {

@@ -35,6 +35,23 @@ function select(boxes, selected) {
   selectAll.indeterminate = count > 0 && !selectAll.checked;
 }
 
+/** Opens the acknowledgement form for one row. Closing the form restores the selection. */
+function acknowledge(row) {
+  const dialog = one("#ack-fields");
+  const heading = one("h2", dialog);
+  const before = { heading: heading.textContent, selected: checkboxes().filter((box) => box.checked) };
+  const box = one("[form=bulk]", row);
+  select(checkboxes(), false);
+  box.click();
+  heading.textContent = `Acknowledge ${one(".name", row).textContent}${box.dataset.count > 1 ? ` (${box.dataset.count} alerts)` : ""}`;
+  dialog.showPopover();
+  dialog.addEventListener("beforetoggle", () => {
+    heading.textContent = before.heading;
+    select(checkboxes(), false);
+    select(before.selected, true);
+  }, { once: true });
+}
+
 function pointBulkActionsAtView() {
   const withView = (url) => Object.assign(new URL(url), { search: location.search });
   one("#bulk").action = withView(one("#bulk").action);
@@ -61,7 +78,7 @@ on("click", "#live a", async (link, event) => {
   if (!toggles) scrollTo(0, 0);
 });
 on("click", ".group-row", (row, event) => {
-  if (!event.target.closest("a, input") && getSelection().isCollapsed) one(".name", row).click();
+  if (!event.target.closest("a, input, button") && getSelection().isCollapsed) one(".name", row).click();
 });
 addEventListener("popstate", () => {
   filter.value = parameter("filter");
@@ -80,6 +97,8 @@ on("change", "[name=selectedGroup]", (box) => select(all("[form=bulk]", box.clos
 on("change", "[name=selectedAlert]", (box) => select(all("[name=selectedGroup]", box.closest("#items > li")), false));
 on("change", "#select-all", (box) => select(checkboxes(), box.checked));
 on("click", "#deselect", () => select(checkboxes(), false));
+on("click", "#show-filters", (button) => (button.ariaExpanded = button.ariaExpanded !== "true"));
+on("click", "[data-acknowledges]", (button) => acknowledge(button.closest("[data-row]")));
 
 onShortcut((event) => {
   const rows = all("[data-row]");
