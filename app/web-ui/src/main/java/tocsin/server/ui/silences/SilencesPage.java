@@ -223,7 +223,7 @@ public final class SilencesPage {
         return save(new Fields(body), alerting.silence(id), uri, headers);
     }
 
-    /// Moves the end by the duration `by`. Returns to the list if the query string has its state.
+    /// Moves the end by the duration `by`.
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     @Path("{id}/extend")
@@ -253,11 +253,16 @@ public final class SilencesPage {
                     SilenceEditor.reason(answer),
                     uri);
         }
+        return backTo(stored, uri);
+    }
+
+    /// Redirects to the list if the query string has its state, and otherwise to the silence.
+    private static Response backTo(String id, UriInfo uri) {
         Fields list = Fields.of(uri);
         return Rendering.redirect(
                 uri,
                 list.get("state").isEmpty()
-                        ? "silences/" + stored
+                        ? "silences/" + id
                         : SilenceList.link(list.get("state"), list.get("search")).toString());
     }
 
@@ -267,9 +272,7 @@ public final class SilencesPage {
     public Response expire(
             @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        return editor.expire(id, Caller.of(headers))
-                ? Rendering.redirect(uri, "silences/" + id)
-                : notFound(id, uri);
+        return editor.expire(id, Caller.of(headers)) ? backTo(id, uri) : notFound(id, uri);
     }
 
     private Response save(
