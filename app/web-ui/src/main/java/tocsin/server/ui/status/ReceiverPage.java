@@ -25,6 +25,7 @@ import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Message;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
+import tocsin.server.ui.page.RouteText;
 
 import java.time.Instant;
 import java.util.List;
@@ -56,7 +57,7 @@ public final class ReceiverPage {
 
     record TestResult(String place, String state, String detail) {}
 
-    record Choice(String key, boolean chosen) {}
+    record Choice(String key, String text, boolean chosen) {}
 
     /// A template and its output.
     record TemplatePreview(
@@ -181,7 +182,7 @@ public final class ReceiverPage {
                 entry.key().toString(),
                 entry.key().integration() + "[" + entry.key().index() + "]",
                 letter.state().word(),
-                entry.key().group(),
+                RouteText.group(entry.key().group()),
                 Ago.of(letter.since(), now),
                 letter.attempts(),
                 letter.cause());
@@ -193,7 +194,7 @@ public final class ReceiverPage {
         boolean html = form.field("type").equals("html");
         List<Choice> groups =
                 outbox.groups(form.name()).stream()
-                        .map(key -> new Choice(key, key.equals(group)))
+                        .map(key -> new Choice(key, RouteText.group(key), key.equals(group)))
                         .toList();
         boolean renders = form.posted() && form.field("do").equals("render");
         if (template.isEmpty() || group.isEmpty() || !renders) {

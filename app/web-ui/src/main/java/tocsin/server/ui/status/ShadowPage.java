@@ -8,6 +8,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.duration.DurationText;
+import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.shadow.Observation;
 import tocsin.server.shadow.ReportQuery;
 import tocsin.server.shadow.ShadowMode;
@@ -17,30 +18,39 @@ import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.Counter;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
+import tocsin.server.ui.page.RouteText;
+import tocsin.server.ui.page.SilenceNames;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// `/shadow`: how Tocsin's notifications compare with Alertmanager's.
 @Path("/shadow")
 public final class ShadowPage {
+    private static final String SECTION = "Shadow report";
     private static final int MAX_ROWS = 300;
+    private static final Pattern SILENCE = Pattern.compile("(?<=[Ss]ilence )[0-9a-f-]{36}");
+    private static final Pattern GROUP =
+            Pattern.compile("(?<= in group )\\{}.*?\\}(?=$|, [^=\"]* in group )");
 
     private final Optional<ShadowMode> shadow;
-    private final Supplier<Instant> clock;
+    private final Alerting alerting;
     private final Rendering render;
 
-    public ShadowPage(Optional<ShadowMode> shadow, Supplier<Instant> clock, Rendering render) {
+    public ShadowPage(Optional<ShadowMode> shadow, Alerting alerting, Rendering render) {
         this.shadow = shadow;
-        this.clock = clock;
+        this.alerting = alerting;
         this.render = render;
     }
 
-    record Row(String result, String tone, Ago when, Observation sent, String reason) {}
+    record Row(
+            String result, String tone, Ago when, Observation sent, String group, String reason) {}
 
     record Model(
             boolean enabled,
@@ -65,20 +75,20 @@ public final class ShadowPage {
     }
 
     @GET
-    public Response page(@Context UriInfo uri, @Context HttpHeaders headers) {
+    public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
+            throws InterruptedException {
         ReportQuery query;
         try {
             query = ReportQuery.parse(uri.getQueryParameters()::getFirst);
         } catch (IllegalArgumentException e) {
             return render.error(
-                    400, "Status", "Invalid report parameter", String.valueOf(e.getMessage()), uri);
+                    400, SECTION, "Invalid report parameter", String.valueOf(e.getMessage()), uri);
         }
         Object model = shadow.isEmpty() ? Map.of() : model(shadow.get().report(query), query);
-        return render.answer(
-                new Page("shadow", "Shadow report", "Status", 10, model), uri, headers);
+        return render.answer(new Page("shadow", SECTION, SECTION, 10, model), uri, headers);
     }
 
-    private Model model(ShadowReport report, ReportQuery query) {
+    private Model model(ShadowReport report, ReportQuery query) throws InterruptedException {
         String since = DurationText.format(query.since());
         String tolerance = DurationText.format(query.tolerance());
         String link = "shadow?since=" + since + "&tolerance=" + tolerance;
@@ -101,17 +111,25 @@ public final class ShadowPage {
                             count == 0));
         }
         List<ShadowReport.Row> rows = query.select(report);
+        List<ShadowReport.Row> shown = rows.stream().limit(MAX_ROWS).toList();
+        Map<String, String> silenceNames =
+                SilenceNames.of(
+                        shown.stream()
+                                .flatMap(row -> SILENCE.matcher(row.reason()).results())
+                                .map(MatchResult::group)
+                                .collect(Collectors.toSet()),
+                        alerting);
         return new Model(
                 true,
                 since,
                 tolerance,
                 report.warnings(),
                 counters,
-                rows.stream().limit(MAX_ROWS).map(this::row).toList(),
+                shown.stream().map(row -> row(row, silenceNames)).toList(),
                 rows.size() > MAX_ROWS);
     }
 
-    private Row row(ShadowReport.Row row) {
+    private Row row(ShadowReport.Row row, Map<String, String> silenceNames) {
         String tone =
                 switch (row.result()) {
                     case MATCHING -> "resolved";
@@ -122,8 +140,22 @@ public final class ShadowPage {
         return new Row(
                 row.result().label(),
                 tone,
-                Ago.of(row.notification().at(), clock.get()),
+                Ago.of(row.notification().at(), alerting.now()),
                 row.notification(),
-                row.reason());
+                RouteText.group(row.notification().groupKey()),
+                reason(row.reason(), silenceNames));
+    }
+
+    /// Puts names in place of silence IDs, and matchers in place of group keys.
+    static String reason(String text, Map<String, String> silenceNames) {
+        String grouped =
+                GROUP.matcher(text)
+                        .replaceAll(key -> Matcher.quoteReplacement(RouteText.group(key.group())));
+        return SILENCE.matcher(grouped)
+                .replaceAll(id ->
+                        Matcher.quoteReplacement(
+                                silenceNames.containsKey(id.group())
+                                        ? "by " + silenceNames.get(id.group())
+                                        : id.group()));
     }
 }

@@ -109,7 +109,10 @@ class ReceiverPageTest {
 
     @Test
     void rendersATemplateWithANotifiedGroup() throws Exception {
-        assertThat(page("pager")).contains("<option>{}:{alertname=&quot;Down&quot;}</option>");
+        assertThat(page("pager"))
+                .contains(
+                        "<option value=\"{}:{alertname=&quot;Down&quot;}\">"
+                                + "alertname=&quot;Down&quot; on route (default)</option>");
         String[] fields = {
             "name", "pager", "do", "render", "group", FakeOutboxService.GROUP, "template", "a"
         };
