@@ -12,6 +12,7 @@ import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
+import tocsin.server.ui.page.RouteText;
 import tocsin.server.ui.page.TypedMatchers;
 
 import java.util.List;
@@ -87,7 +88,7 @@ record ReportView(
     private static RouteRow route(Explanation.Way route, ExplainSource source) {
         return new RouteRow(
                 route.receiver(),
-                route.routeId(),
+                RouteText.route(route.routeId()),
                 AlertRow.chips(route.groupLabels(), AlertQuery.ALL),
                 route.nextFlush().map(at -> Ago.of(at, source.now()).text()).orElse(""),
                 route.ears().stream().map(each -> integration(each, source)).toList());
