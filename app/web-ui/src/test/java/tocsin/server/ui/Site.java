@@ -12,6 +12,7 @@ import tocsin.server.api.alertmanager.FakeAlerting;
 import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.FakeAckService;
 import tocsin.server.api.tocsin.FakeOutboxService;
+import tocsin.server.api.tocsin.PeerProgress;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
@@ -90,8 +91,17 @@ public final class Site implements AutoCloseable {
                                                 "a",
                                                 "ready",
                                                 List.of(
+                                                        new ClusterStatus.Peer("a", "127.0.0.1:1"),
                                                         new ClusterStatus.Peer(
-                                                                "a", "127.0.0.1:1"))),
+                                                                "b", "127.0.0.1:2"))),
+                                () ->
+                                        List.of(
+                                                new PeerProgress(
+                                                        "b",
+                                                        Duration.ofMillis(40),
+                                                        Duration.ofMillis(2500),
+                                                        3,
+                                                        List.of())),
                                 rules,
                                 new ReplayPage.Replaying(replays, new FakeMaking()),
                                 queries,

@@ -3,11 +3,14 @@ package tocsin.server.ui.status;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.SampleCoverage;
 import tocsin.server.api.alertmanager.ClusterStatus;
+import tocsin.server.api.tocsin.PeerProgress;
+import tocsin.server.ui.page.Phrases;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,7 +30,16 @@ public record ClusterOverview(
     /// A live member. It has no configuration while it starts or stops, or if it runs release
     /// 0.1.0.
     public record Member(
-            String name, String address, boolean self, Optional<Configuration> configuration) {}
+            String name,
+            String address,
+            boolean self,
+            Optional<Configuration> configuration,
+            Optional<Progress> progress) {}
+
+    /// How well a peer follows this member.
+    ///
+    /// @param notInSync the names of maps, or empty
+    public record Progress(String lag, String skew, String notInSync) {}
 
     /// What a member has loaded.
     public record Configuration(
@@ -47,7 +59,8 @@ public record ClusterOverview(
                                         peer.name(),
                                         peer.address(),
                                         peer.name().equals(cluster.name()),
-                                        Optional.ofNullable(byName.get(peer.name()))))
+                                        Optional.ofNullable(byName.get(peer.name())),
+                                        Optional.empty()))
                         .toList();
         return new ClusterOverview(
                 cluster.name(),
@@ -57,6 +70,36 @@ public record ClusterOverview(
                 members.size(),
                 advertised.stream().map(RuleMemberView::rulesHash).distinct().count() > 1,
                 advertised.stream().map(RuleMemberView::routingHash).distinct().count() > 1);
+    }
+
+    /// Adds the progress of the peers. The banner does without it, because reading it waits for
+    /// every loop that owns a map.
+    public ClusterOverview with(List<PeerProgress> peers) {
+        Map<String, Progress> byName =
+                peers.stream()
+                        .collect(Collectors.toMap(PeerProgress::name, ClusterOverview::progress));
+        List<Member> followed =
+                members.stream()
+                        .map(each ->
+                                new Member(
+                                        each.name(),
+                                        each.address(),
+                                        each.self(),
+                                        each.configuration(),
+                                        Optional.ofNullable(byName.get(each.name()))))
+                        .toList();
+        return new ClusterOverview(
+                name, status, enabled, followed, count, rulesDiffer, routingDiffers);
+    }
+
+    private static Progress progress(PeerProgress peer) {
+        String lag = String.format(Locale.ROOT, "%.1fs", peer.lag().toMillis() / 1e3);
+        return new Progress(
+                peer.waiting() == 0
+                        ? lag
+                        : lag + ", " + Phrases.count(peer.waiting(), "change") + " waiting",
+                String.format(Locale.ROOT, "%+.3fs", peer.skew().toMillis() / 1e3),
+                Phrases.list(peer.notInSync()));
     }
 
     private static Configuration configuration(RuleMemberView member) {

@@ -7,13 +7,15 @@ import org.junit.jupiter.api.Test;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.SampleCoverage;
 import tocsin.server.api.alertmanager.ClusterStatus;
+import tocsin.server.api.tocsin.PeerProgress;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
 class ClusterOverviewTest {
     @Test
-    void showsWhichFilesDifferAndWhichMemberLacksSamples() {
+    void showsDifferingFilesMissingSamplesLagAndSkew() {
         var cluster =
                 new ClusterStatus(
                         "a",
@@ -23,22 +25,30 @@ class ClusterOverviewTest {
                                 .toList());
         var page =
                 ClusterOverview.of(
-                        cluster,
-                        List.of(
-                                new RuleMemberView(
-                                        "a",
-                                        "11111111",
-                                        "33333333",
-                                        SampleCoverage.ALL,
-                                        1,
-                                        List.of()),
-                                new RuleMemberView(
-                                        "b",
-                                        "22222222",
-                                        "33333333",
-                                        SampleCoverage.NONE,
-                                        0,
-                                        List.of("r.yml;g"))));
+                                cluster,
+                                List.of(
+                                        new RuleMemberView(
+                                                "a",
+                                                "11111111",
+                                                "33333333",
+                                                SampleCoverage.ALL,
+                                                1,
+                                                List.of()),
+                                        new RuleMemberView(
+                                                "b",
+                                                "22222222",
+                                                "33333333",
+                                                SampleCoverage.NONE,
+                                                0,
+                                                List.of("r.yml;g"))))
+                        .with(
+                                List.of(
+                                        new PeerProgress(
+                                                "b",
+                                                Duration.ofMillis(-1250),
+                                                Duration.ofMillis(2500),
+                                                3,
+                                                List.of("alerts"))));
         assertThat(page.rulesDiffer()).isTrue();
         assertThat(page.routingDiffers()).isFalse();
         assertThat(page.members().get(1).configuration())
@@ -46,5 +56,10 @@ class ClusterOverviewTest {
                         new ClusterOverview.Configuration(
                                 "22222222", "33333333", "catching up", 0, List.of("r.yml;g")));
         assertThat(page.members().get(2).configuration()).isEmpty();
+        assertThat(page.members().get(0).progress()).isEmpty();
+        assertThat(page.members().get(1).progress())
+                .contains(
+                        new ClusterOverview.Progress(
+                                "2.5s, 3 changes waiting", "-1.250s", "alerts"));
     }
 }
