@@ -47,6 +47,7 @@ import tocsin.server.api.tocsin.Inbox;
 import tocsin.server.api.tocsin.NoiseResource;
 import tocsin.server.api.tocsin.OutboxResource;
 import tocsin.server.api.tocsin.OutboxService;
+import tocsin.server.api.tocsin.PeerProgress;
 import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.api.tocsin.RuleStatusService;
@@ -280,6 +281,7 @@ record HttpRoutes(
                 new PipelineAlerting(pipeline),
                 pipeline.shadow(),
                 mesh::view,
+                () -> PeerProgress.of(mesh.inDetail()),
                 ruleStatus(),
                 new ReplayPage.Replaying(replays, making),
                 storages.consoleQueries(),

@@ -7,6 +7,7 @@ import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.OutboxService;
+import tocsin.server.api.tocsin.PeerProgress;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.notebooks.NotebookStore;
@@ -66,6 +67,7 @@ public final class UserInterface {
             Alerting alerting,
             Optional<ShadowMode> shadow,
             Supplier<ClusterStatus> cluster,
+            Supplier<List<PeerProgress>> peers,
             RuleStatusService rules,
             ReplayPage.Replaying replaying,
             Queries queries,
@@ -100,7 +102,7 @@ public final class UserInterface {
                 assets,
                 new BannerPage(render),
                 new ApiPage(render),
-                new ShadowPage(ports.shadow(), ports.alerting()::now, render),
+                new ShadowPage(ports.shadow(), ports.alerting(), render),
                 new AlertsPage(finder, render),
                 new AlertPage(snapshots, alertRules, render),
                 new CompletionsResource(snapshots),
@@ -125,7 +127,7 @@ public final class UserInterface {
                 new ReceiverPage(ports.outbox(), render),
                 new StatusPages(
                         ports.alerting(),
-                        cluster,
+                        () -> cluster.get().with(ports.peers().get()),
                         ports.outbox(),
                         ports.received(),
                         ports.build(),
