@@ -18,18 +18,25 @@ import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The cluster's events, newest first.
+/// The cluster's events, newest first. Routine events are left out unless the user asks for them,
+/// because they would push all others off the page.
 @Path("/history")
 public final class HistoryPage {
     private static final int PAGE_SIZE = 100;
+    private static final String MAIN = "main";
+    private static final String ALL = "all";
+    private static final Set<Event.Kind> NOT_MAIN =
+            Set.of(Event.Kind.UPDATED, Event.Kind.HELD, Event.Kind.CLAIMED, Event.Kind.SILENCE);
     private static final List<String> FIELDS =
-            List.of("fingerprint", "receiver", "event", "since", "until", "timeZone");
+            List.of("fingerprint", "receiver", "since", "until", "timeZone");
 
     private final ExplainSource source;
     private final Function<String, List<Matcher>> matchers;
@@ -49,12 +56,15 @@ public final class HistoryPage {
             Optional<Listing> listing) {}
 
     /// The links are empty where there is no such page.
+    ///
+    /// @param unfolded the link to the same search with routine events
     record Listing(
             List<Timeline.Step> steps,
             List<String> warnings,
             String newest,
             String older,
-            String export) {}
+            String export,
+            String unfolded) {}
 
     @GET
     public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
@@ -62,8 +72,11 @@ public final class HistoryPage {
         var parameters = new Parameters(uri.getQueryParameters(), matchers, source.now());
         List<Choice> kinds =
                 Choice.of(
-                        Stream.of(Event.Kind.values()).map(Event.Kind::type).toList(),
-                        parameters.text("event"));
+                        Stream.concat(
+                                        Stream.of(MAIN, ALL),
+                                        Stream.of(Event.Kind.values()).map(Event.Kind::type))
+                                .toList(),
+                        selection(parameters));
         Model model;
         try {
             model = new Model(parameters.asTyped(), kinds, "", Optional.of(listing(parameters)));
@@ -88,12 +101,17 @@ public final class HistoryPage {
 
     private Listing listing(Parameters parameters) throws InterruptedException {
         parameters.requireOrderedRange();
-        var search = new HistorySearch(source, parameters);
+        String selection = selection(parameters);
+        Parameters resolved = withKinds(parameters, selection);
+        var search = new HistorySearch(source, resolved);
         String cursor = parameters.text("cursor");
         HistorySearch.Page page = search.page(cursor, PAGE_SIZE);
         Link export = link("api/tocsin/v1/history/export", parameters);
+        resolved.values()
+                .getOrDefault("event", List.of())
+                .forEach(kind -> export.with("event", kind));
         parameters.matchers().forEach(matcher -> export.with("filter", MatcherText.of(matcher)));
-        Link self = link("history", parameters).with("filter", parameters.text("filter"));
+        Link self = self(parameters, parameters.text("event"));
         String newest = cursor.isEmpty() ? "" : self.toString();
         String older = page.next().isEmpty() ? "" : self.with("cursor", page.next()).toString();
         return new Listing(
@@ -101,7 +119,39 @@ public final class HistoryPage {
                 search.warnings(),
                 newest,
                 older,
-                export.toString());
+                export.toString(),
+                selection.equals(MAIN) ? self(parameters, ALL).toString() : "");
+    }
+
+    /// `main`, `all` or a kind. The history of one alert is complete by default.
+    private static String selection(Parameters parameters) {
+        String event = parameters.text("event");
+        if (!event.isEmpty()) {
+            return event;
+        }
+        return parameters.text("fingerprint").isEmpty() ? MAIN : ALL;
+    }
+
+    /// Replaces `main` and `all` with the kinds that a search takes.
+    private static Parameters withKinds(Parameters parameters, String selection) {
+        var values = new HashMap<>(parameters.values());
+        if (selection.equals(ALL)) {
+            values.remove("event");
+        } else if (selection.equals(MAIN)) {
+            values.put(
+                    "event",
+                    Stream.of(Event.Kind.values())
+                            .filter(kind -> !NOT_MAIN.contains(kind))
+                            .map(Event.Kind::type)
+                            .toList());
+        }
+        return new Parameters(values, parameters.parser(), parameters.now());
+    }
+
+    private static Link self(Parameters parameters, String event) {
+        return link("history", parameters)
+                .with("event", event)
+                .with("filter", parameters.text("filter"));
     }
 
     private static Link link(String path, Parameters parameters) {
