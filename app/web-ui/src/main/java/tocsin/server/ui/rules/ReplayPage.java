@@ -26,6 +26,7 @@ import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Message;
+import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
@@ -57,6 +58,7 @@ public final class ReplayPage {
     ///
     /// @param config empty for the running alertmanager.yml
     /// @param last the length of the range
+    /// @param zone empty for UTC; a script fills in the browser's zone
     record FormValues(
             String file, String rules, String config, String last, String night, String zone) {
         static FormValues of(MultivaluedMap<String, String> fields) {
@@ -66,7 +68,7 @@ public final class ReplayPage {
                     field(fields, "config", "").replace("\r\n", "\n").strip(),
                     field(fields, "last", "7d"),
                     field(fields, "night", "22:00-06:00"),
-                    field(fields, "zone", "UTC"));
+                    field(fields, "zone", ""));
         }
 
         static FormValues of(Replays.ReplayRequest before) {
@@ -109,7 +111,13 @@ public final class ReplayPage {
             String why,
             Optional<Verdict> verdict,
             String again,
-            String summary) {}
+            String summary) {
+        /// Such as `14 warnings`; empty if there are none.
+        String warningCount() {
+            int count = verdict.map(each -> each.warnings().size()).orElse(0);
+            return count == 0 ? "" : Phrases.count(count, "warning");
+        }
+    }
 
     /// The form, filled from a loaded rule file or an earlier replay.
     @GET

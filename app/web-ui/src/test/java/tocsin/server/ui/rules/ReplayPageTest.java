@@ -80,6 +80,13 @@ class ReplayPageTest {
                 BodyHandlers.ofString());
     }
 
+    private void awaitResult() throws InterruptedException {
+        while (replays.find("r1").orElseThrow().state() instanceof State.Waiting
+                || replays.find("r1").orElseThrow().state() instanceof State.Running) {
+            Thread.sleep(10);
+        }
+    }
+
     private static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
@@ -100,9 +107,7 @@ class ReplayPageTest {
                 post(FakeMaking.RUNS.replace("1767600000", "1767700000"), "same-origin");
         assertThat(started.statusCode()).as(started.body()).isEqualTo(303);
         assertThat(started.headers().firstValue("Location")).hasValue("../rules/replay/r1");
-        while (!(replays.find("r1").orElseThrow().state() instanceof State.Done)) {
-            Thread.onSpinWait();
-        }
+        awaitResult();
         assertThat(get("/rules/replay/r1"))
                 .contains("Different alerts, same total")
                 .contains("22:00 to 06:00 Europe/Berlin)")
@@ -114,6 +119,21 @@ class ReplayPageTest {
                 .contains("route: {receiver: own}")
                 .contains("value=\"Europe/Berlin\"")
                 .contains("value=\"1d\"");
+    }
+
+    @Test
+    void warningsAreFoldedIntoOneLine() throws Exception {
+        post(
+                "groups: [{name: g, rules: [{alert: A, expr: a > 1}, {alert: B, expr: b > 1}]}]",
+                "same-origin");
+        awaitResult();
+
+        assertThat(get("/rules/replay/r1"))
+                .containsOnlyOnce("Incomplete.")
+                .containsPattern(
+                        "<details class=\"panel warning\"><summary><b>Incomplete.</b> \\d warnings")
+                .containsSubsequence(
+                        "</summary><ul>", "read by A", "read by B", "</details>", "<table");
     }
 
     @Test
