@@ -277,7 +277,9 @@ public final class EvaluationsPage {
                 Finding.of(view).stream().map(Finding::toString).toList(),
                 EvaluationChart.of(all, group.interval()),
                 !all.isEmpty(),
-                all.isEmpty() && view.lastEvaluation().isPresent(),
+                view.lastEvaluation()
+                        .filter(at -> isAfterAll(at, all, group.interval()))
+                        .isPresent(),
                 all.stream()
                         .map(EvaluationView::lateness)
                         .max(Duration::compareTo)
@@ -291,6 +293,14 @@ public final class EvaluationsPage {
                 view.lastError(),
                 detailed && !all.isEmpty(),
                 detailed ? all.stream().map(each -> line(each, allowed)).toList() : List.of());
+    }
+
+    /// Whether an evaluation is too recent to be one of this member's.
+    private static boolean isAfterAll(Instant at, List<EvaluationView> own, Duration interval) {
+        return own.stream()
+                .allMatch(each ->
+                        at.isAfter(
+                                each.due().plus(each.lateness()).plus(each.took()).plus(interval)));
     }
 
     private static String in(EvaluationView each) {

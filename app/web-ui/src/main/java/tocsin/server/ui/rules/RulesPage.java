@@ -225,7 +225,8 @@ public final class RulesPage {
                 DurationText.format(view.interval()),
                 Ago.of(view.lastEvaluation().orElse(now), now),
                 view.lastEvaluation().isPresent(),
-                took(view.lastDuration()),
+                // Zero if only another member has evaluated the group.
+                view.lastDuration().isZero() ? "" : took(view.lastDuration()),
                 view.rules().stream().map(rule -> rule(view, rule, now)).toList(),
                 view.rules().size(),
                 Link.to("rules/replay").with("file", view.spec().file()).toString());

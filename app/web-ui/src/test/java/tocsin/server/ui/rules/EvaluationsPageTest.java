@@ -169,6 +169,17 @@ class EvaluationsPageTest {
     }
 
     @Test
+    void saysWhenItsEvaluationsAreFromBeforeTheGroupMoved() throws Exception {
+        web();
+        assertThat(get("/rules/ledger").body()).doesNotContain("another member");
+
+        var old = new History(List.of(ran(300, 2, 10, "")), false, Optional.empty());
+        group("moved", List.of(rule(alert("Slow", 3), "ok", "", old)));
+
+        assertThat(get("/rules/ledger").body()).containsOnlyOnce("now on another member");
+    }
+
+    @Test
     void showsRecentEvaluationsAndFindings() throws Exception {
         web();
         HttpResponse<String> page = get("/rules/ledger");
