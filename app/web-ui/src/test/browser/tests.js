@@ -7,6 +7,7 @@ import { eventually, launchBrowser } from "./harness.js";
 
 const DESKTOP = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
+const TOUCH = { viewport: PHONE, hasTouch: true, isMobile: true };
 const [{ url, api }, browser] = await Promise.all([startFixture(), launchBrowser()]);
 const wave = (await api("api/v2/alerts?filter=alertname=Wave"))[0].fingerprint;
 const errors = [];
@@ -46,6 +47,12 @@ async function keys(...names) {
   for (const name of names) await page.keyboard.press(name);
 }
 
+async function tapWithoutScrolling(name) {
+  const { x, y, width, height } = await page.getByRole("button", { name, exact: true }).boundingBox();
+  assert.ok(y + height <= PHONE.height, `${name} is below the first screen`);
+  await page.touchscreen.tap(x + width / 2, y + height / 2);
+}
+
 async function violations() {
   if (!(await page.evaluate("'axe' in window"))) await page.evaluate(axe.source);
   const result = await page.evaluate("axe.run({ resultTypes: ['violations'], preload: false }).then((all) => all.violations)");
@@ -58,6 +65,86 @@ scenario("the first screen shows at least 15 groups, most severe first, and ever
   const visible = await page.$$eval(".group-row", (rows) => rows.filter((row) => row.getBoundingClientRect().bottom <= innerHeight).map((row) => row.innerText));
   assert.ok(visible.length >= 15);
   assert.match(visible[0], /DiskFull/);
+});
+
+scenario("a phone shows the first alert within 150 px, with a readable summary, and every problem one tap away", async () => {
+  page = await login("admin", TOUCH);
+  for (const path of ["?receiver=db", "?filter=DiskFull", ""]) {
+    await open(path);
+    await see("#banner .others", "more");
+    const { y, height } = await page.locator("[data-row] .name").first().boundingBox();
+    assert.ok(y + height <= 150, `${path}: the first alert's name ends at ${y + height} px`);
+  }
+  const summary = page.getByText("No space left on device");
+  assert.ok((await summary.boundingBox()).width > 250);
+  assert.ok(await summary.evaluate((text) => text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight));
+  await page.tap("#show-filters");
+  await listed(302);
+  await loads(page.tap("#banner .others"));
+  for (const notice of ["receiver failing: pager", "Cluster degraded"]) await see("main", notice);
+  await page.close();
+});
+
+scenario("a phone acknowledges in two taps, from the list and from an alert's page", async () => {
+  page = await login("admin", TOUCH);
+  const acknowledged = async () => (await api("api/tocsin/v1/acks")).length;
+  for (const [path, button, alerts] of [["", "Ack the group DiskFull", 1], [`alerts/${wave}`, "Acknowledge…", 2]]) {
+    await open(path);
+    await tapWithoutScrolling(button);
+    assert.equal(await page.locator("input:focus").count(), 0, "a keyboard would cover the form");
+    await loads(tapWithoutScrolling("Acknowledge"));
+    assert.equal(await acknowledged(), alerts);
+  }
+  await open("");
+  await group("DiskFull").check();
+  await group("Wave").check();
+  await page.getByLabel("Ack the group Alert1", { exact: true }).tap();
+  await see("#ack-fields h2", /^Acknowledge Alert1 \(10 alerts\)$/);
+  await press("Cancel");
+  await see("#selection", "2 alerts selected");
+  await submit("Unacknowledge");
+  assert.equal(await acknowledged(), 0);
+  await page.close();
+});
+
+scenario("the menu has groups, which a phone opens all at once", async () => {
+  await open("");
+  assert.deepEqual(await page.locator(".bar nav :is(a, summary):visible").allInnerTexts(), ["Alerts", "Silences", "Investigate", "Configuration", "System"]);
+  await page.click("summary >> text=System");
+  await page.click("summary >> text=Configuration");
+  assert.deepEqual(await page.locator("#menu a:visible").allInnerTexts(), ["Rules", "Routes", "Receivers"]);
+  await keys("Escape");
+  assert.equal(await page.locator("#menu a:visible").count(), 0);
+
+  page = await login("admin", TOUCH);
+  await open("");
+  await tapWithoutScrolling("Menu");
+  assert.equal(await page.locator("#menu a:visible").count(), await page.locator("#menu a").count());
+  assert.deepEqual(await violations(), []);
+  await loads(page.tap("#menu a >> text=Cluster"));
+  await see("h1", "Cluster");
+  await page.close();
+});
+
+scenario("the noise report and the replay form use the zone in which times are shown", async () => {
+  await page.goto(`${url}noise`, { waitUntil: "commit" });
+  await see(".verdict", "06:00 Asia/Tokyo");
+  await page.waitForLoadState();
+  assert.equal(await page.inputValue("[name=timeZone]"), "Asia/Tokyo");
+  await open("rules/replay");
+  assert.equal(await page.inputValue("#zone"), "Asia/Tokyo");
+  await open("noise?timeZone=Europe/Berlin");
+  await see(".verdict", "06:00 Europe/Berlin");
+});
+
+scenario("the history folds routine events away until they are asked for", async () => {
+  await open("history?filter=Wave");
+  await see(".step .state", "received");
+  assert.equal(await page.locator(".step .state", { hasText: /updated|held|claimed/ }).count(), 0);
+  assert.doesNotMatch(await page.getAttribute("a[download]", "href"), /updated|held|claimed/);
+  await loads(page.click("text=Show all events"));
+  await see(".step .state", "claimed");
+  assert.equal(await page.inputValue("#filter"), "Wave");
 });
 
 scenario("search takes names and text, and completes matchers", async () => {
@@ -158,6 +245,14 @@ scenario("silences take local times, presets and a one-click extension", async (
   await page.uncheck("#utc");
 });
 
+scenario("the silence list expires a silence and stays on the list", async () => {
+  const id = await postSilence();
+  await open("silences?search=ops");
+  await loads(page.locator(`#s${id}`).getByRole("button", { name: "Expire" }).click());
+  assert.equal(page.url(), `${url}silences?search=ops`);
+  assert.equal((await api(`api/v2/silence/${id}`)).status.state, "expired");
+});
+
 scenario("saving a silence unchanged keeps every field", async () => {
   const before = await api(`api/v2/silence/${await postSilence()}`);
   await open(`silences/${before.id}/edit`);
@@ -246,11 +341,11 @@ scenario("axe-core finds no serious violation, and no page is wider than the scr
   await open("status");
   const sections = await page.$$eval(".bar nav a", (links) => links.slice(1).map((link) => link.href));
   const details = ["?filter=alertname%3D~%22Wave|DiskFull|Alert8%22&open=all", `alerts/${wave}`, `alerts/${wave}/why`, `silences/${await postSilence()}`,
-    "silences/new?filter=Wave", `notebooks/new?alert=${wave}`, "rules/ledger", "rules/replay", "receiver?name=pager", "recurring-silences/new"];
+    "silences/new?filter=Wave", `notebooks/new?alert=${wave}`, "rules/ledger", "rules/replay", "receiver?name=pager", "recurring-silences/new", "banner"];
   const found = [];
   for (const address of [...sections, ...details.map((path) => url + path)]) {
     // The unfiltered history repeats one kind of row hundreds of times, which only makes the check slow.
-    await page.goto(address.replace(/history$/, "history?filter=Wave"));
+    await page.goto(address.replace(/history$/, "history?filter=Wave").replace(/noise$/, "noise?timeZone=Asia/Tokyo"));
     await page.waitForFunction(() => !document.querySelector("[aria-busy=true], [data-embed]:empty"));
     for (const [viewport, colorScheme] of [[PHONE, "dark"], [DESKTOP, "light"]]) {
       await page.setViewportSize(viewport);

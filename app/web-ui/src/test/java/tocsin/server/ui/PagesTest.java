@@ -140,6 +140,35 @@ class PagesTest {
     }
 
     @Test
+    void aSilenceIsNamedByItsAuthorAndTheFirstLineOfItsComment() throws Exception {
+        post(
+                "/silences/new",
+                "filter=a%3Db&duration=1h&createdBy=ada&comment=%3Cnew%3E+disk%0Asecond+line",
+                "Sec-Fetch-Site",
+                "same-origin");
+        alerting.status = new Status("suppressed", List.of(), List.of(), List.of(FakeAlerting.ID));
+        fires("alertname", "Slow", "a", "b");
+
+        for (String path :
+                List.of(
+                        "/",
+                        "/alerts/" + alerting.alerts.getFirst().fingerprint(),
+                        "/silences/new?filter=a%3Db")) {
+            assertThat(get(path).body())
+                    .as(path)
+                    .contains(">ada (&lt;new&gt; disk)</a>")
+                    .doesNotContain(">" + FakeAlerting.ID);
+        }
+    }
+
+    @Test
+    void theClusterPageShowsLagAndSkew() throws Exception {
+        assertThat(get("/cluster").body())
+                .contains(
+                        "\"Replication lag\">2.5s, 3 changes waiting<", "\"Clock skew\">+0.040s<");
+    }
+
+    @Test
     void linksCarryTheirFilter() throws Exception {
         fires("alertname", "A");
 
