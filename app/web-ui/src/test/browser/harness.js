@@ -1,7 +1,7 @@
 // Starts a member and a browser.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,7 +27,24 @@ export async function listen(handler) {
   return { server, address: `127.0.0.1:${server.address().port}` };
 }
 
-/** Runs a member in a temporary directory with these files. TOCSIN_COMMAND has one argument on each line. */
+/** Runs Tocsin until this script ends. TOCSIN_COMMAND has one argument on each line. */
+function run(flags, folder, stopSignal) {
+  const [command, ...args] = process.env.TOCSIN_COMMAND.split("\n");
+  const log = openSync("member.log", "w");
+  const child = spawn(command, [...args, ...flags], { cwd: folder, stdio: ["ignore", log, log] });
+  child.unref();
+  process.on("exit", () => child.kill(stopSignal));
+  for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
+  return child;
+}
+
+/** Runs the cluster demo, and returns the URL of its first member. */
+export function startDemo() {
+  run(["demo", "--cluster"], ".", "SIGTERM");
+  return eventually(() => /console +(http\S+)/.exec(readFileSync("member.log", "utf8"))[1], 300_000);
+}
+
+/** Runs a member in a temporary directory with these files. */
 export async function startMember(files, flags, { prefix = "", headers = {} } = {}) {
   const folder = mkdtempSync(join(tmpdir(), "tocsin-browser-"));
   const write = (name, content) => writeFileSync(join(folder, name), JSON.stringify(content));
@@ -36,16 +53,8 @@ export async function startMember(files, flags, { prefix = "", headers = {} } = 
   await once(server.close(), "close");
 
   const url = `http://${address}${prefix}/`;
-  const [command, ...args] = process.env.TOCSIN_COMMAND.split("\n");
-  const log = openSync("member.log", "w");
-  args.push("--config.file=alertmanager.yml", "--storage.path=data", `--web.listen-address=${address}`, `--web.external-url=${url}`, ...flags);
-  const child = spawn(command, args, { cwd: folder, stdio: ["ignore", log, log] });
-  child.unref();
-  process.on("exit", () => {
-    child.kill("SIGKILL");
-    rmSync(folder, { recursive: true, maxRetries: 5 });
-  });
-  for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
+  const child = run(["--config.file=alertmanager.yml", "--storage.path=data", `--web.listen-address=${address}`, `--web.external-url=${url}`, ...flags], folder, "SIGKILL");
+  process.on("exit", () => rmSync(folder, { recursive: true, maxRetries: 5 }));
 
   async function api(path, body) {
     const response = await fetch(url + path, { method: body ? "POST" : "GET", body: JSON.stringify(body), headers: { ...headers, "Content-Type": "application/json" } });

@@ -1,0 +1,32 @@
+// Takes the manual's screenshots from `tocsin demo --cluster`, and writes them to docs/. Needs pngquant.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { eventually, launchBrowser, startDemo } from "./harness.js";
+
+const DESKTOP = { viewport: { width: 1280, height: 760 } };
+const PHONE = { viewport: { width: 390, height: 620 }, hasTouch: true, isMobile: true };
+
+const url = await startDemo();
+const get = async (path) => (await fetch(url + path)).json();
+const disk = await eventually(async () => {
+  assert.equal((await get("api/tocsin/v1/acks")).length, 2);
+  assert.ok((await get("api/tocsin/v1/history?event=delivered")).length >= 25);
+  return (await get("api/v2/alerts?filter=alertname=DiskAlmostFull"))[0].fingerprint;
+}, 180_000);
+
+const browser = await launchBrowser();
+for (const [file, device, path, content] of [
+  ["console.png", DESKTOP, "", ".group-row .acknowledged"],
+  ["console-phone.png", PHONE, "", ".excerpt"],
+  ["console-alert.png", DESKTOP, `alerts/${disk}`, "main:has(canvas):has(.timeline)"],
+  ["console-explain.png", { viewport: { width: 1280, height: 560 } }, "explain?filter=BackupTooOld", ".timeline"],
+]) {
+  const page = await browser.newPage({ ...device, timezoneId: "UTC" });
+  await page.goto(url + path);
+  await page.locator(content).first().waitFor();
+  writeFileSync(join(process.env.TOCSIN_DOCS, file), execFileSync("pngquant", ["--nofs", "--strip", "128", "-"], { input: await page.screenshot() }));
+  await page.close();
+}
+await browser.close();
