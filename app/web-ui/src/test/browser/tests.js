@@ -91,6 +91,7 @@ scenario("a phone acknowledges in two taps, from the list and from an alert's pa
   for (const [path, button, alerts] of [["", "Ack the group DiskFull", 1], [`alerts/${wave}`, "Acknowledge…", 2]]) {
     await open(path);
     await tapWithoutScrolling(button);
+    await see("#ack-fields");
     assert.equal(await page.locator("input:focus").count(), 0, "a keyboard would cover the form");
     await loads(tapWithoutScrolling("Acknowledge"));
     assert.equal(await acknowledged(), alerts);
@@ -119,6 +120,7 @@ scenario("the menu has groups, which a phone opens all at once", async () => {
   page = await login("admin", TOUCH);
   await open("");
   await tapWithoutScrolling("Menu");
+  await see("#menu a", "Status");
   assert.equal(await page.locator("#menu a:visible").count(), await page.locator("#menu a").count());
   assert.deepEqual(await violations(), []);
   await loads(page.tap("#menu a >> text=Cluster"));
