@@ -148,11 +148,21 @@ public final class RelabelReader {
 
     private static void checkOnly(Fields fields, List<String> others, Terms terms, String only) {
         for (String other : others) {
-            if (fields.has(other)) {
+            if (fields.has(other) && !isDefault(other, terms)) {
                 fields.problem(
                         other,
                         terms.action() + " action requires only " + only + ", and no other fields");
             }
         }
+    }
+
+    /// Prometheus accepts a field that has its default value, and prints its rules with them.
+    private static boolean isDefault(String field, Terms terms) {
+        return switch (field) {
+            case "separator" -> terms.separator().equals(Terms.DEFAULT.separator());
+            case "replacement" -> terms.result().replacement().equals(Result.DEFAULT.replacement());
+            case "regex" -> terms.regex().equals(Terms.DEFAULT.regex());
+            default -> false;
+        };
     }
 }

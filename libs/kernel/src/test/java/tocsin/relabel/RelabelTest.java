@@ -145,6 +145,12 @@ final class RelabelTest {
     }
 
     @Test
+    void acceptsTheDefaultsThatPrometheusPrints() {
+        rules("- {separator: ;, regex: replica, replacement: $1, action: labeldrop}");
+        assertThat(problems.report()).isEmpty();
+    }
+
+    @Test
     void equalStepsAreEqual() {
         String step = "- {source_labels: [a], target_label: b}";
         assertThat(rules(step)).isEqualTo(rules(step));
