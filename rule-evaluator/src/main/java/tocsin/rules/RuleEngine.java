@@ -6,6 +6,7 @@ import tocsin.replica.MapSchema;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /// The service behind [RuleManager], [RuleBench] and [RuleMaps]. It is loaded as a service
 /// provider, so that this package does not depend on its implementation. Programs use those classes
@@ -29,7 +30,10 @@ public interface RuleEngine {
     interface Scheduled {
         RuleSettings settings();
 
-        CompletableFuture<Void> update(List<RuleGroupSpec> specs, RuleSettings settings);
+        CompletableFuture<Void> update(
+                List<RuleGroupSpec> specs, RuleSettings settings, Predicate<RuleGroupSpec> shadow);
+
+        void inherit(List<InheritedTimer> timers);
 
         void routingLoaded(long hash);
 

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 ///
 /// @param ticks recent completed or skipped evaluations on any member
 /// @param owner empty while the group has no eligible owner
+/// @param shadow whether it is in shadow mode, and so sends no alerts
 public record RuleGroupView(
         RuleGroupSpec spec,
         Duration interval,
@@ -19,12 +20,25 @@ public record RuleGroupView(
         Optional<Instant> lastEvaluation,
         Duration lastDuration,
         List<RuleGroupMark.Tick> ticks,
-        Optional<Owner> owner) {
+        Optional<Owner> owner,
+        boolean shadow) {
     /// The member that evaluates a group's alerting rules.
     ///
     /// @param epoch increases with every change of owner
     /// @param degraded whether no member has all the samples that the group reads
     public record Owner(String member, long epoch, boolean degraded) {}
+
+    /// A group that is not in shadow mode.
+    public RuleGroupView(
+            RuleGroupSpec spec,
+            Duration interval,
+            List<RuleView> rules,
+            Optional<Instant> lastEvaluation,
+            Duration lastDuration,
+            List<RuleGroupMark.Tick> ticks,
+            Optional<Owner> owner) {
+        this(spec, interval, rules, lastEvaluation, lastDuration, ticks, owner, false);
+    }
 
     /// A group without an owner.
     public RuleGroupView(
@@ -46,7 +60,7 @@ public record RuleGroupView(
     /// Returns a copy with other rules.
     public RuleGroupView with(List<RuleView> others) {
         return new RuleGroupView(
-                spec, interval, others, lastEvaluation, lastDuration, ticks, owner);
+                spec, interval, others, lastEvaluation, lastDuration, ticks, owner, shadow);
     }
 
     /// A snapshot of a rule.

@@ -7,6 +7,7 @@ import tocsin.replica.Replication;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 
 /// Runs all rule groups and keeps their state across reloads. Methods may be called from any
 /// thread; the work happens on the rules loop.
@@ -74,7 +75,21 @@ public final class RuleManager {
 
     /// Replaces the groups and the settings. Groups that a setting affects count as changed.
     public CompletableFuture<Void> update(List<RuleGroupSpec> specs, RuleSettings settings) {
-        return engine.update(specs, settings);
+        return update(specs, settings, _ -> false);
+    }
+
+    /// Like [#update(List, RuleSettings)], with some groups in shadow mode. Such a group is
+    /// evaluated and keeps its state as usual, but sends no alerts and writes nothing to a shared
+    /// storage. When it leaves shadow mode, its next evaluation sends the alerts that are firing.
+    public CompletableFuture<Void> update(
+            List<RuleGroupSpec> specs, RuleSettings settings, Predicate<RuleGroupSpec> shadow) {
+        return engine.update(specs, settings, shadow);
+    }
+
+    /// Replaces the `for` timers that are to be continued from another rule engine. Each takes
+    /// effect when this member next evaluates its rule.
+    public void inherit(List<InheritedTimer> timers) {
+        engine.inherit(timers);
     }
 
     /// The keys of the groups in each dependency cycle.

@@ -28,6 +28,12 @@ public final class Selectors {
         return reads(expr).stream().map(Read::matchers).toList();
     }
 
+    /// How far before the evaluation time each selector starts to read, without the lookback, in
+    /// the order of [#of].
+    public static List<Duration> reaches(Expr expr) {
+        return reads(expr).stream().map(read -> Duration.ofMillis(read.reach())).toList();
+    }
+
     static List<Read> reads(Expr expr) {
         var found = new ArrayList<Read>();
         collect(expr, 0, 0, found);

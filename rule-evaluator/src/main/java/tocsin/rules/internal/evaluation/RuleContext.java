@@ -86,12 +86,20 @@ public record RuleContext(
     }
 
     /// A group with the current settings and storages.
-    public RuleGroup group(RuleGroupSpec spec, List<Rule> rules) {
+    public RuleGroup group(RuleGroupSpec spec, List<Rule> rules, boolean shadow) {
         return new RuleGroup(
                 spec,
                 rules,
                 settings(),
-                new RuleGroup.Storage(expressions.expressionsOf(spec), samples.sinkOf(spec)));
+                new RuleGroup.Storage(expressions.expressionsOf(spec), sinkOf(spec, shadow)),
+                shadow);
+    }
+
+    /// Where a group's results go now. In shadow mode, another rule engine writes the same series
+    /// to a shared storage.
+    SampleSink sinkOf(RuleGroupSpec spec, boolean shadow) {
+        SampleSink sink = samples.sinkOf(spec);
+        return shadow && sink.isShared() ? DiscardedResults.INSTANCE : sink;
     }
 
     /// Keeps a rule's firing alerts from expiring while it has no new result.
@@ -100,8 +108,9 @@ public record RuleContext(
     }
 
     public void send(List<AlertBatch> batches) {
-        batches.forEach(batch -> metrics.missedIncidents(batch.missed()));
-        AlertBatch.send(batches, alerts);
+        List<AlertBatch> live = batches.stream().filter(batch -> !batch.isShadow()).toList();
+        live.forEach(batch -> metrics.missedIncidents(batch.missed()));
+        AlertBatch.send(live, alerts);
     }
 
     public RuleSettings settings() {

@@ -194,7 +194,7 @@ final class RuleRun {
     }
 
     private SampleSink results() {
-        return context.samples().sinkOf(group.spec());
+        return context.sinkOf(group.spec(), group.isShadow());
     }
 
     private List<Refused> append(List<Sample> batch) {

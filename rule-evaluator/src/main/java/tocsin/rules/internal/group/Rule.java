@@ -53,6 +53,7 @@ public final class Rule {
     private int untilRestoration;
     private boolean moved;
     private Instant unconfirmedSince = Instant.MAX;
+    private boolean withheld;
     private Instant keptAlive = Instant.MIN;
     private Optional<LateData> lateData = Optional.empty();
     private Instant definedSince = Instant.MAX;
@@ -138,6 +139,15 @@ public final class Rule {
 
     public void unconfirmedSince(Instant time) {
         unconfirmedSince = time;
+    }
+
+    /// Whether its alerts were last evaluated in shadow mode, where they only count as sent.
+    public boolean wasWithheld() {
+        return withheld;
+    }
+
+    public void withheld(boolean value) {
+        withheld = value;
     }
 
     /// Returns true once in each period, when its firing alerts are to be kept from expiring.
@@ -351,7 +361,7 @@ public final class Rule {
     /// Continues from the same rule before a reload.
     public void continueFrom(Rule before) {
         written = before.written;
-
+        withheld |= before.withheld;
         lateData = before.lateData;
         if (spec.expression().equals(before.spec.expression())) {
             definedSince(before.definedSince);

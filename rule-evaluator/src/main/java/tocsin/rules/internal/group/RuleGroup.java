@@ -25,11 +25,17 @@ public final class RuleGroup {
     private final Duration interval;
     private final Duration queryOffset;
     private final Storage storage;
+    private final boolean shadow;
 
     /// Where a group reads and writes. Equality shows whether a reload changed either.
     public record Storage(Expressions reads, SampleSink writes) {}
 
-    public RuleGroup(RuleGroupSpec spec, List<Rule> rules, RuleSettings settings, Storage storage) {
+    public RuleGroup(
+            RuleGroupSpec spec,
+            List<Rule> rules,
+            RuleSettings settings,
+            Storage storage,
+            boolean shadow) {
         this.spec = spec;
         this.key = spec.key();
         this.rules = List.copyOf(rules);
@@ -41,6 +47,8 @@ public final class RuleGroup {
         this.interval = spec.interval().orElse(settings.interval());
         this.queryOffset = spec.queryOffset().orElse(settings.queryOffset());
         this.storage = storage;
+        this.shadow = shadow;
+        rules.forEach(rule -> rule.withheld(shadow));
     }
 
     /// A hash of parts of a definition, which is the same on all members.
@@ -113,6 +121,11 @@ public final class RuleGroup {
         return storage.writes().isShared();
     }
 
+    /// Whether it is evaluated without sending alerts.
+    public boolean isShadow() {
+        return shadow;
+    }
+
     /// Recording rules that write to a member's own store run on every member.
     public boolean needsOwner(Rule rule) {
         return isShared() || rule.isAlerting();
@@ -122,6 +135,7 @@ public final class RuleGroup {
         return withoutLines(spec).equals(withoutLines(other.spec))
                 && interval.equals(other.interval)
                 && queryOffset.equals(other.queryOffset)
+                && shadow == other.shadow
                 && storage.equals(other.storage);
     }
 

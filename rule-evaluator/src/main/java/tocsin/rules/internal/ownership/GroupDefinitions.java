@@ -24,7 +24,9 @@ public final class GroupDefinitions {
     /// Describes a group together with the groups that record its inputs: a member that cannot
     /// record them correctly cannot evaluate the group either.
     public static LoadedGroup describe(RuleGroup group, List<RuleGroup> inputs) {
-        long definition = definitionHash(group.spec());
+        // The mode is part of the definition, so that the first member on which a group goes live
+        // takes it over, and members that disagree are reported.
+        long definition = definitionHash(group.spec()) + (group.isShadow() ? 1 : 0);
         long rules = group.rules().size();
         long reach = reachMillis(group);
         for (RuleGroup input : inputs) {

@@ -49,7 +49,7 @@ public final class EngineProvider implements RuleEngine {
         RuleContext context = RuleContext.open(around, settings, MemoryBudget.unlimited());
         var groups = new ArrayList<Manual>();
         for (RuleGroupSpec spec : specs) {
-            RuleGroup group = context.group(spec, Rule.compile(spec, around.expressions()));
+            RuleGroup group = context.group(spec, Rule.compile(spec, around.expressions()), false);
             groups.add(
                     new ManualGroup(new GroupEvaluator(group, context, LateSamples.NONE), context));
         }

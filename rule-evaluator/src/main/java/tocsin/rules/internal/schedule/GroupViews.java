@@ -53,7 +53,8 @@ final class GroupViews {
                 newer.map(RuleGroupMark::slot).or(evaluator::lastEvaluation),
                 newer.map(RuleGroupMark::took).orElse(evaluator.lastDuration()),
                 mark.map(RuleGroupMark::ticks).orElse(List.of()),
-                owner);
+                owner,
+                group.isShadow());
     }
 
     private static RuleView of(Rule rule, String stateKey, RuleContext context) {

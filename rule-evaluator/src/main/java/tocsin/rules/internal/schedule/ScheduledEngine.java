@@ -6,6 +6,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
 import tocsin.replica.Replication;
+import tocsin.rules.InheritedTimer;
 import tocsin.rules.RuleEngine;
 import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleGroupSpec;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /// Runs all rule groups and keeps their state across reloads. Methods may be called from any
 /// thread; the work happens on the rules loop.
@@ -160,21 +162,29 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
     }
 
     @Override
-    public CompletableFuture<Void> update(List<RuleGroupSpec> specs, RuleSettings settings) {
+    public CompletableFuture<Void> update(
+            List<RuleGroupSpec> specs, RuleSettings settings, Predicate<RuleGroupSpec> shadow) {
         Map<RuleGroupSpec, List<Rule>> compiled = new LinkedHashMap<>();
         specs.forEach(spec ->
                 compiled.put(spec, Rule.compile(spec, context.expressions().expressionsOf(spec))));
         return context.loop()
                 .ask(() -> {
                     context.config().use(settings);
-                    replaceGroups(compiled);
+                    replaceGroups(compiled, shadow);
                     return null;
                 });
     }
 
-    private void replaceGroups(Map<RuleGroupSpec, List<Rule>> compiled) {
+    @Override
+    public void inherit(List<InheritedTimer> timers) {
+        context.loop().surely(() -> context.alerting().inherit(timers));
+    }
+
+    private void replaceGroups(
+            Map<RuleGroupSpec, List<Rule>> compiled, Predicate<RuleGroupSpec> shadow) {
         var loaded = new LinkedHashMap<String, RuleGroup>();
-        compiled.forEach((spec, rules) -> loaded.put(spec.key(), context.group(spec, rules)));
+        compiled.forEach((spec, rules) ->
+                loaded.put(spec.key(), context.group(spec, rules, shadow.test(spec))));
         updateGraph(loaded);
         members.rulesLoaded(
                 loaded.values().stream()

@@ -6,6 +6,7 @@ import tocsin.rules.AlertState;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.internal.group.Rule;
+import tocsin.rules.internal.group.RuleGroup;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.function.Function;
 /// The alerts that one evaluation or rewind of a rule sends, converted for the pipeline.
 public final class AlertBatch {
     private final Rule rule;
+    private final boolean shadow;
     private final RuleSettings settings;
     private final Duration validity;
     private final Instant validFrom;
@@ -26,10 +28,12 @@ public final class AlertBatch {
     private final List<Alert> current = new ArrayList<>();
 
     /// @param validFrom a firing alert expires four resends after this
-    AlertBatch(Rule rule, Duration interval, RuleSettings settings, Instant validFrom) {
+    AlertBatch(RuleGroup group, Rule rule, RuleSettings settings, Instant validFrom) {
         this.rule = rule;
+        this.shadow = group.isShadow();
         this.settings = settings;
-        this.validity = Collections.max(List.of(interval, settings.resendDelay())).multipliedBy(4);
+        this.validity =
+                Collections.max(List.of(group.interval(), settings.resendDelay())).multipliedBy(4);
         this.validFrom = validFrom;
     }
 
@@ -52,6 +56,11 @@ public final class AlertBatch {
     /// whatever else is known about the incident.
     void addKeptAlive(RuleAlert alert, Instant firedAt) {
         add(alert, firedAt);
+    }
+
+    /// Whether it comes from a group in shadow mode, and must not be sent.
+    public boolean isShadow() {
+        return shadow;
     }
 
     /// The number of incidents that had ended without being sent.

@@ -4,6 +4,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.rules.AlertState;
 import tocsin.rules.EvaluationException;
+import tocsin.rules.InheritedTimer;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleAlertKey;
 import tocsin.rules.RuleSettings;
@@ -41,6 +42,7 @@ public final class AlertingRules {
     private final Duration isolationHold;
     private final Duration backlogWait;
     private final ClockSkewGuard skewGuard = new ClockSkewGuard();
+    private InheritedTimers inherited = new InheritedTimers(List.of());
 
     /// When an alert was last held because this member was cut off. The tolerance runs from then,
     /// so that the peers' samples can arrive.
@@ -58,6 +60,11 @@ public final class AlertingRules {
         this.settings = settings;
         this.isolationHold = timing.isolationHold();
         this.backlogWait = timing.rewinding().maxWait();
+    }
+
+    /// Replaces the timers that are to be continued from another rule engine.
+    public void inherit(List<InheritedTimer> timers) {
+        inherited = new InheritedTimers(timers);
     }
 
     /// The effects of one evaluation.
@@ -145,7 +152,9 @@ public final class AlertingRules {
         var delays =
                 new AlertState.Delays(
                         evaluation.spec().holdFor(), evaluation.spec().keepFiringFor());
-        var before = new AlertFold(skewGuard.effective(key, alert.state(), slot), hold);
+        Optional<AlertState> known =
+                present && hold.isEmpty() ? inherited.applyTo(evaluation, alert) : alert.state();
+        var before = new AlertFold(skewGuard.effective(key, known, slot), hold);
         // The tolerance does not run while this member misses evaluations, and so samples.
         Instant time = evaluation.tick().isPast() ? states.now() : slot;
         AlertFold after =
@@ -209,7 +218,11 @@ public final class AlertingRules {
         Duration resends = Collections.max(List.of(interval, settings.get().resendDelay()));
         boolean late = tick.isPast() || tick.isLate(states.now(), resends);
         var batch =
-                new AlertBatch(rule, interval, settings.get(), late ? states.now() : tick.start());
+                new AlertBatch(
+                        evaluation.group(),
+                        rule,
+                        settings.get(),
+                        late ? states.now() : tick.start());
         // A rewind will shortly judge the missed evaluations on more samples.
         boolean quiet = tick.quiet() || (tick.isPast() && evaluation.late().awaitsRewind(rule));
         long sampleMillis = evaluation.group().sampleMillis(tick.slot());
@@ -243,6 +256,7 @@ public final class AlertingRules {
         }
         if (!quiet) {
             rule.unconfirmedSince(Instant.MAX);
+            rule.withheld(evaluation.group().isShadow());
         }
         boolean holds = changes.stream().anyMatch(change -> change.after().hold().isPresent());
         return new Outcome(samples, batch, fires, holds, overtaken);
@@ -255,6 +269,10 @@ public final class AlertingRules {
             alert = sendResolved(evaluation, alert, batch);
         } else if (!quiet && !awaitsBacklog(evaluation, change)) {
             alert = sendIfDue(evaluation, alert, batch);
+        }
+        if (evaluation.group().isShadow() && !RuleAlerts.isActive(alert)) {
+            // Forgotten at once, so that its resolution is not resent when the group goes live.
+            alert = RuleAlerts.evaluated(alert, Optional.empty(), evaluation.slot());
         }
         Fingerprint id = alert.labels().fingerprint();
         changedTimeline(rule, change, evaluation.slot())
@@ -326,8 +344,12 @@ public final class AlertingRules {
         return due ? RuleAlerts.sent(alert, evaluation.slot()) : alert;
     }
 
-    /// Whether the alert fired or resolved just before this member took over its group.
+    /// Whether the alert fired in shadow mode, or fired or resolved just before this member took
+    /// over its group.
     private static boolean isUnconfirmed(Evaluation evaluation, RuleAlert alert) {
+        if (evaluation.rule().wasWithheld() && RuleAlerts.isFiring(alert)) {
+            return true;
+        }
         Instant changed =
                 switch (alert.state().orElse(null)) {
                     case AlertState.Firing firing -> firing.firedAt();
@@ -343,7 +365,7 @@ public final class AlertingRules {
     /// @param tick that evaluation. Its time becomes the update time, so that a member resuming
     ///   from a pause cannot overwrite newer results
     public AlertBatch firingToResend(RuleGroup group, Rule rule, Tick tick) {
-        var batch = new AlertBatch(rule, group.interval(), settings.get(), tick.start());
+        var batch = new AlertBatch(group, rule, settings.get(), tick.start());
         for (RuleAlert alert : states.of(rule.key()).values()) {
             if (RuleAlerts.isFiring(alert)
                     && RuleAlerts.needsSending(alert, tick.slot(), settings.get().resendDelay())) {
@@ -383,7 +405,7 @@ public final class AlertingRules {
         var all = new LinkedHashSet<>(tracks.keySet());
         all.addAll(known.keySet());
         all.addAll(timelines.of(rule.key()).keySet());
-        var batch = new AlertBatch(rule, group.interval(), settings.get(), states.now());
+        var batch = new AlertBatch(group, rule, settings.get(), states.now());
         for (Fingerprint alert : all) {
             var outcome =
                     new Reconciliation(
