@@ -85,7 +85,7 @@ final class StoragesReader {
     }
 
     /// `*` matches any text and `?` one character.
-    private static Pattern glob(String text) {
+    static Pattern glob(String text) {
         var pattern = new StringBuilder();
         for (String part : text.split("(?<=[*?])|(?=[*?])", -1)) {
             pattern.append(

@@ -45,7 +45,8 @@ public final class TocsinFile {
             Outgoing outgoing,
             Storages storages,
             Otlp otlp,
-            SilenceSettings silences) {
+            SilenceSettings silences,
+            Optional<ShadowRules> shadowRules) {
         /// The settings without a file.
         public static final Read DEFAULTS =
                 new Read(
@@ -60,6 +61,28 @@ public final class TocsinFile {
         /// Copies the globs.
         public Read {
             ruleFiles = List.copyOf(ruleFiles);
+        }
+
+        /// A file without a `shadow_rules` section.
+        public Read(
+                List<String> ruleFiles,
+                Evaluation evaluation,
+                Labels externalLabels,
+                Duration selfScrape,
+                Outgoing outgoing,
+                Storages storages,
+                Otlp otlp,
+                SilenceSettings silences) {
+            this(
+                    ruleFiles,
+                    evaluation,
+                    externalLabels,
+                    selfScrape,
+                    outgoing,
+                    storages,
+                    otlp,
+                    silences,
+                    Optional.empty());
         }
 
         /// A file without a `silences` section.
@@ -92,7 +115,8 @@ public final class TocsinFile {
                     outgoing,
                     storages,
                     otlp,
-                    silences);
+                    silences,
+                    shadowRules);
         }
     }
 
@@ -164,9 +188,18 @@ public final class TocsinFile {
         Otlp otlp = OtlpReader.read(top);
         SilenceSettings silences =
                 top.fields("silences").map(SilencesReader::read).orElse(SilenceSettings.DEFAULT);
+        Optional<ShadowRules> shadowRules = new ShadowRulesReader(folder).read(top);
         top.done("tocsin.yml");
         return new Read(
-                globs, evaluation, external, selfScrape, outgoing, storages, otlp, silences);
+                globs,
+                evaluation,
+                external,
+                selfScrape,
+                outgoing,
+                storages,
+                otlp,
+                silences,
+                shadowRules);
     }
 
     private static Outgoing outgoing(Fields top, Alerting alerting) {
