@@ -1,0 +1,31 @@
+package tocsin.server.shadow.rules;
+
+import tocsin.promql.ast.Expr;
+import tocsin.rules.InheritedTimer;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleGroupView;
+
+import java.util.List;
+
+/// The rules of this member.
+public interface LocalRules {
+    /// All groups, with the alerts that their owners have replicated.
+    List<RuleGroupView> groups() throws InterruptedException;
+
+    /// The storage that a group reads, for ad-hoc queries.
+    Series.Source storageOf(RuleGroupSpec group);
+
+    /// Whether a group reads the embedded store, to which the servers send their samples.
+    boolean readsEmbeddedStore(RuleGroupSpec group);
+
+    /// The external labels and `alert_relabel_configs` of `tocsin.yml`.
+    Labelling labelling();
+
+    /// Parses an expression.
+    ///
+    /// @throws IllegalArgumentException if it is invalid
+    Expr parse(String expression);
+
+    /// Replaces the `for` timers that are to be continued.
+    void inherit(List<InheritedTimer> timers);
+}

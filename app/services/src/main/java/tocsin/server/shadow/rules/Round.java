@@ -1,0 +1,117 @@
+package tocsin.server.shadow.rules;
+
+import tocsin.config.ShadowRules;
+import tocsin.labels.Labels;
+import tocsin.rules.promql.Selectors;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What the comparisons of one round share, including its allowance of queries to the servers.
+final class Round {
+    /// A diagnosis takes a few queries for each selector. A recording rule that has begun may add
+    /// those of its own.
+    static final int MAX_DIAGNOSES = 50;
+
+    /// A query that fails may have waited for its timeout, so it counts as this many diagnoses.
+    private static final int COST_OF_FAILURE = 10;
+
+    static final Cause NOT_EXAMINED =
+            new Cause(
+                    Cause.Reason.UNKNOWN,
+                    "The cause has not been examined, because there are many differences.");
+
+    private final ShadowRules config;
+    private final LocalRules local;
+    private final Instant now;
+    private final Map<String, Recorded> recorded;
+    private int diagnoses;
+
+    /// What is known about a metric that rules record.
+    enum Recorded {
+        /// Both sides record it, and no difference is known.
+        ALIKE,
+        /// Its rule differs, or exists on one side only.
+        DIFFERENTLY
+    }
+
+    Round(ShadowRules config, LocalRules local, Instant now, Map<String, Recorded> recorded) {
+        this.config = config;
+        this.local = local;
+        this.now = now;
+        this.recorded = recorded;
+    }
+
+    ShadowRules config() {
+        return config;
+    }
+
+    LocalRules local() {
+        return local;
+    }
+
+    Instant now() {
+        return now;
+    }
+
+    /// Samples up to this time should have reached both sides.
+    Instant settled() {
+        return now.minus(config.tolerance());
+    }
+
+    Optional<Recorded> recorded(String metric) {
+        return Optional.ofNullable(recorded.get(metric));
+    }
+
+    /// Whether an expression reads the results of rules, which the sides write at different times.
+    boolean readsRecorded(RulePair.Ours rule) {
+        return Selectors.of(local.parse(rule.expression())).stream()
+                .flatMap(List::stream)
+                .filter(matcher -> matcher.name().equals(Labels.METRIC_NAME))
+                .anyMatch(matcher -> recorded.keySet().stream().anyMatch(matcher::matches));
+    }
+
+    LabelComparison labels(RulePair rule) {
+        return new LabelComparison(rule, local.labelling(), config.ignoredLabels());
+    }
+
+    /// The server from whose samples one of our results comes, going by its external labels.
+    RulePair.Theirs serverOf(RulePair rule, Labels result) {
+        return rule.theirs().stream()
+                .filter(theirs -> mayComeFrom(theirs.server(), result))
+                .findFirst()
+                .orElse(rule.theirs().getFirst());
+    }
+
+    static boolean mayComeFrom(Server server, Labels result) {
+        Labels external = server.labelling().external();
+        return external.filter(
+                        name -> result.has(name) && !result.get(name).equals(external.get(name)))
+                .isEmpty();
+    }
+
+    void queryFailed() {
+        diagnoses += COST_OF_FAILURE;
+    }
+
+    boolean hasDiagnosesLeft() {
+        return diagnoses < MAX_DIAGNOSES;
+    }
+
+    /// Why the same expression gives another result. Check [#hasDiagnosesLeft] first.
+    ///
+    /// @param result the labels that the result has from its input
+    Cause diagnose(RulePair.Ours ours, RulePair.Theirs theirs, Labels result, Instant at) {
+        diagnoses++;
+        try {
+            return new InputDiagnosis(this, ours, theirs.server(), result, at).cause();
+        } catch (IOException e) {
+            queryFailed();
+            return new Cause(
+                    Cause.Reason.UNKNOWN, "Its input could not be compared: " + e.getMessage());
+        }
+    }
+}

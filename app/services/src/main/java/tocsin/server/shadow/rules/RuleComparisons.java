@@ -1,0 +1,230 @@
+package tocsin.server.shadow.rules;
+
+import tocsin.config.ShadowRules;
+import tocsin.labels.Labels;
+import tocsin.server.shadow.rules.Finding.Result;
+import tocsin.server.shadow.rules.Finding.Subject;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The running comparisons of all rules, on the member that publishes them. One thread at a time.
+final class RuleComparisons {
+    /// The rules whose series one round compares. They take turns.
+    static final int MAX_QUERIED_RULES = 50;
+
+    /// The rounds between two checks of an alerting rule's input: usually, and if some is missing.
+    private static final int INPUT_ROUNDS = 40;
+
+    private static final int RECHECK_ROUNDS = 4;
+
+    private final Map<String, Tracked> rules = new HashMap<>();
+    private int rounds;
+
+    private static final class Tracked {
+        final Instant since;
+        final FindingLog log;
+        final AlertComparison alerts;
+        int matchingSeries;
+        Instant seriesDue = Instant.MIN;
+        Optional<Finding> aboutSeries;
+
+        Tracked(Optional<ComparisonEntry.Rule> published, Instant now) {
+            since = published.map(ComparisonEntry.Rule::since).orElse(now);
+            log = new FindingLog(published.map(ComparisonEntry.Rule::findings).orElse(List.of()));
+            alerts = new AlertComparison(log);
+            aboutSeries =
+                    aboutRule(
+                            Result.UNDECIDED,
+                            Cause.NONE.after("Its series have not been compared yet."),
+                            now);
+        }
+    }
+
+    /// Compares the rules. Blocks while it queries both sides.
+    ///
+    /// @param published where a comparison continues from if this member has none yet
+    Map<String, ComparisonEntry.Rule> next(
+            List<RulePair> pairs,
+            Map<String, ComparisonEntry.Rule> published,
+            ShadowRules config,
+            LocalRules local,
+            Instant now) {
+        rules.keySet().retainAll(pairs.stream().map(RulePair::key).collect(Collectors.toSet()));
+        for (RulePair pair : pairs) {
+            Optional<ComparisonEntry.Rule> before = Optional.ofNullable(published.get(pair.key()));
+            if (before.filter(entry -> !continues(entry, pair)).isPresent()) {
+                rules.put(pair.key(), new Tracked(Optional.empty(), now));
+            } else {
+                rules.computeIfAbsent(pair.key(), _ -> new Tracked(before, now));
+            }
+        }
+        var round = new Round(config, local, now, recorded(pairs));
+        // Alerts and series take turns at the allowance of diagnoses.
+        if (rounds++ % 2 == 0) {
+            compareSeries(pairs, round);
+            compareAlerts(pairs, round);
+        } else {
+            compareAlerts(pairs, round);
+            compareSeries(pairs, round);
+        }
+        var entries = new LinkedHashMap<String, ComparisonEntry.Rule>();
+        pairs.forEach(pair -> entries.put(pair.key(), entry(pair, round)));
+        return entries;
+    }
+
+    /// Alerts that the server has had since before this time continue its timers. In shadow mode
+    /// those are the ones whose start Tocsin cannot have seen, so that real delays are reported.
+    ///
+    /// @param since when the comparison of the rule began
+    static Instant inheritLimit(RulePair pair, Instant since) {
+        return pair.mode() == ComparisonEntry.Mode.SHADOW ? since : Instant.MAX;
+    }
+
+    /// A comparison begins anew when Tocsin loads a rule that only a server had.
+    static boolean continues(ComparisonEntry.Rule published, RulePair pair) {
+        return published.mode() != ComparisonEntry.Mode.ABSENT || pair.ours().isEmpty();
+    }
+
+    private Tracked tracked(RulePair pair) {
+        return Objects.requireNonNull(rules.get(pair.key()));
+    }
+
+    private Map<String, Round.Recorded> recorded(List<RulePair> pairs) {
+        var recorded = new HashMap<String, Round.Recorded>();
+        recorded.put("ALERTS", Round.Recorded.ALIKE);
+        recorded.put("ALERTS_FOR_STATE", Round.Recorded.ALIKE);
+        for (RulePair pair : pairs) {
+            if (pair.name().alerting()) {
+                continue;
+            }
+            if (tracked(pair).log.current(Subject.SERIES).isEmpty()) {
+                recorded.putIfAbsent(pair.name().rule(), Round.Recorded.ALIKE);
+            } else {
+                recorded.put(pair.name().rule(), Round.Recorded.DIFFERENTLY);
+            }
+        }
+        return recorded;
+    }
+
+    private void compareAlerts(List<RulePair> pairs, Round round) {
+        for (RulePair pair : pairs) {
+            Tracked rule = tracked(pair);
+            if (pair.name().alerting() && pair.isComparable()) {
+                List<AlertPair> alerts =
+                        AlertPair.of(
+                                pair, round.local().labelling(), round.config().ignoredLabels());
+                rule.alerts.compare(pair, alerts, inheritLimit(pair, rule.since), round);
+            }
+        }
+    }
+
+    /// Compares the results of recording rules and the input of alerting rules.
+    private void compareSeries(List<RulePair> pairs, Round round) {
+        List<RulePair> due =
+                pairs.stream()
+                        .filter(pair ->
+                                pair.isComparable()
+                                        && !round.settled().isBefore(tracked(pair).since))
+                        .filter(pair -> !tracked(pair).seriesDue.isAfter(round.now()))
+                        .sorted(Comparator.comparing(pair -> tracked(pair).seriesDue))
+                        .limit(MAX_QUERIED_RULES)
+                        .toList();
+        for (RulePair pair : due) {
+            if (!round.hasDiagnosesLeft()) {
+                return;
+            }
+            Tracked rule = tracked(pair);
+            Duration pause = pair.interval();
+            try {
+                if (pair.name().alerting()) {
+                    rule.aboutSeries = missingInput(pair, round);
+                    pause =
+                            round.config()
+                                    .interval()
+                                    .multipliedBy(
+                                            rule.aboutSeries.isPresent()
+                                                    ? RECHECK_ROUNDS
+                                                    : INPUT_ROUNDS);
+                } else {
+                    SeriesComparison.Outcome outcome = SeriesComparison.of(pair, round);
+                    rule.matchingSeries = outcome.matching();
+                    rule.log.replace(Subject.SERIES, outcome.differences(), round.now());
+                    rule.aboutSeries = Optional.empty();
+                }
+            } catch (IOException e) {
+                round.queryFailed();
+                rule.aboutSeries =
+                        aboutRule(
+                                Result.UNDECIDED,
+                                new Cause(
+                                        Cause.Reason.UNKNOWN,
+                                        "Its series could not be compared: " + e.getMessage()),
+                                round.now());
+            }
+            rule.seriesDue = round.now().plus(pause);
+        }
+    }
+
+    private static Optional<Finding> missingInput(RulePair pair, Round round) throws IOException {
+        for (RulePair.Theirs theirs : pair.theirs()) {
+            Optional<Cause> cause =
+                    new InputDiagnosis(
+                                    round,
+                                    pair.ours().orElseThrow(),
+                                    theirs.server(),
+                                    Labels.EMPTY,
+                                    round.settled())
+                            .missingInput();
+            if (cause.isPresent()) {
+                return aboutRule(
+                        Result.DIFFERENT,
+                        cause.get().after("The rule lacks input in Tocsin."),
+                        round.now());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Finding> aboutRule(Result result, Cause cause, Instant now) {
+        return Optional.of(Finding.open(Subject.RULE, Labels.EMPTY, result, cause, now));
+    }
+
+    private ComparisonEntry.Rule entry(RulePair pair, Round round) {
+        Tracked rule = tracked(pair);
+        Instant now = round.now();
+        var ofRule =
+                new ArrayList<>(
+                        Definitions.compare(
+                                pair,
+                                round.local().labelling(),
+                                round.config().ignoredLabels(),
+                                now));
+        if (pair.ours().isEmpty() || pair.theirs().isEmpty()) {
+            rule.alerts.stop(now);
+            rule.log.replace(Subject.SERIES, List.of(), now);
+            rule.matchingSeries = 0;
+        } else if (pair.isComparable()) {
+            rule.aboutSeries.ifPresent(ofRule::add);
+        }
+        rule.log.replace(Subject.RULE, ofRule, now);
+        var unlisted = new EnumMap<Result, Integer>(Result.class);
+        List<Finding> listed = rule.log.listed(unlisted, now);
+        if (rule.matchingSeries > 0) {
+            unlisted.merge(Result.MATCHING, rule.matchingSeries, Integer::sum);
+        }
+        return new ComparisonEntry.Rule(
+                now, pair.name(), pair.position(), pair.mode(), rule.since, listed, unlisted);
+    }
+}

@@ -1,0 +1,234 @@
+package tocsin.server.shadow.rules;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import tocsin.config.ShadowRules;
+import tocsin.http.HttpSender;
+import tocsin.labels.Labels;
+import tocsin.promql.maths.GoNumber;
+import tocsin.url.WebUrl;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Reads from a Prometheus or vmalert, trying its replicas in order. It never writes.
+public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int OK = 200;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int MAX_ERROR = 200;
+
+    /// The rules and the configuration of the first replica that responds.
+    Server fetch() throws IOException {
+        return first(settings.urls(), this::fetch);
+    }
+
+    private Server fetch(URI replica) throws IOException {
+        JsonNode groups = data(get(replica, "rules")).path("groups");
+        if (!groups.isArray()) {
+            throw new IOException("the response has no rule groups");
+        }
+        var rules = new ArrayList<Server.Rule>();
+        for (JsonNode group : groups) {
+            group.path("rules").forEach(rule -> rules.add(rule(group, rule)));
+        }
+        List<URI> storage =
+                settings.queryUrls().isEmpty() ? List.of(replica) : settings.queryUrls();
+        Optional<Labelling> labelling = labelling(replica);
+        return new Server(
+                shown(replica),
+                labelling.orElse(Labelling.NONE),
+                labelling.isPresent(),
+                (expression, at) -> first(storage, url -> query(url, expression, at)),
+                settings.urls().stream()
+                        .filter(url -> settings.queryUrls().isEmpty() && !url.equals(replica))
+                        .<Series.Source>map(url -> (expression, at) -> query(url, expression, at))
+                        .toList(),
+                rules);
+    }
+
+    /// Empty if the server does not show a configuration that can be read. vmalert has none, and
+    /// shows its external labels as part of each rule.
+    private Optional<Labelling> labelling(URI replica) throws IOException {
+        HttpSender.Whole response = get(replica, "status/config");
+        return response.status() / 100 == 4 && response.status() != TOO_MANY_REQUESTS
+                ? Optional.empty()
+                : Labelling.ofPrometheus(data(response).path("yaml").asText());
+    }
+
+    private static Server.Rule rule(JsonNode group, JsonNode rule) {
+        return new Server.Rule(
+                new ComparisonEntry.Name(
+                        group.path("file").asText(),
+                        group.path("name").asText(),
+                        rule.path("name").asText(),
+                        rule.path("type").asText().equals("alerting")),
+                seconds(group.path("interval")),
+                rule.path("query").asText(),
+                seconds(rule.path("duration")),
+                seconds(
+                        rule.path(
+                                rule.has("keep_firing_for") ? "keep_firing_for" : "keepFiringFor")),
+                labels(rule.path("labels")),
+                labels(rule.path("annotations")),
+                time(rule.path("lastEvaluation")).isAfter(Instant.EPOCH),
+                rule.path("lastError").asText(),
+                rule.path("alerts")
+                        .valueStream()
+                        .filter(alert -> alert.path("state").asText().matches("pending|firing"))
+                        .map(alert ->
+                                new Server.Alert(
+                                        labels(alert.path("labels")),
+                                        alert.path("state").asText().equals("firing"),
+                                        time(alert.path("activeAt"))))
+                        .toList());
+    }
+
+    private static Duration seconds(JsonNode number) {
+        return Duration.ofMillis(Math.round(number.asDouble() * 1e3));
+    }
+
+    private static Instant time(JsonNode text) {
+        return text.isTextual()
+                ? OffsetDateTime.parse(text.asText()).toInstant().truncatedTo(ChronoUnit.MILLIS)
+                : Instant.EPOCH;
+    }
+
+    private static Labels labels(JsonNode object) {
+        var labels = new HashMap<String, String>();
+        object.forEachEntry((name, value) -> labels.put(name, value.asText()));
+        return Labels.of(labels);
+    }
+
+    private List<Series> query(URI server, String expression, Instant at) throws IOException {
+        String form =
+                "query=%s&time=%s"
+                        .formatted(
+                                URLEncoder.encode(expression, UTF_8),
+                                BigDecimal.valueOf(at.toEpochMilli(), 3).toPlainString());
+        JsonNode data =
+                data(
+                        send(
+                                new HttpSender.Request(
+                                        "POST",
+                                        url(server, "query"),
+                                        form.getBytes(UTF_8),
+                                        Map.of("Content-Type", "application/x-www-form-urlencoded"),
+                                        settings.timeout())));
+        if (data.path("resultType").asText().equals("scalar")) {
+            return List.of(series(Labels.EMPTY, Stream.of(data.path("result"))));
+        }
+        return data.path("result")
+                .valueStream()
+                .map(each ->
+                        series(
+                                labels(each.path("metric")),
+                                Stream.concat(
+                                        Stream.of("value", "histogram")
+                                                .filter(each::has)
+                                                .map(each::path),
+                                        Stream.of("values", "histograms")
+                                                .flatMap(name -> each.path(name).valueStream()))))
+                .filter(series -> !series.points().isEmpty())
+                .toList();
+    }
+
+    private static Series series(Labels labels, Stream<JsonNode> pairs) {
+        var points = new TreeMap<Long, Double>();
+        pairs.forEach(pair ->
+                points.put(
+                        Math.round(pair.path(0).asDouble() * 1e3),
+                        Objects.requireNonNullElse(
+                                GoNumber.parse(pair.path(1).asText()), Double.NaN)));
+        return new Series(labels, points);
+    }
+
+    private HttpSender.Whole get(URI server, String path) throws IOException {
+        return send(
+                new HttpSender.Request(
+                        "GET", url(server, path), new byte[0], Map.of(), settings.timeout()));
+    }
+
+    private static URI url(URI server, String path) {
+        String[] parts = server.toString().split("\\?", 2);
+        return URI.create(
+                parts[0].replaceAll("/+$", "")
+                        + "/api/v1/"
+                        + path
+                        + (parts.length > 1 ? "?" + parts[1] : ""));
+    }
+
+    private HttpSender.Whole send(HttpSender.Request request) throws IOException {
+        try {
+            return sender.query(request);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    private static JsonNode data(HttpSender.Whole response) throws IOException {
+        JsonNode json;
+        try {
+            json = JSON.readTree(response.body());
+        } catch (JsonProcessingException _) {
+            json = JSON.missingNode();
+        }
+        if (response.status() != OK) {
+            String error = json.path("error").asText();
+            throw new IOException(
+                    "unexpected status code "
+                            + response.status()
+                            + (error.isEmpty()
+                                    ? ""
+                                    : ": "
+                                            + error.substring(
+                                                    0, Math.min(error.length(), MAX_ERROR))));
+        }
+        if (!json.has("data")) {
+            throw new IOException("the response does not come from a Prometheus API");
+        }
+        return json.path("data");
+    }
+
+    private interface Call<T> {
+        T to(URI server) throws IOException;
+    }
+
+    private static <T> T first(List<URI> servers, Call<T> call) throws IOException {
+        var errors = new StringJoiner("; ");
+        for (URI server : servers) {
+            try {
+                return call.to(server);
+            } catch (IOException | DateTimeParseException | IllegalArgumentException e) {
+                errors.add(shown(server) + ": " + e.getMessage());
+            }
+        }
+        throw new IOException(errors.toString());
+    }
+
+    /// Leaves out the login and the query, which may be secret.
+    private static String shown(URI server) {
+        return WebUrl.withoutLogin(server).toString().replaceFirst("\\?.*", "");
+    }
+}

@@ -1,0 +1,136 @@
+package tocsin.server.shadow.rules;
+
+import tocsin.config.ShadowRules;
+import tocsin.labels.Labels;
+import tocsin.rules.RuleGroupView;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks the configuration of both sides for what would lose or repeat pages during the move.
+final class SetupCheck {
+    private static final int MAX_NAMES = 5;
+
+    private SetupCheck() {}
+
+    static List<String> warnings(
+            List<RulePair> pairs, List<RuleGroupView> groups, ShadowRules config) {
+        var warnings = new ArrayList<String>();
+        for (ShadowRules.Selector selector : config.live()) {
+            if (groups.stream()
+                    .noneMatch(
+                            group -> selector.matches(group.spec().file(), group.spec().name()))) {
+                warnings.add(
+                        "The entry "
+                                + selector.text()
+                                + " of shadow_rules.live selects no rule group.");
+            }
+        }
+        if (pairs.isEmpty()) {
+            warnings.add("Neither side has a rule group that shadow_rules.groups selects.");
+        }
+        return warnings;
+    }
+
+    /// Warns of the groups in shadow mode that have alerting rules which no server has.
+    static Optional<String> unattended(Collection<ComparisonEntry.Rule> rules, RulesQuery query) {
+        List<String> groups =
+                rules.stream()
+                        .filter(rule -> rule.name().alerting() && query.selects(rule.name()))
+                        .filter(rule ->
+                                rule.findings().stream()
+                                        .anyMatch(finding ->
+                                                finding.result() == Finding.Result.EXTRA
+                                                        && finding.cause().reason()
+                                                                == Cause.Reason.RULE_MISSING))
+                        .map(rule -> rule.name().group())
+                        .sorted()
+                        .toList();
+        return groups.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Nothing notifies for alerting rules of these groups, because they are in"
+                                + " shadow mode and no server has the rules: "
+                                + names(groups)
+                                + ". Add them to shadow_rules.live.");
+    }
+
+    static List<String> notes(
+            List<RulePair> pairs, List<Server> servers, ShadowRules config, LocalRules local) {
+        var notes = new ArrayList<String>();
+        for (Server server : servers) {
+            if (!server.showsConfig()) {
+                notes.add(
+                        server.name()
+                                + " does not show a Prometheus configuration that Tocsin can read,"
+                                + " so its relabeling is not considered. This is normal for"
+                                + " vmalert.");
+            }
+            Labels theirs =
+                    server.labelling()
+                            .external()
+                            .without(server.labelling().replicaLabels())
+                            .without(config.ignoredLabels());
+            Labels lacking = theirs.filter(name -> !local.labelling().external().has(name));
+            if (!lacking.isEmpty()) {
+                notes.add(
+                        "%s has the external labels %s, and tocsin.yml does not. Results that aggregate them away will lack them."
+                                .formatted(server.name(), lacking));
+            }
+            List<String> sent =
+                    pairs.stream()
+                            .filter(pair -> isSentBy(server, pair, local))
+                            .map(pair -> pair.name().rule())
+                            .toList();
+            if (!sent.isEmpty()) {
+                notes.add(
+                        "%s sends its results of rules that Tocsin also records: %s. Drop them in its write_relabel_configs, or rules that read them see both."
+                                .formatted(server.name(), names(sent)));
+            }
+        }
+        List<String> live =
+                pairs.stream()
+                        .filter(pair -> pair.mode() == ComparisonEntry.Mode.LIVE)
+                        .map(pair -> pair.name().group())
+                        .toList();
+        if (!live.isEmpty()) {
+            notes.add(
+                    "These groups are live, and a server still evaluates them: "
+                            + names(live)
+                            + ". Remove them from its rule files.");
+        }
+        return notes;
+    }
+
+    /// Which remote write leads to Tocsin is unknown, so this is true only if all send the metric.
+    private static boolean isSentBy(Server server, RulePair pair, LocalRules local) {
+        if (pair.name().alerting()
+                || pair.ours()
+                        .filter(ours -> local.readsEmbeddedStore(ours.group().spec()))
+                        .isEmpty()
+                || pair.theirs().stream()
+                        .noneMatch(theirs -> theirs.server().name().equals(server.name()))) {
+            return false;
+        }
+        List<Optional<Labels>> written =
+                server.labelling()
+                        .written(
+                                pair.ours()
+                                        .get()
+                                        .labels()
+                                        .with(Labels.METRIC_NAME, pair.name().rule()));
+        return !written.isEmpty() && written.stream().allMatch(Optional::isPresent);
+    }
+
+    private static String names(List<String> all) {
+        List<String> names = all.stream().distinct().toList();
+        return names.size() <= MAX_NAMES
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, MAX_NAMES))
+                        + " and "
+                        + (names.size() - MAX_NAMES)
+                        + " more";
+    }
+}
