@@ -39,6 +39,7 @@ import tocsin.server.cli.rules.CheckRules;
 import tocsin.server.cli.rules.Replay;
 import tocsin.server.cli.rules.TestRules;
 import tocsin.server.cli.shadow.ShadowReportCommand;
+import tocsin.server.cli.shadow.ShadowRulesCommand;
 import tocsin.server.cli.silence.PolicyShow;
 import tocsin.server.cli.silence.RecurringAdd;
 import tocsin.server.cli.silence.RecurringDelete;
@@ -99,7 +100,9 @@ public final class Cli {
                                             new RecurringDelete(g))),
                     entry("replay", Replay::new),
                     entry("restore", RestoreCommand::new),
-                    entry("shadow", g -> group(new ShadowReportCommand(g))),
+                    entry(
+                            "shadow",
+                            g -> group(new ShadowReportCommand(g), new ShadowRulesCommand(g))),
                     entry("silence", Cli::silence),
                     entry("silence-policy", PolicyShow::new),
                     entry("template", g -> group(new TemplateRenderCommand(g))),

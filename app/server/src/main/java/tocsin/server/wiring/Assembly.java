@@ -64,6 +64,7 @@ public final class Assembly {
     private final PipelinePart pipeline;
     private final SilencesPart silences;
     private final RulesPart rules;
+    private final ShadowRulesPart shadowRules;
     private final AlertmanagersPart alertmanagers;
     private final HttpServer http;
 
@@ -79,6 +80,7 @@ public final class Assembly {
             PipelinePart pipeline,
             SilencesPart silences,
             RulesPart rules,
+            ShadowRulesPart shadowRules,
             AlertmanagersPart alertmanagers,
             HttpServer http) {
         this.scraping = scraping;
@@ -88,6 +90,7 @@ public final class Assembly {
         this.pipeline = pipeline;
         this.silences = silences;
         this.rules = rules;
+        this.shadowRules = shadowRules;
         this.http = http;
     }
 
@@ -126,6 +129,8 @@ public final class Assembly {
         var alerts = new RuleAlertSink(pipeline, elsewhere);
         var joined = new RulesPart.Joined(storages.rules(), mesh, alerts, ingestion, budget);
         RulesPart rules = RulesPart.open(joined, own, external, lifecycle, registry);
+        var shadowed = new ShadowedRules(rules, storages, config);
+        var shadowRules = ShadowRulesPart.open(mesh, shadowed, own, budget, lifecycle, registry);
         var memory = new MemoryPart(budget, mesh.view().name(), alerts, lifecycle);
         memory.start(store.store(), registry);
         ConsolePart console = ConsolePart.open(mesh, pipeline.modes(), lifecycle);
@@ -136,8 +141,21 @@ public final class Assembly {
                 routeSettings(options, config, otlp, registry, watch(lifecycle));
         var routes =
                 new HttpRoutes(
-                        registry, config, store, ingestion, storages, mesh, pipeline, silences,
-                        rules, elsewhere, replays, console, memory, settings);
+                        registry,
+                        config,
+                        store,
+                        ingestion,
+                        storages,
+                        mesh,
+                        pipeline,
+                        silences,
+                        rules,
+                        shadowRules,
+                        elsewhere,
+                        replays,
+                        console,
+                        memory,
+                        settings);
         var readiness = new HealthCheckRegistry();
         readiness.register("durability", new DurabilityCheck(mesh::trouble));
         List<Object> pages = pages(routes, external, new ControlPages(reloading, readiness));
@@ -157,7 +175,15 @@ public final class Assembly {
         SelfScraping scraping = scraping(store, registry, http, own.selfScrape());
         var assembly =
                 new Assembly(
-                        scraping, config, storages, pipeline, silences, rules, elsewhere, http);
+                        scraping,
+                        config,
+                        storages,
+                        pipeline,
+                        silences,
+                        rules,
+                        shadowRules,
+                        elsewhere,
+                        http);
         reloading.of = assembly;
         assembly.beginOnceSettled(options, mesh, ingestion, lifecycle);
         http.addresses().forEach(address -> announce(address, security));
@@ -227,6 +253,7 @@ public final class Assembly {
             pipeline.open(options);
             hasBegun = true;
             config.current().ifPresent(rules::use);
+            shadowRules.rulesLoaded();
         } finally {
             loading.unlock();
         }
@@ -388,14 +415,17 @@ public final class Assembly {
         loading.lock();
         try {
             ConfigPart.Loaded loaded = config.read();
+            var following = shadowRules.prepare(loaded.own());
             storages.use(loaded.own().storages());
             alertmanagers.use(loaded.own());
             config.accept(loaded);
             scraping.every(loaded.own().selfScrape());
             pipeline.use(loaded.routing());
             silences.use(loaded.own().silences());
+            shadowRules.use(following);
             if (hasBegun) {
                 rules.use(loaded);
+                shadowRules.rulesLoaded();
             }
         } catch (StartException e) {
             config.refuse();

@@ -22,6 +22,7 @@ import tocsin.server.lifecycle.StartException;
 import tocsin.server.migration.ImportedLogSchema;
 import tocsin.server.notebooks.NotebookSchema;
 import tocsin.server.shadow.ObservationSchema;
+import tocsin.server.shadow.rules.ComparisonSchema;
 import tocsin.silence.RecurringSchema;
 import tocsin.silence.SilenceSchema;
 import tocsin.storage.ha.ElectionSchema;
@@ -57,6 +58,7 @@ public final class DataFormat {
                         new AlertSchema(Duration.ZERO),
                         new BacklogSchema(Duration.ZERO),
                         new ClaimSchema(),
+                        new ComparisonSchema(),
                         new DutySchema(),
                         new ElectionSchema(),
                         new GroupSchema(),

@@ -52,6 +52,7 @@ import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.api.tocsin.RuleStatusService.Quarantined;
 import tocsin.server.api.tocsin.ShadowResource;
+import tocsin.server.api.tocsin.ShadowRulesResource;
 import tocsin.server.backup.BackupResource;
 import tocsin.server.backup.BackupSource;
 import tocsin.server.explain.ExplainService;
@@ -89,6 +90,7 @@ record HttpRoutes(
         PipelinePart pipeline,
         SilencesPart silences,
         RulesPart rules,
+        ShadowRulesPart shadowRules,
         AlertmanagersPart alertmanagers,
         Replays replays,
         ConsolePart console,
@@ -138,7 +140,9 @@ record HttpRoutes(
                         explainService().source(),
                         alertmanagers::labelled,
                         externalUrl);
-        pages.addAll(UserInterface.pages(shown(inbox, outbox, making)));
+        pages.addAll(
+                UserInterface.pages(
+                        shown(inbox, outbox, making), Optional.of(shadowRules.shadow())));
         pages.add(
                 new ClusterResource(
                         mesh::inDetail,
@@ -148,6 +152,7 @@ record HttpRoutes(
         pages.add(new EvaluationsResource(ruleStatus()));
         pages.add(new ReplayResource(replays, making, InstantSource.system()));
         pages.add(new ShadowResource(pipeline.shadow()));
+        pages.add(new ShadowRulesResource(shadowRules.shadow()));
         pages.add(slackActions());
         pages.add(
                 new BackupResource(

@@ -12,6 +12,8 @@ import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
 import tocsin.rules.AlertSink;
 import tocsin.rules.GroupOwnership;
+import tocsin.rules.InheritedTimer;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleManager;
 import tocsin.rules.RuleMemberView;
@@ -30,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /// Wires the rule manager and its event loop.
 public final class RulesPart {
@@ -145,7 +148,14 @@ public final class RulesPart {
     public void use(ConfigPart.Loaded loaded) {
         storages.rulesLoaded(loaded.rules());
         rules.routingLoaded(loaded.hash());
-        rules.update(loaded.rules(), settings(loaded.own(), externalUrl)).join();
+        Predicate<RuleGroupSpec> shadow =
+                group -> loaded.own().shadowRules().filter(all -> all.isShadow(group)).isPresent();
+        rules.update(loaded.rules(), settings(loaded.own(), externalUrl), shadow).join();
+    }
+
+    /// Replaces the `for` timers that are to be continued from another rule engine.
+    void inherit(List<InheritedTimer> timers) {
+        rules.inherit(timers);
     }
 
     /// The keys of the groups in each dependency cycle.

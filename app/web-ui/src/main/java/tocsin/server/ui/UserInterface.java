@@ -11,6 +11,7 @@ import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.ShadowMode;
+import tocsin.server.shadow.rules.RuleShadow;
 import tocsin.server.ui.actions.ActionPage;
 import tocsin.server.ui.actions.MessageActions;
 import tocsin.server.ui.alerts.AcksPage;
@@ -36,6 +37,7 @@ import tocsin.server.ui.page.TypedMatchers;
 import tocsin.server.ui.rules.EvaluationsPage;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.rules.RulesPage;
+import tocsin.server.ui.rules.ShadowRulesPage;
 import tocsin.server.ui.silences.RecurringPage;
 import tocsin.server.ui.silences.SilencesPage;
 import tocsin.server.ui.status.Build;
@@ -82,6 +84,11 @@ public final class UserInterface {
 
     /// Creates the pages.
     public static List<Object> pages(Ports ports) {
+        return pages(ports, Optional.empty());
+    }
+
+    /// Creates the pages, with that of shadow mode for rules.
+    public static List<Object> pages(Ports ports, Optional<RuleShadow> shadowRules) {
         var assets = new Assets();
         var matchers = new TypedMatchers(ports.matchers());
         Supplier<ClusterOverview> cluster =
@@ -92,6 +99,7 @@ public final class UserInterface {
                                 .all());
         checks.addAll(ports.checks());
         checks.addAll(0, ShadowPage.checks(ports.shadow()));
+        checks.addAll(ShadowRulesPage.checks(shadowRules));
         var render = new Rendering(assets, new Banner(checks, ports.alerting()::now));
         var snapshots = new Snapshots(ports.alerting(), ports.acks());
         var finder = new AlertFinder(snapshots, matchers, ports.outbox());
@@ -101,6 +109,7 @@ public final class UserInterface {
                 new BannerPage(render),
                 new ApiPage(render),
                 new ShadowPage(ports.shadow(), ports.alerting()::now, render),
+                new ShadowRulesPage(shadowRules, ports.alerting()::now, render),
                 new AlertsPage(finder, render),
                 new AlertPage(snapshots, alertRules, render),
                 new CompletionsResource(snapshots),
