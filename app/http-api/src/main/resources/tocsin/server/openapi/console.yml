@@ -244,6 +244,13 @@ paths:
           description: List only notifications with this result
           schema: {type: string, enum: [matching, missing, extra, late, pending]}
       responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /shadow/rules:
+    get:
+      summary: Report on rules in shadow mode
+      parameters:
+        - {name: since, in: query, description: How far back to count findings that have ended; defaults to 1d, schema: {type: string}}
+        - {name: group, in: query, description: Report only the rule group with this name, schema: {type: string}}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
   /status:
     get: {summary: Status, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
   /alerts/completions:

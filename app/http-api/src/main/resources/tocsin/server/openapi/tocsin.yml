@@ -371,6 +371,15 @@ paths:
       responses:
         "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ShadowReport"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/shadow/rules:
+    get:
+      summary: Compare rules in shadow mode with those of Prometheus or vmalert
+      parameters:
+        - {name: since, in: query, description: How far back to count findings that have ended; defaults to 1d, schema: {type: string}}
+        - {name: group, in: query, description: Report only the rule group with this name, schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ShadowRulesReport"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/shadow/webhook:
     post:
       summary: Receive a copy of an Alertmanager notification
@@ -468,6 +477,49 @@ components:
               exampleAlert: {type: string}
               delaySeconds: {type: number}
               reason: {type: string}
+    ShadowRulesReport:
+      type: object
+      required: [enabled, verdict, warnings, notes, counts, groups]
+      properties:
+        enabled: {type: boolean}
+        verdict: {type: string, enum: [matches, undecided, differs]}
+        comparedAt: {type: string, format: date-time}
+        warnings: {type: array, items: {type: string}}
+        notes: {type: array, items: {type: string}}
+        counts: {type: object, additionalProperties: {type: integer}}
+        groups:
+          type: array
+          items:
+            type: object
+            required: [file, name, mode, verdict, rules]
+            properties:
+              file: {type: string}
+              name: {type: string}
+              mode: {type: string, enum: [absent, shadow, live, moved]}
+              verdict: {type: string, enum: [matches, undecided, differs]}
+              rules: {type: array, items: {$ref: "#/components/schemas/ShadowRule"}}
+    ShadowRule:
+      type: object
+      required: [name, type, verdict, comparedSince, counts, findings]
+      properties:
+        name: {type: string}
+        type: {type: string, enum: [alerting, recording]}
+        verdict: {type: string, enum: [matches, undecided, differs]}
+        comparedSince: {type: string, format: date-time}
+        counts: {type: object, additionalProperties: {type: integer}}
+        findings:
+          type: array
+          items:
+            type: object
+            required: [subject, labels, result, reason, detail, since]
+            properties:
+              subject: {type: string, enum: [rule, alert, series]}
+              labels: {$ref: "#/components/schemas/Labels"}
+              result: {type: string, enum: [matching, missing, extra, late, different, undecided]}
+              reason: {type: string, description: Empty unless it is a difference or could not be compared}
+              detail: {type: string}
+              since: {type: string, format: date-time}
+              until: {type: string, format: date-time}
     Acknowledgement:
       type: object
       required: [fingerprint, labels, createdBy, comment, createdAt, endsAt]

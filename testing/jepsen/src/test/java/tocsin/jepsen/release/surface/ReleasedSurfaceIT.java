@@ -32,20 +32,32 @@ class ReleasedSurfaceIT {
     /// The public types that the next release will add to the API, each with its reason. Empty this
     /// when that release is recorded.
     private static final Map<String, String> NEW_TYPES =
-            Map.of(
-                    "tocsin.loop.BlockingScheduler",
+            Map.ofEntries(
+                    Map.entry(
+                            "tocsin.loop.BlockingScheduler",
                             "lets the simulation run sample replication, which blocks, in virtual"
-                                    + " time",
-                    "tocsin.promql.source.ArrivalListener",
-                            "a store reports late samples to the rules through it",
-                    "tocsin.rules.RuleEngine",
+                                    + " time"),
+                    Map.entry(
+                            "tocsin.promql.source.ArrivalListener",
+                            "a store reports late samples to the rules through it"),
+                    Map.entry(
+                            "tocsin.rules.RuleEngine",
                             "the service behind RuleManager, which keeps the packages free of"
-                                    + " cycles",
-                    "tocsin.rules.RuleEngine$Manual", "part of RuleEngine",
-                    "tocsin.rules.RuleEngine$Scheduled", "part of RuleEngine",
-                    "tocsin.rules.RuleGroupView$LateAlert",
-                            "shows that an alert is held or came from a backlog",
-                    "tocsin.rules.RuleGroupView$LateAlert$Effect", "part of LateAlert");
+                                    + " cycles"),
+                    Map.entry("tocsin.rules.RuleEngine$Manual", "part of RuleEngine"),
+                    Map.entry("tocsin.rules.RuleEngine$Scheduled", "part of RuleEngine"),
+                    Map.entry(
+                            "tocsin.rules.RuleGroupView$LateAlert",
+                            "shows that an alert is held or came from a backlog"),
+                    Map.entry("tocsin.rules.RuleGroupView$LateAlert$Effect", "part of LateAlert"),
+                    Map.entry(
+                            "tocsin.rules.InheritedTimer",
+                            "passes another engine's for timer to RuleManager"),
+                    Map.entry(
+                            "tocsin.config.ShadowRules",
+                            "the shadow_rules section of TocsinFile.Read"),
+                    Map.entry("tocsin.config.ShadowRules$Selector", "part of ShadowRules"),
+                    Map.entry("tocsin.config.ShadowRules$Server", "part of ShadowRules"));
 
     /// Released defaults that gave wrong results, each with the entry that must replace it. The
     /// upgrade guide lists them.
