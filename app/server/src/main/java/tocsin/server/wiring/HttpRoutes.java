@@ -53,6 +53,7 @@ import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.api.tocsin.RuleStatusService.Quarantined;
 import tocsin.server.api.tocsin.ShadowResource;
+import tocsin.server.api.tocsin.ShadowRulesResource;
 import tocsin.server.backup.BackupResource;
 import tocsin.server.backup.BackupSource;
 import tocsin.server.explain.ExplainService;
@@ -91,6 +92,7 @@ record HttpRoutes(
         PipelinePart pipeline,
         SilencesPart silences,
         RulesPart rules,
+        ShadowRulesPart shadowRules,
         AlertmanagersPart alertmanagers,
         Replays replays,
         ConsolePart console,
@@ -140,7 +142,9 @@ record HttpRoutes(
                         explainService().source(),
                         alertmanagers::labelled,
                         externalUrl);
-        pages.addAll(UserInterface.pages(shown(inbox, outbox, making)));
+        pages.addAll(
+                UserInterface.pages(
+                        shown(inbox, outbox, making), Optional.of(shadowRules.shadow())));
         pages.add(
                 new ClusterResource(
                         mesh::inDetail,
@@ -150,6 +154,7 @@ record HttpRoutes(
         pages.add(new EvaluationsResource(ruleStatus()));
         pages.add(new ReplayResource(replays, making, InstantSource.system()));
         pages.add(new ShadowResource(pipeline.shadow()));
+        pages.add(new ShadowRulesResource(shadowRules.shadow()));
         pages.add(slackActions());
         pages.add(
                 new BackupResource(
