@@ -74,8 +74,11 @@ public final class ReplayHtml {
     private void verdict(Verdict verdict) {
         out.append("<p class=verdict>").append(escaped(verdict.sentence())).append(".</p>");
         if (!verdict.warnings().isEmpty()) {
-            out.append("<details><summary><b>Warnings: ").append(verdict.warnings().size()).append("</b></summary>");
-            verdict.warnings().forEach(warning -> out.append("<p>").append(escaped(warning)).append("</p>"));
+            out.append("<details><summary><b>Warnings: ")
+                    .append(verdict.warnings().size())
+                    .append("</b></summary>");
+            verdict.warnings()
+                    .forEach(warning -> out.append("<p>").append(escaped(warning)).append("</p>"));
             out.append("</details>");
         }
         out.append("<p>").append(escaped(verdict.scope())).append(".</p>");

@@ -35,6 +35,7 @@ record Navigation(List<Item> direct, List<Group> groups) {
                                 "System",
                                 item("Cluster", "cluster", current),
                                 item("Shadow report", "shadow", current),
+                                item("Shadow rules", "shadow/rules", current),
                                 item("Status", "status", current))));
     }
 

@@ -106,7 +106,8 @@ public final class RulesPage {
             String took,
             List<Rule> rules,
             int count,
-            String replay) {}
+            String replay,
+            boolean shadow) {}
 
     record Model(
             boolean none,
@@ -229,7 +230,8 @@ public final class RulesPage {
                 view.lastDuration().isZero() ? "" : took(view.lastDuration()),
                 view.rules().stream().map(rule -> rule(view, rule, now)).toList(),
                 view.rules().size(),
-                Link.to("rules/replay").with("file", view.spec().file()).toString());
+                Link.to("rules/replay").with("file", view.spec().file()).toString(),
+                view.shadow());
     }
 
     private Rule rule(RuleGroupView group, RuleView view, Instant now) {

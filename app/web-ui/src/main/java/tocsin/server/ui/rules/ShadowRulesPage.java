@@ -32,6 +32,8 @@ import java.util.stream.Stream;
 /// `/shadow/rules`: how the rules compare with those of Prometheus or vmalert.
 @Path("/shadow/rules")
 public final class ShadowRulesPage {
+    private static final String SECTION = "Shadow rules";
+
     /// The findings on one page. The page of a single group has room for more of its own.
     private static final int MAX_FINDINGS = 500;
 
@@ -99,12 +101,12 @@ public final class ShadowRulesPage {
             query = RulesQuery.parse(uri.getQueryParameters()::getFirst);
         } catch (IllegalArgumentException e) {
             return render.error(
-                    400, "Rules", "Invalid report parameter", String.valueOf(e.getMessage()), uri);
+                    400, SECTION, "Invalid report parameter", String.valueOf(e.getMessage()), uri);
         }
         Model model =
                 model(shadow.map(mode -> mode.report(query)).orElse(RulesReport.DISABLED), query);
         return render.answer(
-                new Page("shadow-rules", "Rules in shadow mode", "Rules", 10, model), uri, headers);
+                new Page("shadow-rules", "Rules in shadow mode", SECTION, 10, model), uri, headers);
     }
 
     private Model model(RulesReport report, RulesQuery query) {
