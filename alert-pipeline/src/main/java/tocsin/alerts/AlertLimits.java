@@ -15,12 +15,14 @@ import tocsin.memory.Footprint;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
+import tocsin.reason.Reason;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -59,6 +61,8 @@ public final class AlertLimits {
     private static final String OTHER_NAMES = "(others)";
     private static final String TOO_MANY = "Alert limit reached; rejecting new alerts";
     private static final String HEAP_IS_FULL = "The heap is full; rejecting new alerts";
+    private static final Exceeded NO_MEMORY =
+            new Exceeded(Reason.ALERT_MEMORY, "there is no memory for it (--memory.alert-limit)");
 
     private final Bounds bounds;
     private final Counter limited;
@@ -113,13 +117,16 @@ public final class AlertLimits {
                 .set(bounds.perName());
     }
 
-    /// Whether a new alert is within all limits.
-    boolean admit(Alert alert, boolean fromRule, AlertStore store, Instant now) {
+    /// The limit that rejects an alert.
+    record Exceeded(Reason reason, String message) {}
+
+    /// The limit that a new alert exceeds; empty if it is admitted.
+    Optional<Exceeded> check(Alert alert, boolean fromRule, AlertStore store, Instant now) {
         MemoryPool pool = bounds.memory();
         boolean largeRule =
                 fromRule && pool.usedBy(alert.name()) > pool.limit() / LARGE_RULE_DIVISOR;
         if (!fits(alert, size(alert), largeRule ? Admission.LARGE_RULE : Admission.NEW)) {
-            return false;
+            return Optional.of(NO_MEMORY);
         }
         boolean tooMany = bounds.total() > 0 && isFull(store, now);
         if (tooMany || bounds.heapIsFull().getAsBoolean()) {
@@ -131,7 +138,12 @@ public final class AlertLimits {
                         .log(tooMany ? TOO_MANY : HEAP_IS_FULL);
             }
             full = true;
-            return false;
+            return Optional.of(
+                    tooMany
+                            ? new Exceeded(
+                                    Reason.ALERT_LIMIT,
+                                    "--alerts.limit=" + bounds.total() + " is reached")
+                            : NO_MEMORY);
         }
         full = false;
         if (!hasRoom(alert.name(), store, now)) {
@@ -141,10 +153,13 @@ public final class AlertLimits {
                         .addKeyValue("limit", bounds.perName())
                         .log("Limit per alert name reached; rejecting new alerts with this name");
             }
-            return false;
+            return Optional.of(
+                    new Exceeded(
+                            Reason.ALERT_NAME_LIMIT,
+                            "--alerts.per-alertname-limit=" + bounds.perName() + " is reached"));
         }
         fullNames.remove(alert.name());
-        return true;
+        return Optional.empty();
     }
 
     boolean admitFromPeer(Alert alert) {

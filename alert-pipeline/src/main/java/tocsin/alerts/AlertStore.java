@@ -6,6 +6,7 @@ import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
+import tocsin.reason.Reason;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 
@@ -46,6 +47,9 @@ public final class AlertStore {
         ///
         /// @param before the previous version, if any
         default void arrived(@Nullable Alert before, Alert posted) {}
+
+        /// A limit rejected a new alert that was posted to this member.
+        default void rejected(Alert posted, Reason reason, String message) {}
 
         /// An alert was added or changed.
         ///
@@ -183,7 +187,12 @@ public final class AlertStore {
             ReplicatedMap.Writes<AlertKey, Alert> writes,
             List<Tracked> written) {
         Instant now = loop.now();
-        if (before == null && !limits.admit(posted, fromRule, this, now)) {
+        Optional<AlertLimits.Exceeded> exceeded =
+                before == null ? limits.check(posted, fromRule, this, now) : Optional.empty();
+        if (exceeded.isPresent()) {
+            AlertLimits.Exceeded limit = exceeded.get();
+            listeners.forEach(
+                    listener -> listener.rejected(posted, limit.reason(), limit.message()));
             pool.forget(posted.labels().fingerprintBits());
             return false;
         }

@@ -1,5 +1,7 @@
 package tocsin.history;
 
+import tocsin.shadow.internal.ShadowReplies;
+
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
@@ -43,6 +45,9 @@ public final class DeliveryStats {
             return;
         }
         Event event = record.event();
+        if (ShadowReplies.isShadow(event.detail())) {
+            return;
+        }
         if (byIntegration.size() < MAX_INTEGRATIONS
                 || byIntegration.containsKey(event.receiver())) {
             Summary one =

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -54,6 +55,7 @@ public final class DiskHistory implements History, AutoCloseable {
     private final BlockingQueue<Entry> queue = new ArrayBlockingQueue<>(MAX_QUEUED_EVENTS);
     private final AtomicInteger queuedAlerts = new AtomicInteger();
     private final AtomicLong unreportedLosses = new AtomicLong();
+    private final CompletableFuture<Void> indexed = new CompletableFuture<>();
     private final EventStore store;
     private final Counter added;
     private final Counter lost;
@@ -86,8 +88,20 @@ public final class DiskHistory implements History, AutoCloseable {
                         .name("tocsin_history_events_lost_total")
                         .help("History events dropped because the disk was too slow or failed.")
                         .register(registry);
-        Thread.ofPlatform().name("history-index").daemon().start(() -> store.load(() -> closing));
+        Thread.ofPlatform().name("history-index").daemon().start(this::index);
         this.thread = Thread.ofPlatform().name("history").daemon().start(this::run);
+    }
+
+    private void index() {
+        store.load(() -> closing);
+        if (!closing) {
+            indexed.complete(null);
+        }
+    }
+
+    /// Runs a task once the existing files are indexed: at once, or on the thread that does that.
+    public void whenIndexed(Runnable task) {
+        var _ = indexed.thenRun(task);
     }
 
     /// Checks, without changing them, that the files directly in `folder` have no event of a newer

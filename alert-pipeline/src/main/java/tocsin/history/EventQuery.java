@@ -107,6 +107,12 @@ public final class EventQuery {
         return query.where(event -> Matcher.all(matchers, event.labels()));
     }
 
+    /// Events that have a label.
+    public EventQuery label(String name, String value) {
+        return withKey(Records.labelKey(name, value))
+                .where(event -> event.labels().get(name).equals(value));
+    }
+
     /// The events of a receiver or of one integration.
     public EventQuery receiver(String name) {
         return withKey(Records.receiverKey(name))

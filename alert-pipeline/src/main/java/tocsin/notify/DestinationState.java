@@ -8,6 +8,7 @@ import tocsin.outbox.Terms;
 import tocsin.outbox.internal.DestinationQueue;
 import tocsin.outbox.internal.Permit;
 import tocsin.outbox.internal.QueueLimits;
+import tocsin.shadow.internal.ShadowReplies;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -93,6 +94,11 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
         return new Destination(place, policy, health, queue.size(), queue.pausedUntil());
     }
 
+    /// Whether a member has reported that the destination is down.
+    boolean isDown() {
+        return pauses.of(address).filter(Pause::down).isPresent();
+    }
+
     /// The remaining pause of one templated target, or zero.
     Duration targetPause(String target) {
         return pauses.targetPause(address, target, manualRetryAt, now());
@@ -103,8 +109,10 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     /// @param target the request's target, if it is templated
     void attempted(Permit permit, Optional<String> target, Delivery result, Duration took) {
         switch (result) {
-            case Delivery.Delivered _ -> {
-                health = health.succeeded(now(), took);
+            case Delivery.Delivered delivered -> {
+                if (!ShadowReplies.isShadow(delivered.reply())) {
+                    health = health.succeeded(now(), took);
+                }
                 permit.succeeded();
             }
             case Delivery.Refused(var reason, String cause) -> {
@@ -112,7 +120,9 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
                 permit.rejected();
             }
             case Delivery.TryLater(var pause, var reason, String cause, _) -> {
-                health = health.failed(new Health.Failure(now(), reason.label(), cause), took);
+                if (!ShadowReplies.isShadow(cause)) {
+                    health = health.failed(new Health.Failure(now(), reason.label(), cause), took);
+                }
                 if (target.isPresent()
                         && (pause.isPositive() || reason == Delivery.Reason.RATE_LIMITED)) {
                     pauseTarget(target.get(), pause);

@@ -416,6 +416,16 @@ public final class Notifications {
         return queues.all();
     }
 
+    /// The policy and queue of one integration.
+    public Optional<Destination> destination(LogKey key) {
+        return queues.of(key).map(DestinationState::view);
+    }
+
+    /// Whether a member has reported that an integration is down.
+    public boolean isDown(LogKey key) {
+        return queues.of(key).filter(DestinationState::isDown).isPresent();
+    }
+
     /// Whether a receiver has, or may have, seen an alert firing and not resolved.
     public boolean isOwed(String group, String receiver, Fingerprint alert) {
         return targets.primaries(group, receiver).stream()

@@ -16,12 +16,14 @@ import tocsin.dispatch.GroupSchema;
 import tocsin.history.Event;
 import tocsin.history.History;
 import tocsin.history.Recorder;
+import tocsin.history.internal.RejectionRecorder;
 import tocsin.incident.AckSchema;
 import tocsin.incident.Acknowledgements;
 import tocsin.incident.Escalations;
 import tocsin.incident.IncidentSchema;
 import tocsin.inhibit.Inhibitor;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogSchema;
 import tocsin.nflog.NotificationLog;
@@ -43,6 +45,7 @@ import tocsin.pipeline.internal.Backlog;
 import tocsin.pipeline.internal.BacklogRouting;
 import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.pipeline.internal.BacklogTable;
+import tocsin.reason.Reason;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
 import tocsin.silence.SilenceLimits;
@@ -82,7 +85,9 @@ public final class AlertPipeline {
     private final History history;
     private final Recorder recorder;
     private final InputRecorder input;
+    private final RejectionRecorder rejections;
     private final PipelineMetrics metrics;
+    private final int groupLimit;
     private PipelineConfig config;
     private Inhibitor inhibitor;
     private Calendar calendar;
@@ -110,8 +115,10 @@ public final class AlertPipeline {
             PrometheusRegistry registry) {
         this.loop = parts.loop();
         this.history = parts.history();
+        this.groupLimit = settings.maxGroups();
         this.recorder = new Recorder(history);
         this.input = new InputRecorder(loop, recorder);
+        this.rejections = new RejectionRecorder(history::add, loop::now, Labels.ALERT_NAME);
         this.silences = openSilences(parts, settings);
         this.log = openLog(parts, settings, registry);
         this.alerts = openAlerts(parts, settings, registry);
@@ -373,6 +380,11 @@ public final class AlertPipeline {
             }
 
             @Override
+            public void rejected(Alert posted, Reason reason, String message) {
+                rejections.add(reason, posted.labels(), message);
+            }
+
+            @Override
             public void changed(Tracked alert, boolean here) {
                 inhibitor.observe(missed.asSource(alert), loop.now());
             }
@@ -468,6 +480,11 @@ public final class AlertPipeline {
     /// Delivery and the outbox.
     public Notifications notifications() {
         return notifications;
+    }
+
+    /// The maximum number of groups; 0 for no limit. Thread-safe.
+    public int groupLimit() {
+        return groupLimit;
     }
 
     /// The alert history.

@@ -1,6 +1,8 @@
 package tocsin.pipeline;
 
 import tocsin.labels.Labels;
+import tocsin.reason.Reason;
+import tocsin.shadow.internal.ShadowReplies;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -13,8 +15,13 @@ import java.util.List;
 ///
 /// @param headline the part that a verdict quotes
 /// @param outlook what happens next, or empty
-public record DeliveryStatus(Rank rank, String headline, String outlook) {
+public record DeliveryStatus(Rank rank, String headline, String outlook, Reason reason) {
     private static final int MAX_CLAUSES = 3;
+
+    /// A status without a typed reason.
+    public DeliveryStatus(Rank rank, String headline, String outlook) {
+        this(rank, headline, outlook, Reason.UNKNOWN);
+    }
 
     /// The order of statuses in a verdict.
     public enum Rank {
@@ -30,46 +37,94 @@ public record DeliveryStatus(Rank rank, String headline, String outlook) {
 
     /// A delivered firing notification.
     public static DeliveryStatus sent(String receiver, Instant at) {
-        return new DeliveryStatus(Rank.SENT, "Sent to " + receiver + " at " + time(at), "");
+        return new DeliveryStatus(
+                Rank.SENT, "Sent to " + receiver + " at " + time(at), "", Reason.SENT);
+    }
+
+    /// A notification that shadow mode recorded in place of sending it.
+    public static DeliveryStatus recorded(String receiver, Instant at) {
+        return notSent(
+                Reason.SHADOW_RECORDED,
+                "shadow mode only recorded the notification for " + receiver + " at " + time(at));
+    }
+
+    /// A delivered notification whose payload lacked the alert.
+    public static DeliveryStatus leftOut(String receiver, Instant at) {
+        return notSent(
+                Reason.TRUNCATED,
+                "max_alerts left it out of the notification to " + receiver + " at " + time(at));
     }
 
     /// A delivered resolved notification.
     public static DeliveryStatus resolutionSent(String receiver, Instant at) {
         return new DeliveryStatus(
-                Rank.SENT, "Resolved notification sent to " + receiver + " at " + time(at), "");
+                Rank.SENT,
+                "Resolved notification sent to " + receiver + " at " + time(at),
+                "",
+                Reason.RESOLUTION_SENT);
     }
 
     /// Failed attempts, with the last error.
     public static DeliveryStatus failing(String receiver, int attempts, String cause) {
+        if (ShadowReplies.isShadow(cause)) {
+            return waiting(Reason.SHADOW_WAITING, asClause(cause));
+        }
         return new DeliveryStatus(
                 Rank.FAILING,
                 "Delivery to %s failed %s (%s)"
                         .formatted(receiver, attempts == 1 ? "once" : attempts + " times", cause),
-                "");
+                "",
+                Reason.DELIVERY_RETRYING);
     }
 
     /// A withheld notification.
     public static DeliveryStatus notSent(String reason) {
-        return new DeliveryStatus(Rank.NOT_SENT, "Not sent: " + reason, "");
+        return notSent(Reason.UNKNOWN, reason);
+    }
+
+    /// A withheld notification, with its typed reason.
+    public static DeliveryStatus notSent(Reason reason, String text) {
+        return new DeliveryStatus(Rank.NOT_SENT, "Not sent: " + text, "", reason);
     }
 
     /// A notification that is still to come.
     public static DeliveryStatus waiting(String reason) {
-        return new DeliveryStatus(Rank.NOT_SENT, "Not sent yet: " + reason, "");
+        return waiting(Reason.UNKNOWN, reason);
+    }
+
+    /// A notification that is still to come, with its typed reason.
+    public static DeliveryStatus waiting(Reason reason, String text) {
+        return new DeliveryStatus(Rank.NOT_SENT, "Not sent yet: " + text, "", reason);
+    }
+
+    /// Returns a copy of failed attempts that will not be retried.
+    ///
+    /// @param error as the outbox and the history have it
+    public DeliveryStatus givenUp(String error) {
+        if (rank != Rank.FAILING) {
+            return this;
+        }
+        return error.contains("due to unrecoverable error")
+                ? because(Reason.DELIVERY_REJECTED).and("the error is permanent")
+                : because(Reason.DELIVERY_EXPIRED).and("its time in the outbox ran out");
+    }
+
+    DeliveryStatus because(Reason other) {
+        return new DeliveryStatus(rank, headline, outlook, other);
     }
 
     /// A receiver that discards its alerts.
     public static DeliveryStatus noIntegrations(String receiver) {
-        return notSent("receiver " + receiver + " has no integrations");
+        return notSent(Reason.NO_INTEGRATIONS, "receiver " + receiver + " has no integrations");
     }
 
     /// Returns a copy with a clause added to its headline.
     public DeliveryStatus and(String clause) {
-        return new DeliveryStatus(rank, headline + "; " + clause, outlook);
+        return new DeliveryStatus(rank, headline + "; " + clause, outlook, reason);
     }
 
     DeliveryStatus withOutlook(String next) {
-        return new DeliveryStatus(rank, headline, next);
+        return new DeliveryStatus(rank, headline, next, reason);
     }
 
     String text() {
@@ -93,6 +148,14 @@ public record DeliveryStatus(Rank rank, String headline, String outlook) {
         return clauses.size() > MAX_CLAUSES
                 ? sentence + "; and " + (clauses.size() - MAX_CLAUSES) + " more"
                 : sentence;
+    }
+
+    /// The reason of the status that a verdict starts with.
+    public static Reason reason(Collection<DeliveryStatus> statuses) {
+        return statuses.stream()
+                .min(Comparator.comparing(DeliveryStatus::rank))
+                .map(DeliveryStatus::reason)
+                .orElse(Reason.UNKNOWN);
     }
 
     /// Lowers the first letter of a sentence.

@@ -7,6 +7,7 @@ import tocsin.dispatch.Dispatcher;
 import tocsin.duration.DurationText;
 import tocsin.history.Event;
 import tocsin.history.EventData;
+import tocsin.history.internal.Truncation;
 import tocsin.incident.Escalations;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -18,13 +19,15 @@ import tocsin.notify.Notifications;
 import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.lease.PeerWait;
 import tocsin.notify.plan.SkipReason;
-import tocsin.outbox.Letter;
 import tocsin.outbox.Terms.Escalation;
 import tocsin.pipeline.DeliveryStatus.Rank;
 import tocsin.pipeline.Explanation.LastTold;
 import tocsin.pipeline.internal.BacklogEntry;
 import tocsin.pipeline.internal.BacklogTable;
+import tocsin.reason.Reason;
+import tocsin.replica.Replication;
 import tocsin.routing.Route;
+import tocsin.shadow.internal.ShadowReplies;
 import tocsin.silence.Silence;
 import tocsin.silence.Silences;
 
@@ -52,8 +55,23 @@ final class Explainer {
     /// The alert's group on a route.
     ///
     /// @param nextFlush empty if the group no longer holds the alert
-    /// @param muted what mutes the alert, or empty
-    private record Membership(Route route, String key, Optional<Instant> nextFlush, String muted) {}
+
+    private record Membership(Route route, String key, Optional<Instant> nextFlush, Muted muted) {}
+
+    /// @param text empty if nothing mutes the alert
+    private record Muted(Reason reason, String text) {
+        static final Muted NOT = new Muted(Reason.UNKNOWN, "");
+
+        boolean isEmpty() {
+            return text.isEmpty();
+        }
+
+        DeliveryStatus status() {
+            return DeliveryStatus.notSent(reason, text);
+        }
+    }
+
+    private static final String NOT_ESCALATED = "Not escalated: ";
 
     private final Sources sources;
     private final Notifications notifications;
@@ -87,7 +105,8 @@ final class Explainer {
                 alert.isResolved(now) ? ended : "firing",
                 routes,
                 DeliveryStatus.verdict(statuses)
-                        + missed.map(incident -> " (" + incident.origin() + ")").orElse(""));
+                        + missed.map(incident -> " (" + incident.origin() + ")").orElse(""),
+                DeliveryStatus.reason(statuses));
     }
 
     private Explanation.Way route(Route route) {
@@ -105,7 +124,7 @@ final class Explainer {
                         route,
                         route.groupKey(labels),
                         nextFlush.filter(_ -> isMember),
-                        missed.isPresent() ? skipped(route).orElse("") : muted(inactive));
+                        missed.isPresent() ? skipped(route).orElse(Muted.NOT) : muted(inactive));
 
         var integrations = new ArrayList<>(integrations(group, route.receiver(), Optional.empty()));
         if (integrations.isEmpty()) {
@@ -138,9 +157,9 @@ final class Explainer {
     }
 
     /// Why a route would not have notified the alert, if it is a missed incident.
-    private Optional<String> skipped(Route route) {
+    private Optional<Muted> skipped(Route route) {
         return missed.map(incident -> incident.skips().get(route.id()))
-                .map(BacklogEntry.Skip::text);
+                .map(skip -> new Muted(skip.reason(), skip.text()));
     }
 
     private String escalation(Membership group, Escalation step) {
@@ -151,7 +170,7 @@ final class Explainer {
                         .map(at -> "at " + time(at))
                         .orElse(DurationText.format(step.after()) + " after notifying " + primary);
         return acknowledgement()
-                .map(text -> "Not escalated: " + text)
+                .map(text -> NOT_ESCALATED + text)
                 .orElse("Will escalate " + when + " unless acknowledged");
     }
 
@@ -170,7 +189,7 @@ final class Explainer {
             DeliveryStatus status =
                     skipped(group.route())
                             .filter(_ -> condition.isEmpty())
-                            .map(DeliveryStatus::notSent)
+                            .map(Muted::status)
                             .or(() -> pending(group, key, last))
                             .or(() -> unused(condition, last))
                             .orElseGet(() ->
@@ -178,7 +197,7 @@ final class Explainer {
                                             ? resolved(group, key, integration, last)
                                             : firing(group, key, last));
             statuses.add(status);
-            explained.add(new Explanation.Ear(key.place(), last, status.text()));
+            explained.add(new Explanation.Ear(key.place(), last, status.text(), status.reason()));
         }
         return explained;
     }
@@ -190,7 +209,10 @@ final class Explainer {
                         new DeliveryStatus(
                                 Rank.UNUSED,
                                 alert.isResolved(now) ? "Not needed: the alert has resolved" : text,
-                                ""));
+                                "",
+                                acknowledgement().isPresent() && text.startsWith(NOT_ESCALATED)
+                                        ? Reason.ACKNOWLEDGED
+                                        : Reason.NOT_NEEDED));
     }
 
     private boolean isCurrent(LastTold last) {
@@ -218,23 +240,29 @@ final class Explainer {
             return Optional.empty();
         }
         Fingerprint id = alert.fingerprint();
+        Optional<Event> lastAttempt =
+                latest(
+                        key,
+                        event ->
+                                event.receiver().equals(key.place())
+                                        && (event.kind() == Event.Kind.CLAIMED
+                                                || event.kind().isDelivery()
+                                                || event.kind().isFailure()));
+        var outbox = new OutboxExplainer(notifications, key, lastAttempt, now);
         return notifications
                 .letters()
                 .of(key)
                 .filter(entry -> entry.firing().contains(id) || entry.resolved().contains(id))
                 .filter(_ -> !isHeldInMinority(key))
-                .flatMap(entry -> inOutbox(group, key, entry))
+                .flatMap(entry -> outbox.status(entry, group.nextFlush()))
                 .or(() ->
                         group.nextFlush()
-                                .flatMap(_ -> waitingReason(key))
-                                .map(DeliveryStatus::waiting));
-    }
-
-    /// Does not say whose turn it is, because members would then give different answers.
-    private Optional<String> waitingReason(LogKey key) {
-        return notifications
-                .waitsFor(key)
-                .map(local -> isHeldInMinority(key) ? local : "queued for " + key.receiver());
+                                .flatMap(_ -> notifications.waitsFor(key))
+                                .map(local ->
+                                        isHeldInMinority(key)
+                                                ? DeliveryStatus.waiting(
+                                                        Reason.MINORITY_HOLD, local)
+                                                : outbox.queued(Optional.empty())));
     }
 
     private boolean isHeldInMinority(LogKey key) {
@@ -246,58 +274,23 @@ final class Explainer {
                 .isPresent();
     }
 
-    private static Optional<DeliveryStatus> inOutbox(Membership group, LogKey key, Letter entry) {
-        DeliveryStatus failing =
-                DeliveryStatus.failing(
-                        key.receiver(),
-                        entry.attempts(),
-                        entry.cause()
-                                .replaceFirst(
-                                        "^notify retry canceled due to unrecoverable error after"
-                                                + " \\d+ attempts: ",
-                                        ""));
-        return switch (entry.state()) {
-            case PENDING, ASKED ->
-                    Optional.of(
-                            entry.attempts() > 0
-                                    ? failing.withOutlook("will retry")
-                                    : DeliveryStatus.waiting(
-                                            "queued for "
-                                                    + key.receiver()
-                                                    + " since "
-                                                    + time(entry.since())));
-            case DEAD ->
-                    Optional.of(
-                            (entry.attempts() > 0 ? failing : DeliveryStatus.notSent(entry.cause()))
-                                    .withOutlook(
-                                            group.nextFlush()
-                                                    .map(at -> "will retry at " + time(at))
-                                                    .orElse("retry it from the outbox")));
-            case DROPPED ->
-                    Optional.of(
-                            DeliveryStatus.notSent(new SkipReason.Dropped(entry.lastAt()).text()));
-            case SETTLED -> Optional.empty();
-        };
-    }
-
     private DeliveryStatus firing(Membership group, LogKey key, Optional<LastTold> last) {
         Optional<Instant> sentAt = last.filter(LastTold::asFiring).map(LastTold::at);
         if (!group.muted().isEmpty()) {
             return sentAt.or(() -> lastDelivery(key).map(Event::at))
-                    .map(at ->
-                            DeliveryStatus.sent(key.receiver(), at)
-                                    .and("not repeated: " + group.muted()))
-                    .orElseGet(() -> DeliveryStatus.notSent(group.muted()));
+                    .map(at -> sent(key, at).and("not repeated: " + group.muted().text()))
+                    .orElseGet(group.muted()::status);
         }
         if (sentAt.isEmpty()) {
             return group.nextFlush()
-                    .map(at -> DeliveryStatus.waiting("the next group flush is at " + time(at)))
+                    .map(at -> awaitingFlush(group, key, at))
                     .orElseGet(() ->
                             DeliveryStatus.notSent(
-                                    "the alert is in no group; the group limit may have been"
+                                    Reason.GROUP_LIMIT,
+                                    "the alert is in no group, because --dispatch.group-limit was"
                                             + " reached"));
         }
-        DeliveryStatus sent = DeliveryStatus.sent(key.receiver(), sentAt.get());
+        DeliveryStatus sent = sent(key, sentAt.get());
         return acknowledgement()
                 .map(text -> sent.and("not repeated: " + text))
                 .orElseGet(() ->
@@ -306,19 +299,82 @@ final class Explainer {
                                         + time(sentAt.get().plus(group.route().repeatInterval()))));
     }
 
+    private DeliveryStatus awaitingFlush(Membership group, LogKey key, Instant at) {
+        if (at.plus(Replication.CLOCKS_APART).isBefore(now)) {
+            return DeliveryStatus.waiting(
+                    Reason.DISPATCH_NOT_STARTED,
+                    "the group flush was due at "
+                            + time(at)
+                            + ", but this member still waits for its peers or for"
+                            + " --dispatch.start-delay");
+        }
+        Route route = group.route();
+        Instant joined =
+                latest(key, event -> event.kind() == Event.Kind.GROUPED)
+                        .map(Event::at)
+                        .orElse(alert.updatedAt());
+        boolean isNew =
+                notifications.log().last(key).filter(entry -> !entry.firing().isEmpty()).isEmpty()
+                        && !at.isAfter(joined.plus(route.groupWait()).plusSeconds(1));
+        return DeliveryStatus.waiting(
+                isNew ? Reason.GROUP_WAIT : Reason.GROUP_INTERVAL,
+                "the next group flush is at %s (%s: %s)"
+                        .formatted(
+                                time(at),
+                                isNew ? "group_wait" : "group_interval",
+                                DurationText.format(
+                                        isNew ? route.groupWait() : route.groupInterval())));
+    }
+
+    /// The notification log does not distinguish what shadow mode recorded; the history does.
+    private Optional<DeliveryStatus> recorded(LogKey key) {
+        return latest(
+                        key,
+                        event -> event.kind().isDelivery() && event.receiver().equals(key.place()))
+                .filter(event -> ShadowReplies.isShadow(event.detail()))
+                .map(event -> DeliveryStatus.recorded(key.receiver(), event.at()));
+    }
+
+    private DeliveryStatus sent(LogKey key, Instant at) {
+        return recorded(key)
+                .or(() -> truncated(key))
+                .orElseGet(() -> DeliveryStatus.sent(key.receiver(), at));
+    }
+
+    /// Empty unless the last notification left the alert out. An earlier one may have had it.
+    private Optional<DeliveryStatus> truncated(LogKey key) {
+        Fingerprint id = alert.fingerprint();
+        return lastDelivery(key)
+                .filter(last -> Truncation.leftOut(last, id))
+                .map(last ->
+                        latest(
+                                        key,
+                                        event ->
+                                                isDelivery(event, key)
+                                                        && !Truncation.leftOut(event, id)
+                                                        && !ShadowReplies.isShadow(event.detail()))
+                                .map(earlier -> DeliveryStatus.sent(key.receiver(), earlier.at()))
+                                .orElseGet(
+                                        () -> DeliveryStatus.leftOut(key.receiver(), last.at())));
+    }
+
+    private DeliveryStatus resolutionSent(LogKey key, Instant at) {
+        return recorded(key).orElseGet(() -> DeliveryStatus.resolutionSent(key.receiver(), at));
+    }
+
     private DeliveryStatus resolved(
             Membership group, LogKey key, Integration integration, Optional<LastTold> last) {
         if (!integration.sendResolved()) {
             return resolution("not sent: send_resolved is off");
         }
         if (last.filter(LastTold::asResolved).isPresent()) {
-            return DeliveryStatus.resolutionSent(key.receiver(), last.get().at());
+            return resolutionSent(key, last.get().at());
         }
         if (last.filter(LastTold::asFiring).isEmpty()) {
             return resolvedFromHistory(group, key);
         }
         if (!group.muted().isEmpty() && !integration.closesIncidents()) {
-            return resolution("not sent: " + group.muted());
+            return resolution("not sent: " + group.muted().text());
         }
         Optional<Event> held =
                 latest(
@@ -333,7 +389,9 @@ final class Explainer {
             return resolution("not sent: " + held.get().detail());
         }
         String despite =
-                group.muted().isEmpty() ? "" : " to close the incident, although " + group.muted();
+                group.muted().isEmpty()
+                        ? ""
+                        : " to close the incident, although " + group.muted().text();
         return resolution(
                 group.nextFlush()
                         .map(at -> "will be sent at " + time(at) + despite)
@@ -356,7 +414,7 @@ final class Explainer {
             return resolution(outcome + ": no firing notification is on record");
         }
         if (!sent.get().isBefore(alert.endsAt())) {
-            return DeliveryStatus.resolutionSent(key.receiver(), sent.get());
+            return resolutionSent(key, sent.get());
         }
         return latest(key, event -> event.kind().isMuting() && event.at().isAfter(sent.get()))
                 .map(muted ->
@@ -371,17 +429,19 @@ final class Explainer {
     }
 
     private static DeliveryStatus resolution(String outcome) {
-        return new DeliveryStatus(Rank.NOT_SENT, "Resolved notification " + outcome, "");
+        return new DeliveryStatus(
+                Rank.NOT_SENT, "Resolved notification " + outcome, "", Reason.RESOLUTION_NOT_SENT);
     }
 
     /// The last delivery of this occurrence.
     private Optional<Event> lastDelivery(LogKey key) {
-        return latest(
-                key,
-                event ->
-                        event.kind().isDelivery()
-                                && event.receiver().equals(key.place())
-                                && !event.at().isBefore(alert.startsAt()));
+        return latest(key, event -> isDelivery(event, key));
+    }
+
+    private boolean isDelivery(Event event, LogKey key) {
+        return event.kind().isDelivery()
+                && event.receiver().equals(key.place())
+                && !event.at().isBefore(alert.startsAt());
     }
 
     private Optional<Event> latest(LogKey key, Predicate<Event> wanted) {
@@ -399,19 +459,23 @@ final class Explainer {
     }
 
     /// The first cause, in the order of the mute stages.
-    private String muted(String inactive) {
+    private Muted muted(String inactive) {
         Optional<Alert> source =
                 view.status().inhibitedBy().stream()
                         .flatMap(id -> sources.views().alert(id).stream())
                         .map(AlertView::alert)
                         .findFirst();
         if (source.isPresent()) {
-            return Cause.INHIBITION.words(List.of(DeliveryStatus.name(source.get().labels())))
-                    + " since "
-                    + time(Collections.max(List.of(source.get().startsAt(), alert.startsAt())));
+            return new Muted(
+                    Reason.INHIBITED,
+                    Cause.INHIBITION.words(List.of(DeliveryStatus.name(source.get().labels())))
+                            + " since "
+                            + time(
+                                    Collections.max(
+                                            List.of(source.get().startsAt(), alert.startsAt()))));
         }
         if (!inactive.isEmpty()) {
-            return inactive;
+            return new Muted(Reason.TIME_MUTED, inactive);
         }
         return view.status().silencedBy().stream()
                 .flatMap(id -> sources.silences().get(id).stream())
@@ -420,6 +484,7 @@ final class Explainer {
                         Cause.SILENCE.words(List.of(InputRecorder.describe(silence)))
                                 + " until "
                                 + time(silence.endsAt()))
-                .orElse("");
+                .map(text -> new Muted(Reason.SILENCED, text))
+                .orElse(Muted.NOT);
     }
 }

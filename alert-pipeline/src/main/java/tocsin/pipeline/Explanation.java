@@ -1,6 +1,7 @@
 package tocsin.pipeline;
 
 import tocsin.labels.Labels;
+import tocsin.reason.Reason;
 
 import java.time.Instant;
 import java.util.List;
@@ -10,10 +11,16 @@ import java.util.Optional;
 ///
 /// @param state `firing`, `resolved`, or `expired` if it was not refreshed in time
 /// @param verdict a one-sentence summary
-public record Explanation(AlertView alert, String state, List<Way> ways, String verdict) {
+public record Explanation(
+        AlertView alert, String state, List<Way> ways, String verdict, Reason reason) {
     /// Copies the routes.
     public Explanation {
         ways = List.copyOf(ways);
+    }
+
+    /// An explanation without a typed reason.
+    public Explanation(AlertView alert, String state, List<Way> ways, String verdict) {
+        this(alert, state, ways, verdict, Reason.UNKNOWN);
     }
 
     /// An explanation without a verdict.
@@ -49,7 +56,12 @@ public record Explanation(AlertView alert, String state, List<Way> ways, String 
     /// @param place for example `pager/webhook[0]`
     /// @param lastTold its last notification for the group
     /// @param why when it was notified, or why not
-    public record Ear(String place, Optional<LastTold> lastTold, String why) {}
+    public record Ear(String place, Optional<LastTold> lastTold, String why, Reason reason) {
+        /// An integration without a typed reason.
+        public Ear(String place, Optional<LastTold> lastTold, String why) {
+            this(place, lastTold, why, Reason.UNKNOWN);
+        }
+    }
 
     /// The last notification for a group.
     ///

@@ -57,7 +57,10 @@ final class InputRecorder {
                         : Optional.empty();
         var times = new EventData.Lifetime(posted.startsAt(), expiredAt, fromRule);
         if (posted.isResolved(now)) {
-            if (known == null || wasFiring || expiredAt.isPresent()) {
+            if (known == null
+                    || wasFiring
+                    || expiredAt.isPresent()
+                    || posted.startsAt().isAfter(known.endsAt())) {
                 String detail = origin.isEmpty() ? "by its sender" : origin;
                 recorder.add(
                         Event.of(now, Event.Kind.RESOLVED, posted.labels(), detail).with(times));

@@ -44,13 +44,16 @@ record IncidentIo(
     @Override
     public Delivery send(Notification notification, Renderer render)
             throws IOException, InterruptedException {
-        byte[] body = new WebhookBody(notification, maxAlerts, externalUrl).bytes("1");
-        if (body.length > MAX_BYTES) {
+        var whole = new WebhookBody(notification, maxAlerts, externalUrl);
+        byte[] body = whole.bytes("1");
+        boolean tooLarge = body.length > MAX_BYTES;
+        if (tooLarge) {
             render.report(Cause.TRUNCATED, "the event exceeds 512 KiB");
             body = shortened(notification);
         }
         Answer response = sender.send(Request.json(Urls.of(url), body, timeout));
-        return Answers.judge(response, details(response), "");
+        Delivery result = Answers.judge(response, details(response), "");
+        return tooLarge ? result : whole.noted(result);
     }
 
     /// Shortens long annotations, then halves the number of alerts until the event fits.

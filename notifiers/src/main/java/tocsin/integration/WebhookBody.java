@@ -4,7 +4,9 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import tocsin.alert.Alert;
+import tocsin.history.internal.Truncation;
 import tocsin.labels.Labels;
+import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.template.TemplateData;
 
@@ -44,6 +46,18 @@ public final class WebhookBody {
         int kept = maxAlerts > 0 ? (int) Math.min(maxAlerts, all) : all;
         this.alerts = notification.alerts().subList(0, kept);
         this.truncated = all - kept;
+    }
+
+    /// Adds to a successful result which alerts the payload had, if it left some out.
+    public Delivery noted(Delivery result) {
+        return truncated > 0 && result instanceof Delivery.Delivered(var data, String reply)
+                ? new Delivery.Delivered(
+                        data,
+                        reply
+                                + Truncation.note(
+                                        alerts.stream().map(Alert::fingerprint).toList(),
+                                        alerts.size() + truncated))
+                : result;
     }
 
     /// The notification with only the alerts that the payload includes.

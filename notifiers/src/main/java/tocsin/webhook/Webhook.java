@@ -46,17 +46,19 @@ record Webhook(
         if (target.isBlank()) {
             throw new UnsendableException("webhook URL is empty after templating");
         }
-        return sender.deliver(
-                new HttpSender.Request(
-                        "POST",
-                        Urls.of(target),
-                        body(notification, render),
-                        Map.of(
-                                "Content-Type",
-                                "application/json",
-                                "Idempotency-Key",
-                                notification.idempotencyKey()),
-                        timeout));
+        var body = new WebhookBody(notification, maxAlerts, externalUrl);
+        return body.noted(
+                sender.deliver(
+                        new HttpSender.Request(
+                                "POST",
+                                Urls.of(target),
+                                bytes(body, render),
+                                Map.of(
+                                        "Content-Type",
+                                        "application/json",
+                                        "Idempotency-Key",
+                                        notification.idempotencyKey()),
+                                timeout)));
     }
 
     @Override
@@ -64,8 +66,7 @@ record Webhook(
         return Objects.requireNonNull(lastUrl.get());
     }
 
-    private byte[] body(Notification notification, Renderer render) throws WordingException {
-        var body = new WebhookBody(notification, maxAlerts, externalUrl);
+    private byte[] bytes(WebhookBody body, Renderer render) throws WordingException {
         return payload.isPresent()
                 ? Json.encode(payload.get().renderPayload(render.about(body.told())))
                 : body.bytes("4");

@@ -3,6 +3,7 @@ package tocsin.pipeline.internal;
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.notify.Muting;
+import tocsin.reason.Reason;
 
 import java.time.Instant;
 import java.util.List;
@@ -47,6 +48,24 @@ public record BacklogEntry(
         /// Copies the list.
         public Skip {
             by = List.copyOf(by);
+        }
+
+        /// The typed reason.
+        public Reason reason() {
+            return reasonOf(text);
+        }
+
+        /// The typed reason for the text of a skip, which is all that its history event has.
+        public static Reason reasonOf(String text) {
+            if (text.equals(PastMuting.TOO_SHORT.text())) {
+                return Reason.ENDED_BEFORE_FLUSH;
+            }
+            if (text.startsWith(PastMuting.AT_THE_TIME + "inhibited")) {
+                return Reason.INHIBITED;
+            }
+            return text.startsWith(PastMuting.AT_THE_TIME + "silenced")
+                    ? Reason.SILENCED
+                    : Reason.TIME_MUTED;
         }
     }
 

@@ -31,9 +31,10 @@ import java.util.stream.Stream;
 /// end. An instance caches what it reads, so use it within one task.
 final class PastMuting {
     private static final int MAX_REASONS = 3;
+    static final String AT_THE_TIME = "at the time, it was ";
 
     /// Muting is reported by cause, and the wait for a first flush is closest to a time interval.
-    private static final Skip TOO_SHORT =
+    static final Skip TOO_SHORT =
             new Skip(Cause.MUTE_TIME, List.of("group_wait"), "it ended within group_wait");
 
     private final List<InhibitRule> rules;
@@ -80,7 +81,7 @@ final class PastMuting {
                 reasons.stream()
                         .limit(MAX_REASONS)
                         .map(Skip::text)
-                        .collect(Collectors.joining(", then ", "at the time, it was ", ""));
+                        .collect(Collectors.joining(", then ", AT_THE_TIME, ""));
         return Optional.of(new Skip(reasons.getFirst().cause(), reasons.getFirst().by(), text));
     }
 

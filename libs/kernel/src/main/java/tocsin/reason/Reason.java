@@ -1,0 +1,167 @@
+package tocsin.reason;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Where a sample, rule, alert or notification stopped, or that it arrived. The order follows the
+/// way from a sample to a receiver. Codes are stable, and later releases may add more.
+public enum Reason {
+    /// A selector matches nothing, and never did recently.
+    SERIES_MISSING("without series"),
+    /// The metric exists, but no series has the labels that a selector asks for.
+    LABEL_MISMATCH("without matching labels"),
+    /// The series of a selector have stopped.
+    SERIES_STOPPED("with stopped series"),
+    /// A sample was rejected for its labels or its value.
+    SAMPLE_INVALID("with invalid samples"),
+    /// A sample was rejected as too old, or as out of order.
+    SAMPLE_TOO_OLD("with old samples"),
+    /// A sample was rejected because its time is too far ahead.
+    SAMPLE_IN_FUTURE("with future samples"),
+    /// A sample was rejected because its timestamp has another value, or a rule writes its series.
+    SAMPLE_CONFLICT("with conflicting samples"),
+    /// A series was rejected by a limit on series, labels or memory.
+    SERIES_LIMIT("over a series limit"),
+    /// An OTLP point could not be translated.
+    OTLP_REJECTED("with rejected OTLP points"),
+    /// Only the standby replica of an HA pair sends a series.
+    HA_STANDBY("with standby samples"),
+    /// A write request was unreadable, or could not be stored.
+    WRITE_FAILED("with failed writes"),
+    /// An alert keeps its state because samples are overdue.
+    SAMPLES_LATE("held for late samples"),
+    /// A window is too short for the interval of its samples.
+    WINDOW_TOO_SHORT("with a short window"),
+    /// The series are too new for a window or an offset.
+    TOO_FEW_SAMPLES("with too few samples"),
+    /// The recording rule behind a selector fails or has no result.
+    RECORDING_RULE_EMPTY("without recorded series"),
+    /// The sides of a binary operation have no series with matching labels.
+    JOIN_MISMATCH("without a join partner"),
+    /// The condition of a rule is false.
+    CONDITION_FALSE("with a false condition"),
+    /// A function has no result for its input.
+    NO_RESULT("without a result"),
+    /// A function for counters is applied to a gauge.
+    RATE_OF_GAUGE("with a rate of a gauge"),
+    /// A template uses a label that the result lacks.
+    TEMPLATE_LABEL_MISSING("with a missing label"),
+    /// A reload failed, so a change is not in force.
+    RELOAD_FAILED("not loaded"),
+    /// A rule file has errors and is quarantined.
+    FILE_QUARANTINED("quarantined"),
+    /// Members have different rule files or routing.
+    CONFIG_DIFFERS("with differing configurations"),
+    /// The evaluation of a rule failed.
+    RULE_FAILED("failed"),
+    /// A rule has more results than the `limit` of its group.
+    RULE_LIMIT("over the group's limit"),
+    /// The condition is true, but no evaluation has seen that.
+    NOT_EVALUATED("not evaluated"),
+    /// The condition is true, but evaluations were skipped.
+    EVALUATION_SKIPPED("skipped"),
+    /// The condition has not held for the rule's `for` yet.
+    PENDING("pending"),
+    /// The condition ended before the rule's `for` had passed.
+    PENDING_RESET("reset while pending"),
+    /// A rule fires, and its alerts go on to routing.
+    FIRING("firing"),
+    /// The rule's group is evaluated without notifying.
+    RULE_SHADOWED("in a shadowed group"),
+    /// `alert_relabel_configs` drops the alert.
+    RELABEL_DROPPED("dropped by relabelling"),
+    /// The alerts of rules go only to external Alertmanagers.
+    OWN_PIPELINE_OFF("not routed here"),
+    /// A posted alert, or its request, was invalid.
+    ALERT_INVALID("rejected as invalid"),
+    /// A posted alert exceeded a size limit.
+    ALERT_TOO_LARGE("rejected as too large"),
+    /// The limit on all alerts rejected it.
+    ALERT_LIMIT("rejected by the alert limit"),
+    /// The limit on alerts of one name rejected it.
+    ALERT_NAME_LIMIT("rejected by the limit per name"),
+    /// The memory for alerts was used up.
+    ALERT_MEMORY("rejected for lack of memory"),
+    /// The alert had ended when it arrived.
+    POSTED_ENDED("posted already ended"),
+    /// The alert needs a group beyond the limit.
+    GROUP_LIMIT("over the group limit"),
+    /// The receiver has no integrations.
+    NO_INTEGRATIONS("without an integration"),
+    /// A new group waits for its first flush.
+    GROUP_WAIT("waiting for group_wait"),
+    /// The group waits for its next flush.
+    GROUP_INTERVAL("waiting for group_interval"),
+    /// A flush is due, but the member does not notify yet.
+    DISPATCH_NOT_STARTED("waiting for the start"),
+    /// The alert ended before its group was flushed.
+    ENDED_BEFORE_FLUSH("ended before the flush"),
+    /// Another alert inhibits it.
+    INHIBITED("inhibited"),
+    /// A silence mutes it.
+    SILENCED("silenced"),
+    /// A time interval mutes its route.
+    TIME_MUTED("muted by a time interval"),
+    /// An acknowledgement stops an escalation.
+    ACKNOWLEDGED("acknowledged"),
+    /// A fallback or an escalation has not been needed.
+    NOT_NEEDED("not needed"),
+    /// The notification waits for its turn.
+    QUEUED("queued"),
+    /// The notification waits for the receiver's rate limit.
+    RATE_LIMITED("behind a rate limit"),
+    /// The receiver asked for a pause.
+    RECEIVER_PAUSED("paused by the receiver"),
+    /// The notification waits because the receiver fails.
+    RECEIVER_DOWN("queued for a failing receiver"),
+    /// No majority of members is reachable.
+    MINORITY_HOLD("held in a minority"),
+    /// A request is in flight.
+    SENDING("being sent"),
+    /// Attempts have failed, and will be repeated.
+    DELIVERY_RETRYING("being retried"),
+    /// The receiver rejected the notification.
+    DELIVERY_REJECTED("rejected by the receiver"),
+    /// The notification passed its deadline, or a limit of the outbox.
+    DELIVERY_EXPIRED("given up"),
+    /// An operator dropped the notification.
+    OUTBOX_DROPPED("dropped from the outbox"),
+    /// A reload removed the integration.
+    INTEGRATION_REMOVED("for a removed integration"),
+    /// Shadow mode recorded the notification instead of sending it.
+    SHADOW_RECORDED("only recorded in shadow mode"),
+    /// Shadow mode keeps the notification in the outbox.
+    SHADOW_WAITING("waiting in shadow mode"),
+    /// The notification was sent, but `max_alerts` left the alert out.
+    TRUNCATED("left out by max_alerts"),
+    /// The receiver accepted the notification.
+    SENT("sent"),
+    /// The receiver accepted a resolved notification.
+    RESOLUTION_SENT("sent as resolved"),
+    /// No resolved notification was sent, or none yet.
+    RESOLUTION_NOT_SENT("not sent as resolved"),
+    /// Nothing is on record.
+    UNKNOWN("without a known reason");
+
+    private final String summary;
+
+    Reason(String summary) {
+        this.summary = summary;
+    }
+
+    /// The name in JSON, in the history and on the command line.
+    public String code() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /// The words that follow a number of alerts, as in "8 sent".
+    public String summary() {
+        return summary;
+    }
+
+    /// Finds a reason by its code.
+    public static Optional<Reason> of(String code) {
+        return Stream.of(values()).filter(each -> each.code().equals(code)).findFirst();
+    }
+}
