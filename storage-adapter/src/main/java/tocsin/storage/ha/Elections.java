@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
+import tocsin.reason.Reason;
 import tocsin.replica.ReplicatedMap;
 import tocsin.storage.head.RefusedSeriesException;
 
@@ -164,6 +165,7 @@ final class Elections {
         });
         if (states.size() >= MAX_PAIRS) {
             throw new RefusedSeriesException(
+                    Reason.SERIES_LIMIT,
                     "the limit of "
                             + MAX_PAIRS
                             + " HA pairs is reached; check --ha-tracker.cluster-label");

@@ -9,6 +9,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
+import tocsin.reason.Reason;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.rules.SampleSink;
@@ -228,6 +229,7 @@ public final class HaTracker {
             Sender sender = Sender.of(settings, labels::value);
             if (sender.pair().length() + sender.replica().length() > MAX_LABEL_CHARACTERS) {
                 throw new RefusedSeriesException(
+                        Reason.SERIES_LIMIT,
                         "the HA cluster and replica labels exceed "
                                 + MAX_LABEL_CHARACTERS
                                 + " characters");

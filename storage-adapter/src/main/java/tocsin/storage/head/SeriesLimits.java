@@ -2,6 +2,7 @@ package tocsin.storage.head;
 
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
+import tocsin.reason.Reason;
 
 /// Limits on series. They protect the heap, which notifications need too.
 ///
@@ -68,6 +69,7 @@ public record SeriesLimits(int series, int labels, int nameLength, int valueLeng
     /// @param series the labels as text
     public static RefusedSeriesException tooLarge(String series) {
         return new RefusedSeriesException(
+                Reason.SERIES_LIMIT,
                 "series "
                         + shortened(series)
                         + ": labels of more than "
@@ -76,7 +78,8 @@ public record SeriesLimits(int series, int labels, int nameLength, int valueLeng
     }
 
     private static RefusedSeriesException refused(Labels of, String reason) {
-        return new RefusedSeriesException("series " + shortened(of) + ": " + reason);
+        return new RefusedSeriesException(
+                Reason.SERIES_LIMIT, "series " + shortened(of) + ": " + reason);
     }
 
     /// Truncates before formatting, because the labels may be very long.

@@ -3,6 +3,7 @@ package tocsin.storage.head;
 import tocsin.labels.Labels;
 import tocsin.memory.Admission;
 import tocsin.memory.MemoryPool;
+import tocsin.reason.Reason;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,7 +48,7 @@ final class SeriesMemory {
         if (!pool.fits(metric(labels), bytes, admission)) {
             pool.reject(metric(labels));
             throw new RefusedSeriesException(
-                    "new series rejected: " + pool.explain(metric(labels)));
+                    Reason.SERIES_LIMIT, "new series rejected: " + pool.explain(metric(labels)));
         }
         return bytes;
     }
@@ -106,7 +107,7 @@ final class SeriesMemory {
             String metric = metric(series.labels());
             pool.reject(metric);
             throw new RefusedSeriesException(
-                    "out-of-order sample rejected: " + pool.explain(metric));
+                    Reason.SERIES_LIMIT, "out-of-order sample rejected: " + pool.explain(metric));
         }
     }
 

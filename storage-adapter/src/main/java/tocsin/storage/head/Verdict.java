@@ -1,6 +1,9 @@
 package tocsin.storage.head;
 
+import tocsin.reason.Reason;
+
 /// The result of appending a sample.
+
 public enum Verdict {
     /// Stored at the end of its series.
     STORED,
@@ -29,6 +32,15 @@ public enum Verdict {
     /// Whether the sample is there now.
     public boolean isStored() {
         return isNew() || this == SAME;
+    }
+
+    /// The typed reason, for a sample that was not stored.
+    public Reason reason() {
+        return switch (this) {
+            case OUT_OF_ORDER, OUT_OF_BOUNDS, TOO_OLD -> Reason.SAMPLE_TOO_OLD;
+            case DUPLICATE, OVERRULED -> Reason.SAMPLE_CONFLICT;
+            case STORED, STORED_LATE, SAME, SERIES_GONE -> Reason.UNKNOWN;
+        };
     }
 
     /// The message for the client; Prometheus's, where it has one.

@@ -218,6 +218,15 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
         return text;
     }
 
+    /// The labels for a report, even if they are invalid. Long text is truncated.
+    Labels decoded() {
+        var pairs = new String[2 * count];
+        for (int i = 0; i < pairs.length; i++) {
+            pairs[i] = lenient(spans[2 * i], spans[2 * i + 1]);
+        }
+        return Labels.of(pairs);
+    }
+
     /// Formats the labels for error messages, even if they are invalid.
     @Override
     public String toString() {

@@ -1,5 +1,7 @@
 package tocsin.storage.ingest;
 
+import tocsin.labels.Labels;
+import tocsin.reason.Reason;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.ha.HaTracker;
 import tocsin.storage.ha.ReplicaFilter;
@@ -20,11 +22,19 @@ public final class RemoteWriteReceiver {
     private final Metadata metadata;
     private final boolean zerosAtStarts;
     private final Supplier<ReplicaFilter> filters;
+    private final RejectionListener listener;
 
     /// Writes into a store.
     public RemoteWriteReceiver(
             LocalStore store, InstantSource clock, IngestMetrics metrics, Metadata metadata) {
-        this(store, clock, metrics, metadata, false, () -> ReplicaFilter.NONE);
+        this(
+                store,
+                clock,
+                metrics,
+                metadata,
+                false,
+                () -> ReplicaFilter.NONE,
+                RejectionListener.NONE);
     }
 
     private RemoteWriteReceiver(
@@ -33,7 +43,9 @@ public final class RemoteWriteReceiver {
             IngestMetrics metrics,
             Metadata metadata,
             boolean zerosAtStarts,
-            Supplier<ReplicaFilter> filters) {
+            Supplier<ReplicaFilter> filters,
+            RejectionListener listener) {
+        this.listener = listener;
         this.filters = filters;
         this.zerosAtStarts = zerosAtStarts;
         this.store = store;
@@ -45,13 +57,19 @@ public final class RemoteWriteReceiver {
     /// Returns a receiver that stores a zero at each counter's start time, for
     /// `created-timestamp-zero-ingestion`.
     public RemoteWriteReceiver withZerosAtStarts() {
-        return new RemoteWriteReceiver(store, clock, metrics, metadata, true, filters);
+        return new RemoteWriteReceiver(store, clock, metrics, metadata, true, filters, listener);
     }
 
     /// Returns a receiver that deduplicates HA pairs.
     public RemoteWriteReceiver withHaTracker(HaTracker tracker) {
         return new RemoteWriteReceiver(
-                store, clock, metrics, metadata, zerosAtStarts, tracker::timedFilter);
+                store, clock, metrics, metadata, zerosAtStarts, tracker::timedFilter, listener);
+    }
+
+    /// Returns a receiver that reports what it does not store.
+    public RemoteWriteReceiver withListener(RejectionListener other) {
+        return new RemoteWriteReceiver(
+                store, clock, metrics, metadata, zerosAtStarts, filters, other);
     }
 
     /// Stores a `prometheus.WriteRequest`, and blocks until it is committed.
@@ -73,23 +91,32 @@ public final class RemoteWriteReceiver {
         var batch = store.batch();
         var appender =
                 new RequestAppender(
-                        batch, clock.instant().toEpochMilli(), zerosAtStarts, filters.get());
+                        batch,
+                        clock.instant().toEpochMilli(),
+                        zerosAtStarts,
+                        filters.get(),
+                        listener);
         try {
             try {
                 message.into(appender);
             } catch (CorruptDataException e) {
                 appender.reasons.add(String.valueOf(e.getMessage()));
+                listener.rejected(
+                        Reason.WRITE_FAILED, Labels.EMPTY, String.valueOf(e.getMessage()));
             }
             if (appender.newest != Long.MIN_VALUE) {
                 metrics.lag(clock.millis() - appender.newest);
             }
             batch.commit();
             metrics.exemplars(appender.exemplars);
-            return batch.retryReason()
-                    .<WriteOutcome>map(WriteOutcome.Failed::new)
-                    .orElseGet(appender::outcome);
+            return batch.retryReason().map(this::failed).orElseGet(appender::outcome);
         } catch (IOException e) {
-            return new WriteOutcome.Failed(String.valueOf(e.getMessage()));
+            return failed(String.valueOf(e.getMessage()));
         }
+    }
+
+    private WriteOutcome failed(String message) {
+        listener.rejected(Reason.WRITE_FAILED, Labels.EMPTY, message);
+        return new WriteOutcome.Failed(message);
     }
 }

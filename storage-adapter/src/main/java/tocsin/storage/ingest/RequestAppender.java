@@ -1,6 +1,7 @@
 package tocsin.storage.ingest;
 
 import tocsin.promql.value.StaleMarker;
+import tocsin.reason.Reason;
 import tocsin.storage.chunk.IntHistogram;
 import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.ha.ReplicaFilter;
@@ -26,12 +27,19 @@ final class RequestAppender {
     private final long latest;
     private final boolean zerosAtStarts;
     private final ReplicaFilter replicas;
+    private final RejectionListener listener;
 
     /// Whether the current series comes from a standby replica. Its samples are counted as written,
     /// because a remote write 2.0 sender treats a lower count as an error.
     private boolean standby;
 
-    RequestAppender(Batch batch, long nowMillis, boolean zerosAtStarts, ReplicaFilter replicas) {
+    RequestAppender(
+            Batch batch,
+            long nowMillis,
+            boolean zerosAtStarts,
+            ReplicaFilter replicas,
+            RejectionListener listener) {
+        this.listener = listener;
         this.replicas = replicas;
         this.batch = batch;
         this.zerosAtStarts = zerosAtStarts;
@@ -42,12 +50,14 @@ final class RequestAppender {
     boolean on(RawLabels labels) throws IOException {
         try {
             standby = !replicas.accept(labels);
-            if (!standby) {
+            if (standby) {
+                listener.droppedFromStandby(labels::decoded);
+            } else {
                 batch.on(labels);
             }
             return true;
         } catch (RefusedSeriesException e) {
-            reasons.add(String.valueOf(e.getMessage()));
+            reject(e.reason(), labels, String.valueOf(e.getMessage()));
             return false;
         }
     }
@@ -111,7 +121,7 @@ final class RequestAppender {
                 refuse(verdict, labels);
             }
         } catch (RefusedSeriesException e) {
-            reasons.add(String.valueOf(e.getMessage()));
+            reject(e.reason(), labels, String.valueOf(e.getMessage()));
         }
     }
 
@@ -130,7 +140,7 @@ final class RequestAppender {
         newest = Math.max(newest, histogram.timestamp());
         String problem = histogram.problem();
         if (problem != null) {
-            reasons.add(problem + " for series " + labels);
+            reject(Reason.SAMPLE_INVALID, labels, problem + " for series " + labels);
             return;
         }
         try {
@@ -144,7 +154,7 @@ final class RequestAppender {
                 refuse(verdict, labels);
             }
         } catch (RefusedSeriesException e) {
-            reasons.add(String.valueOf(e.getMessage()));
+            reject(e.reason(), labels, String.valueOf(e.getMessage()));
         }
     }
 
@@ -158,7 +168,7 @@ final class RequestAppender {
             }
             return true;
         } catch (RefusedSeriesException e) {
-            reasons.add(String.valueOf(e.getMessage()));
+            reject(e.reason(), labels, String.valueOf(e.getMessage()));
             return false;
         }
     }
@@ -169,7 +179,7 @@ final class RequestAppender {
                 replicas.declinedStaleMarker(labels.toLabels(), timestamp);
             }
         } catch (RefusedSeriesException e) {
-            reasons.add(String.valueOf(e.getMessage()));
+            reject(e.reason(), labels, String.valueOf(e.getMessage()));
         }
     }
 
@@ -205,7 +215,10 @@ final class RequestAppender {
 
     private boolean isFuture(RawLabels labels, long timestamp) {
         if (timestamp > latest) {
-            reasons.add("out of bounds: timestamp is too far in the future for series " + labels);
+            reject(
+                    Reason.SAMPLE_IN_FUTURE,
+                    labels,
+                    "out of bounds: timestamp is too far in the future for series " + labels);
             return true;
         }
         return false;
@@ -213,8 +226,14 @@ final class RequestAppender {
 
     private void refuse(Verdict verdict, RawLabels labels) {
         if (verdict != Verdict.OVERRULED) {
-            reasons.add(verdict.message() + " for series " + labels);
+            reject(verdict.reason(), labels, verdict.message() + " for series " + labels);
         }
+    }
+
+    /// Reports a rejection to the client and to the listener.
+    void reject(Reason reason, RawLabels labels, String message) {
+        reasons.add(message);
+        listener.rejected(reason, labels.decoded(), message);
     }
 
     WriteOutcome outcome() {

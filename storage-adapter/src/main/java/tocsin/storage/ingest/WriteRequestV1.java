@@ -1,6 +1,7 @@
 package tocsin.storage.ingest;
 
 import tocsin.labels.LabelsBuilder;
+import tocsin.reason.Reason;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.codec.internal.SeriesProto;
@@ -46,7 +47,7 @@ final class WriteRequestV1 {
         String problem = labels.problem();
         if (problem != null) {
             metrics.invalidLabels();
-            appender.reasons.add(problem);
+            appender.reject(Reason.SAMPLE_INVALID, labels, problem);
         } else if (appender.on(labels)) {
             while (in.next()) {
                 switch (in.field()) {

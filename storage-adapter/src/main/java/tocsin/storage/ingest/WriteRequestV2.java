@@ -3,6 +3,7 @@ package tocsin.storage.ingest;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.LabelsBuilder;
+import tocsin.reason.Reason;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.head.Exemplars;
@@ -79,7 +80,8 @@ final class WriteRequestV2 {
         String problem = problem();
         if (problem != null) {
             metrics.invalidLabels();
-            appender.reasons.add(problem);
+            appender.reject(
+                    refsBroken ? Reason.WRITE_FAILED : Reason.SAMPLE_INVALID, labels, problem);
         } else {
             contents(appender, to);
         }

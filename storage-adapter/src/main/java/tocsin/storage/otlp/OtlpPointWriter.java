@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
+import tocsin.reason.Reason;
 import tocsin.storage.chunk.IntHistogram;
 import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.head.Batch;
@@ -12,6 +13,7 @@ import tocsin.storage.head.LabelKey;
 import tocsin.storage.head.RefusedSeriesException;
 import tocsin.storage.head.Verdict;
 import tocsin.storage.ingest.HistogramRules;
+import tocsin.storage.ingest.RejectionListener;
 
 import java.io.IOException;
 import java.util.List;
@@ -28,6 +30,7 @@ final class OtlpPointWriter {
     private final OtlpTranslation rules;
     private final long latest;
     private final boolean zerosAtStarts;
+    private final RejectionListener listener;
     private String problem = "";
 
     /// The stored labels of the batch's current series.
@@ -44,7 +47,9 @@ final class OtlpPointWriter {
             ReplicaFilter replicas,
             OtlpTranslation rules,
             long nowMillis,
-            boolean zerosAtStarts) {
+            boolean zerosAtStarts,
+            RejectionListener listener) {
+        this.listener = listener;
         this.zerosAtStarts = zerosAtStarts;
         this.replicas = replicas;
         this.batch = batch;
@@ -75,7 +80,8 @@ final class OtlpPointWriter {
             throw new RefusedPointException("a data point without a time");
         }
         if (at > latest) {
-            throw new RefusedPointException("out of bounds: timestamp is too far in the future");
+            throw new RefusedPointException(
+                    Reason.SAMPLE_IN_FUTURE, "out of bounds: timestamp is too far in the future");
         }
         problem = "";
         long start = OtlpPointReader.millis(basis.startNanos());
@@ -99,7 +105,7 @@ final class OtlpPointWriter {
             case OtlpPoint.Summary summary -> summary(name, labels, at, summary);
         }
         if (!problem.isEmpty()) {
-            throw new RefusedPointException(problem);
+            throw new RefusedPointException(null, problem);
         }
         return at;
     }
@@ -194,6 +200,7 @@ final class OtlpPointWriter {
     private void put(Labels series, long at, double value) throws IOException {
         try {
             if (!select(replicas.apply(series, at))) {
+                listener.droppedFromStandby(() -> series);
                 if (StaleMarker.is(value)) {
                     replicas.declinedStaleMarker(series, at);
                 }
@@ -208,7 +215,7 @@ final class OtlpPointWriter {
             }
             note(batch.add(at, value), series);
         } catch (RefusedSeriesException e) {
-            note(String.valueOf(e.getMessage()));
+            note(e.reason(), series, String.valueOf(e.getMessage()));
         }
     }
 
@@ -216,11 +223,12 @@ final class OtlpPointWriter {
             throws IOException {
         String wrong = histogram.isStale() ? null : HistogramRules.problem(histogram);
         if (wrong != null) {
-            note(wrong + " for series " + series);
+            note(Reason.SAMPLE_INVALID, series, wrong + " for series " + series);
             return;
         }
         try {
             if (!select(replicas.apply(series, at))) {
+                listener.droppedFromStandby(() -> series);
                 return;
             }
             if (delta != null && !histogram.isStale()) {
@@ -232,7 +240,7 @@ final class OtlpPointWriter {
                 note(batch.add(at, histogram), series);
             }
         } catch (RefusedSeriesException e) {
-            note(String.valueOf(e.getMessage()));
+            note(e.reason(), series, String.valueOf(e.getMessage()));
         }
         exemplars(series, exemplars);
     }
@@ -252,17 +260,18 @@ final class OtlpPointWriter {
                 }
             }
         } catch (RefusedSeriesException e) {
-            note(String.valueOf(e.getMessage()));
+            note(e.reason(), series, String.valueOf(e.getMessage()));
         }
     }
 
     private void note(Verdict verdict, Labels series) {
         if (!verdict.isStored()) {
-            note(verdict.message() + " for series " + series);
+            note(verdict.reason(), series, verdict.message() + " for series " + series);
         }
     }
 
-    private void note(String what) {
+    private void note(Reason reason, Labels series, String what) {
+        listener.rejected(reason, series, what);
         problem = problem.isEmpty() ? what : problem;
     }
 

@@ -3,12 +3,15 @@ package tocsin.storage.otlp;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.cluster.PeerChannel;
+import tocsin.labels.Labels;
 import tocsin.memory.MemoryPool;
+import tocsin.reason.Reason;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.ha.HaTracker;
 import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.head.Batch;
 import tocsin.storage.ingest.Metadata;
+import tocsin.storage.ingest.RejectionListener;
 import tocsin.storage.local.LocalStore;
 
 import java.io.IOException;
@@ -42,7 +45,8 @@ public final class OtlpReceiver {
             Supplier<ReplicaFilter> filters,
             boolean zerosAtStarts,
             @Nullable Lock deltas,
-            @Nullable DeltaPeers peers) {}
+            @Nullable DeltaPeers peers,
+            RejectionListener listener) {}
 
     /// Creates a receiver for a store.
     ///
@@ -59,7 +63,7 @@ public final class OtlpReceiver {
                 rules,
                 metrics,
                 metadata,
-                new Features(() -> ReplicaFilter.NONE, false, null, null));
+                new Features(() -> ReplicaFilter.NONE, false, null, null, RejectionListener.NONE));
     }
 
     private OtlpReceiver(
@@ -84,20 +88,42 @@ public final class OtlpReceiver {
                         tracker::timedFilter,
                         features.zerosAtStarts(),
                         features.deltas(),
-                        features.peers()));
+                        features.peers(),
+                        features.listener()));
+    }
+
+    /// Returns a receiver that reports what it does not store.
+    public OtlpReceiver withListener(RejectionListener listener) {
+        return with(
+                new Features(
+                        features.filters(),
+                        features.zerosAtStarts(),
+                        features.deltas(),
+                        features.peers(),
+                        listener));
     }
 
     /// Returns a receiver that stores a zero at each counter's start time, for
     /// `created-timestamp-zero-ingestion`.
     public OtlpReceiver withZerosAtStarts() {
-        return with(new Features(features.filters(), true, features.deltas(), features.peers()));
+        return with(
+                new Features(
+                        features.filters(),
+                        true,
+                        features.deltas(),
+                        features.peers(),
+                        features.listener()));
     }
 
     /// Returns a receiver that adds up delta points, for `otlp-deltatocumulative`.
     public OtlpReceiver withDeltaConversion() {
         return with(
                 new Features(
-                        features.filters(), features.zerosAtStarts(), new ReentrantLock(), null));
+                        features.filters(),
+                        features.zerosAtStarts(),
+                        new ReentrantLock(),
+                        null,
+                        features.listener()));
     }
 
     /// Returns a receiver that adds up delta points together with the members that replicate its
@@ -120,7 +146,8 @@ public final class OtlpReceiver {
                                 features.filters(),
                                 features.zerosAtStarts(),
                                 new ReentrantLock(),
-                                peers));
+                                peers,
+                                features.listener()));
         peers.serve(receiver::writeHere, new StoredTotals(store), executor);
         return receiver;
     }
@@ -159,30 +186,38 @@ public final class OtlpReceiver {
                         features.filters().get(),
                         now,
                         clock.millis(),
-                        features.zerosAtStarts());
+                        features.zerosAtStarts(),
+                        features.listener());
         DeltaBatch deltas = deltas(batch);
-        var reader = new OtlpRequestReader(message, now, writer, deltas, metadata);
+        var reader =
+                new OtlpRequestReader(message, now, writer, deltas, metadata, features.listener());
         String broken = "";
         try {
             try {
                 reader.read();
             } catch (CorruptDataException e) {
                 broken = String.valueOf(e.getMessage());
+                features.listener().rejected(Reason.WRITE_FAILED, Labels.EMPTY, broken);
             }
             if (deltas != null) {
                 deltas.flush();
             }
             batch.commit();
         } catch (IOException e) {
-            return new OtlpOutcome.Failed(String.valueOf(e.getMessage()));
+            return failed(String.valueOf(e.getMessage()));
         }
         Optional<String> retry = batch.retryReason();
         if (retry.isPresent()) {
-            return new OtlpOutcome.Failed(retry.get());
+            return failed(retry.get());
         }
         metrics.read(reader.stored(), reader.rejected());
         return broken.isEmpty()
                 ? new OtlpOutcome.Read(reader.rejected(), String.join("\n", reader.reasons()))
                 : new OtlpOutcome.Unreadable(broken);
+    }
+
+    private OtlpOutcome failed(String message) {
+        features.listener().rejected(Reason.WRITE_FAILED, Labels.EMPTY, message);
+        return new OtlpOutcome.Failed(message);
     }
 }

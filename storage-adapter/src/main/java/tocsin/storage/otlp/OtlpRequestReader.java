@@ -3,10 +3,12 @@ package tocsin.storage.otlp;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.reason.Reason;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.ingest.Metadata;
 import tocsin.storage.ingest.Reasons;
+import tocsin.storage.ingest.RejectionListener;
 import tocsin.storage.otlp.OtlpResource.Scope;
 
 import java.io.IOException;
@@ -30,6 +32,7 @@ final class OtlpRequestReader {
     private final OtlpPointWriter writer;
     private final @Nullable DeltaBatch deltas;
     private final Metadata metadata;
+    private final RejectionListener listener;
     private final Reasons reasons = new Reasons();
     private long seen;
     private long rejected;
@@ -42,7 +45,9 @@ final class OtlpRequestReader {
             OtlpTranslation rules,
             OtlpPointWriter writer,
             @Nullable DeltaBatch deltas,
-            Metadata metadata) {
+            Metadata metadata,
+            RejectionListener listener) {
+        this.listener = listener;
         this.deltas = deltas;
         this.in = new ProtoIn(message);
         this.rules = rules;
@@ -237,6 +242,7 @@ final class OtlpRequestReader {
         if (!problem.isEmpty() && points > 0) {
             rejected += points;
             refuse(metric, problem);
+            report(Reason.OTLP_REJECTED, metric, problem);
         }
     }
 
@@ -248,14 +254,33 @@ final class OtlpRequestReader {
             long at =
                     deltas != null && metric.isDelta()
                             ? writer.writeDelta(
-                                    name, resource, point, deltas.point(point.basis(), rejection))
+                                    name,
+                                    resource,
+                                    point,
+                                    deltas.point(
+                                            point.basis(),
+                                            rejection.andThen(why ->
+                                                    report(Reason.OTLP_REJECTED, metric, why))))
                             : writer.write(name, resource, point);
             earliest = Math.min(earliest, at);
             newest = Math.max(newest, at);
         } catch (RefusedPointException e) {
             rejection.accept(String.valueOf(e.getMessage()));
+            e.unreported()
+                    .ifPresent(reason -> report(reason, metric, String.valueOf(e.getMessage())));
         }
         in.range(end, end);
+    }
+
+    /// Reports a rejection under the name that rules would select.
+    private void report(Reason reason, OtlpMetric metric, String why) {
+        String name;
+        try {
+            name = names.metric(metric);
+        } catch (RefusedPointException _) {
+            name = metric.name();
+        }
+        listener.rejectedMetric(reason, name, "OTLP metric " + name + ": " + why);
     }
 
     private void refuse(OtlpMetric metric, String why) {

@@ -1,10 +1,28 @@
 package tocsin.storage.otlp;
 
-/// A data point, or a whole metric, that is not stored.
+import org.jspecify.annotations.Nullable;
+
+import tocsin.reason.Reason;
+
+import java.util.Optional;
+
+/// A metric or a data point cannot be stored.
 final class RefusedPointException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    RefusedPointException(String why) {
-        super(why);
+    private final @Nullable Reason reason;
+
+    RefusedPointException(String message) {
+        this(Reason.OTLP_REJECTED, message);
+    }
+
+    /// @param reason null if the listener already has the rejection, with its series
+    RefusedPointException(@Nullable Reason reason, String message) {
+        super(message, null, false, false);
+        this.reason = reason;
+    }
+
+    Optional<Reason> unreported() {
+        return Optional.ofNullable(reason);
     }
 }

@@ -18,6 +18,7 @@ import tocsin.labels.LabelsBuilder;
 import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.ingest.Metadata;
+import tocsin.storage.ingest.RejectionListener;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.otlp.OtlpMetric.Kind;
 
@@ -53,7 +54,12 @@ final class GeneratedDecoder {
         var batch = store.batch();
         var writer =
                 new OtlpPointWriter(
-                        batch, ReplicaFilter.NONE, rules, now, /* zerosAtStarts= */ false);
+                        batch,
+                        ReplicaFilter.NONE,
+                        rules,
+                        now,
+                        /* zerosAtStarts= */ false,
+                        RejectionListener.NONE);
         var decoder = new GeneratedDecoder(rules, writer, metadata);
         for (var resource :
                 ExportMetricsServiceRequest.parseFrom(message).getResourceMetricsList()) {

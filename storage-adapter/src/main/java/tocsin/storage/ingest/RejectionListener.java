@@ -1,0 +1,24 @@
+package tocsin.storage.ingest;
+
+import tocsin.labels.Labels;
+import tocsin.reason.Reason;
+
+import java.util.function.Supplier;
+
+/// Learns of the samples that a receiver does not store. It is called on the threads of requests.
+public interface RejectionListener {
+    /// Ignores everything.
+    RejectionListener NONE = (_, _, _) -> {};
+
+    /// Reports a rejected sample or series.
+    ///
+    /// @param series empty if the labels are unreadable
+    void rejected(Reason reason, Labels series, String message);
+
+    /// Reports rejected samples of which only the metric name is known.
+    default void rejectedMetric(Reason reason, String metric, String message) {}
+
+    /// Reports a series that was dropped because its sender is the standby of an HA pair. That is
+    /// half of all series, so labels are decoded only on request.
+    default void droppedFromStandby(Supplier<Labels> series) {}
+}
