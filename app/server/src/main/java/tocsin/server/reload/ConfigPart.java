@@ -66,6 +66,8 @@ public final class ConfigPart {
 
     private volatile String versionRead = "";
 
+    private volatile List<String> ruleGlobsRead = List.of();
+
     /// The parsed configuration.
     ///
     /// @param hash the hash of `alertmanager.yml`, its included files and its variables
@@ -139,6 +141,7 @@ public final class ConfigPart {
                         : TocsinFile.Read.DEFAULTS.with(this::flagged);
         var globs = new ArrayList<>(ruleGlobs);
         globs.addAll(tocsin.ruleFiles());
+        ruleGlobsRead = List.copyOf(globs);
         if (watches) {
             this.globs =
                     Stream.concat(globs.stream(), reader.watchedGlobs(file, text).stream())
@@ -186,9 +189,11 @@ public final class ConfigPart {
 
     private List<RuleGroupSpec> rules(
             List<String> files, TocsinFile.Read tocsin, Problems problems) {
-        return tocsin.evaluation().quarantine()
-                ? ruleFiles.read(files, problems)
-                : RuleFiles.read(files, RuleTemplates.checking(this::check), problems);
+        if (tocsin.evaluation().quarantine()) {
+            return ruleFiles.read(files, problems);
+        }
+        ruleFiles.release();
+        return RuleFiles.read(files, RuleTemplates.checking(this::check), problems);
     }
 
     private TocsinFile.Evaluation flagged(TocsinFile.Evaluation written) {
@@ -259,6 +264,11 @@ public final class ConfigPart {
                 current.map(loaded -> loaded.routing().sources()).orElse(ConfigSources.NONE);
         return reader.readSubmitted(file, text, running, problems)
                 .orElseThrow(() -> new IllegalArgumentException(problems.report().strip()));
+    }
+
+    /// The patterns of rule files in the last attempt to load.
+    public List<String> ruleGlobs() {
+        return ruleGlobsRead;
     }
 
     /// The quarantined rule files.

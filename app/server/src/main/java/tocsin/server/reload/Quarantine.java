@@ -65,6 +65,12 @@ final class Quarantine {
         return quarantined;
     }
 
+    /// Forgets the quarantined files, after quarantine was turned off.
+    void release() {
+        since.clear();
+        quarantined = List.of();
+    }
+
     private Path kept(Path file) {
         String name = file.toAbsolutePath().normalize().toString();
         return folder.resolve(

@@ -6,8 +6,12 @@ import tocsin.alertmanagers.Discovery;
 import tocsin.alertmanagers.Discovery.TargetGroup;
 import tocsin.config.TocsinFile;
 import tocsin.duration.DurationText;
+import tocsin.labels.Quoting;
+import tocsin.relabel.RelabelRule;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Prints the rule engine's settings in Prometheus's format, for `/status/config`.
@@ -44,10 +48,17 @@ final class RuleEngineYaml {
 
     /// Omits secrets.
     private static void alerting(Alerting alerting, StringBuilder yaml) {
-        if (alerting.alertmanagers().isEmpty()) {
+        if (alerting.alertmanagers().isEmpty() && alerting.relabel().isEmpty()) {
             return;
         }
-        yaml.append("alerting:\n  alertmanagers:\n");
+        yaml.append("alerting:\n");
+        if (!alerting.relabel().isEmpty()) {
+            yaml.append("  alert_relabel_configs:\n");
+            alerting.relabel().forEach(rule -> relabel(rule.terms(), yaml));
+        }
+        if (!alerting.alertmanagers().isEmpty()) {
+            yaml.append("  alertmanagers:\n");
+        }
         for (AlertmanagerSet set : alerting.alertmanagers()) {
             yaml.append("  - scheme: ")
                     .append(set.endpoint().scheme())
@@ -60,6 +71,30 @@ final class RuleEngineYaml {
                 yaml.append("    ").append(found(discovery)).append('\n');
             }
         }
+    }
+
+    /// Omits defaults, which some actions must not be given.
+    private static void relabel(RelabelRule.Terms terms, StringBuilder yaml) {
+        yaml.append("  - action: ").append(terms.action()).append('\n');
+        Map<String, String> defaults = fields(RelabelRule.Terms.DEFAULT);
+        fields(terms)
+                .forEach((key, value) -> {
+                    if (!value.equals(defaults.get(key))) {
+                        yaml.append("    ").append(key).append(": ").append(value).append('\n');
+                    }
+                });
+    }
+
+    private static Map<String, String> fields(RelabelRule.Terms terms) {
+        return new TreeMap<>(
+                Map.of(
+                        "source_labels",
+                                terms.sources().stream().map(Quoting::quote).toList().toString(),
+                        "separator", Quoting.quote(terms.separator()),
+                        "regex", Quoting.quote(terms.regex()),
+                        "modulus", Long.toUnsignedString(terms.modulus()),
+                        "target_label", Quoting.quote(terms.result().target()),
+                        "replacement", Quoting.quote(terms.result().replacement())));
     }
 
     private static String found(Discovery discovery) {
