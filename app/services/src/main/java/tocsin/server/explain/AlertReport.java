@@ -4,13 +4,17 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.pipeline.Explanation;
+import tocsin.reason.Reason;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /// What happened to one alert.
 ///
-/// @param state `firing`, `resolved`, `expired`, or `forgotten` if only the history still has it
+/// @param state `firing`, `resolved`, `expired`, `rejected`, or `forgotten` if only the history
+///   still has it
 /// @param current empty for a past time or a forgotten alert
 /// @param history its latest events, oldest first
 /// @param truncated whether it has older events
@@ -18,6 +22,7 @@ public record AlertReport(
         Fingerprint fingerprint,
         Labels labels,
         String state,
+        Reason reason,
         String verdict,
         Optional<Explanation> current,
         List<EventLine> history,
@@ -31,7 +36,17 @@ public record AlertReport(
         return EventLine.fold(history);
     }
 
-    boolean isFiring() {
-        return state.equals("firing");
+    /// Whether it fires, or its sender lately tried to make it fire.
+    boolean isActive(Instant at) {
+        return state.equals("firing")
+                || (state.equals(PastState.REJECTED) && changedWithin(RejectionSearch.RECENT, at));
+    }
+
+    boolean changedWithin(Duration age, Instant at) {
+        return !history.isEmpty() && history.getLast().event().at().plus(age).isAfter(at);
+    }
+
+    Cause cause() {
+        return new Cause(reason, verdict);
     }
 }

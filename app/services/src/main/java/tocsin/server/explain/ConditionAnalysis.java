@@ -1,14 +1,13 @@
 package tocsin.server.explain;
 
+import static tocsin.server.explain.LiveData.print;
+
 import tocsin.labels.Labels;
-import tocsin.labels.Matcher;
-import tocsin.metering.internal.RequestMemory;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.Printer;
 import tocsin.promql.ast.ValueType;
-import tocsin.promql.parse.Parser;
-import tocsin.promql.parse.ParserOptions;
+import tocsin.reason.Reason;
 import tocsin.server.explain.RuleSource.Value;
 
 import java.math.BigDecimal;
@@ -20,64 +19,50 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /// Finds out why an expression has no result, by evaluating its operands from the outside in.
-final class ConditionAnalysis {
-    private static final int MAX_QUERIES = 32;
-
-    /// @param noData whether input is missing, as opposed to a false condition
-    record Cause(boolean noData, String text) {}
+public final class ConditionAnalysis {
+    private static final int MAX_QUERIES = 64;
 
     private record Comparison(Labels series, double value, double threshold) {}
 
-    private final Function<String, List<Value>> query;
-    private final List<Matcher> matchers;
-    private final Map<String, List<Value>> results = new HashMap<>();
+    private final LiveData data;
+    private final BiFunction<Expr.VectorSelector, Cause, Cause> upstream;
 
-    /// @param matchers select the series of interest
-    ConditionAnalysis(Function<String, List<Value>> query, List<Matcher> matchers) {
-        this.query = query;
-        this.matchers = matchers;
-    }
-
-    /// Ignores matchers for absent labels, which the rule or the external labels may add later.
-    static boolean mayMatch(List<Matcher> matchers, Labels labels) {
-        return matchers.stream()
-                .allMatch(matcher -> !labels.has(matcher.name()) || matcher.matches(labels));
+    /// @param upstream may replace the cause of an empty selector with one that samples do not show
+    public ConditionAnalysis(
+            LiveData data, BiFunction<Expr.VectorSelector, Cause, Cause> upstream) {
+        this.data = data;
+        this.upstream = upstream;
     }
 
     /// Empty if the expression has a result.
-    Optional<Cause> whyEmpty(String expression) {
-        if (!selected(evaluate(expression)).isEmpty()) {
-            return Optional.empty();
-        }
-        Expr parsed;
-        try (var _ = RequestMemory.temporary()) {
-            parsed = Parser.parse(expression, ParserOptions.ALL);
-        } catch (IllegalArgumentException _) {
-            return Optional.of(noResult(expression)); // a remote storage's dialect
-        }
-        return Optional.of(cause(parsed));
+    public Optional<Cause> whyEmpty(String expression) {
+        return data.evaluate(expression).isEmpty()
+                ? Optional.of(
+                        Expressions.parse(expression)
+                                .map(this::cause)
+                                .orElseGet(() -> noResult(expression)))
+                : Optional.empty();
     }
 
     private Cause cause(Expr expr) {
-        if (results.size() >= MAX_QUERIES) {
+        if (data.queries() >= MAX_QUERIES) {
             return noResult(print(expr));
         }
         return switch (Expr.bare(expr)) {
             case Expr.VectorSelector _, Expr.MatrixSelector _ ->
-                    new Cause(
-                            true,
-                            "the selector "
-                                    + print(expr)
-                                    + " matches no series"
-                                    + (values(expr).isEmpty() ? "" : " with the requested labels"));
+                    upstream.apply(
+                            Expressions.selector(expr).orElseThrow(),
+                            new SelectorAnalysis(data).whyEmpty(expr));
             case Expr.Binary binary -> binary(binary);
-            case Expr.Call call when call.function().name().startsWith("absent") ->
+            case Expr.Call call when Expressions.isAbsence(call) ->
                     falseCondition(print(call.argument(0)) + " is present");
             case Expr.Call call ->
-                    emptyOperand(call.arguments()).orElseGet(() -> noResult(print(call)));
+                    emptyOperand(call.arguments())
+                            .or(() -> new SelectorAnalysis(data).whyOneSample(call))
+                            .orElseGet(() -> noResult(call));
             case Expr.Aggregate aggregate ->
                     emptyOperand(List.of(aggregate.operand()))
                             .orElseGet(() -> noResult(print(aggregate)));
@@ -96,7 +81,8 @@ final class ConditionAnalysis {
             return left.equals(right)
                     ? left
                     : new Cause(
-                            left.noData() && right.noData(), left.text() + ", and " + right.text());
+                            (left.isNoData() && !right.isNoData() ? right : left).reason(),
+                            left.text() + ", and " + right.text());
         }
         if (binary.operator() == Operator.UNLESS) {
             return emptyOperand(List.of(binary.left()))
@@ -105,17 +91,36 @@ final class ConditionAnalysis {
         }
         return emptyOperand(List.of(binary.left(), binary.right()))
                 .or(() -> binary.operator().isComparison() ? comparison(binary) : Optional.empty())
-                .orElseGet(() ->
-                        new Cause(
-                                !binary.operator().isSet(),
-                                "%s and %s have no series with matching labels"
-                                        .formatted(print(binary.left()), print(binary.right()))));
+                .orElseGet(() -> join(binary));
+    }
+
+    private Cause join(Expr.Binary binary) {
+        var join =
+                new JoinAnalysis(binary, data.values(binary.left()), data.values(binary.right()));
+        if (join.left().isEmpty() || join.right().isEmpty() || join.matches()) {
+            return noResult(print(binary));
+        }
+        // Two conditions that hold for different series are no fault.
+        return binary.operator().isSet() && !join.lacksLabels()
+                ? falseCondition(join.mismatch().text())
+                : join.mismatch();
+    }
+
+    private Cause noResult(Expr.Call call) {
+        Cause cause = noResult(print(call));
+        return call.function().name().equals("histogram_quantile")
+                        && data.values(call.argument(1)).stream()
+                                .noneMatch(each -> each.labels().has("le"))
+                ? new Cause(
+                        Reason.LABEL_MISMATCH,
+                        cause.text() + ", because its input lacks the label le")
+                : cause;
     }
 
     private Optional<Cause> emptyOperand(List<Expr> operands) {
         return operands.stream()
                 .filter(each -> each.type() == ValueType.VECTOR || each.type() == ValueType.MATRIX)
-                .filter(each -> selected(values(each)).isEmpty())
+                .filter(each -> data.values(each).isEmpty())
                 .findFirst()
                 .map(this::cause);
     }
@@ -125,11 +130,12 @@ final class ConditionAnalysis {
         boolean reversed = binary.left().type() == ValueType.SCALAR;
         Expr measured = reversed ? binary.right() : binary.left();
         Map<Labels, Double> thresholds = new HashMap<>();
-        selected(values(reversed ? binary.left() : binary.right()))
-                .forEach(each -> thresholds.put(joinKey(binary, each.labels()), each.value()));
+        data.values(reversed ? binary.left() : binary.right())
+                .forEach(each ->
+                        thresholds.put(JoinAnalysis.key(binary, each.labels()), each.value()));
         var pairs = new ArrayList<Comparison>();
-        for (Value each : selected(values(measured))) {
-            Double threshold = thresholds.get(joinKey(binary, each.labels()));
+        for (Value each : data.values(measured)) {
+            Double threshold = thresholds.get(JoinAnalysis.key(binary, each.labels()));
             if (threshold != null) {
                 pairs.add(
                         new Comparison(
@@ -163,16 +169,6 @@ final class ConditionAnalysis {
                                                 number(pair.threshold(), pair.value()))));
     }
 
-    private static Labels joinKey(Expr.Binary binary, Labels labels) {
-        if (binary.left().type() == ValueType.SCALAR || binary.right().type() == ValueType.SCALAR) {
-            return Labels.EMPTY;
-        }
-        Expr.Matching matching = binary.matching();
-        return matching.on()
-                ? labels.retain(matching.labels())
-                : labels.without(matching.labels()).without(Set.of(Labels.METRIC_NAME));
-    }
-
     private static Operator mirrored(Operator operator) {
         return switch (operator) {
             case LSS -> Operator.GTR;
@@ -196,29 +192,10 @@ final class ConditionAnalysis {
     }
 
     private static Cause falseCondition(String detail) {
-        return new Cause(false, "the condition is false: " + detail);
+        return new Cause(Reason.CONDITION_FALSE, "the condition is false: " + detail);
     }
 
     private static Cause noResult(String expression) {
-        return new Cause(false, expression + " has no result");
-    }
-
-    private List<Value> values(Expr expr) {
-        return evaluate(
-                expr.type() == ValueType.MATRIX
-                        ? "last_over_time(" + print(expr) + ")"
-                        : print(expr));
-    }
-
-    private List<Value> evaluate(String expression) {
-        return results.computeIfAbsent(expression, query);
-    }
-
-    private List<Value> selected(List<Value> values) {
-        return values.stream().filter(each -> mayMatch(matchers, each.labels())).toList();
-    }
-
-    private static String print(Expr expr) {
-        return Printer.print(Expr.bare(expr));
+        return new Cause(Reason.NO_RESULT, expression + " has no result");
     }
 }

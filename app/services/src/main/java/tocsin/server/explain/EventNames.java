@@ -6,6 +6,7 @@ import tocsin.history.EventData;
 import tocsin.history.EventQuery;
 import tocsin.history.EventStore;
 import tocsin.history.StoredEvent;
+import tocsin.history.internal.Truncation;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.pipeline.DeliveryStatus;
@@ -53,6 +54,9 @@ final class EventNames {
             subject.apply(event).ifPresent(alerts::add);
             inhibitor(event).ifPresent(alerts::add);
             remember(event.labels());
+            if (event.kind() == Event.Kind.REFUSED && !event.alerts().isEmpty()) {
+                labels.put(event.alerts().getFirst(), event.labels()); // they may be shortened
+            }
             if (event.kind() == Event.Kind.SILENCED) {
                 ID.matcher(event.detail()).results().forEach(id -> silenceIds.add(id.group()));
             }
@@ -102,6 +106,7 @@ final class EventNames {
                     inhibitor(event).map(source -> "by " + name(source)).orElse(event.detail());
             case SILENCED -> replace(ID, event.detail(), id -> silences.getOrDefault(id, id));
             case HELD, CLAIMED, TOLD_ELSEWHERE -> withHosts(event.detail());
+            case DELIVERED -> Truncation.readable(event.detail());
             case FAILED -> DeliveryStats.Failure.of(event).cause();
             case GROUPED, EXPIRED -> event.detail().replaceFirst("\\.\\d+Z", "Z");
             default -> event.detail();

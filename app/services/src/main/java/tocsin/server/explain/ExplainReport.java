@@ -1,54 +1,153 @@
 package tocsin.server.explain;
 
+import static tocsin.pipeline.DeliveryStatus.asClause;
+
+import tocsin.reason.Reason;
+
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The answer to "why was I (not) paged?".
 ///
+/// @param dropped the number of matching alerts that rules raise and relabelling drops
+/// @param unlisted a rejection of further matching alerts, which were too many to record
 /// @param more whether further rules or alerts match
+/// @param notes facts that may matter, such as a failed reload
 /// @param warnings the reasons that the answer may be incomplete
 /// @param suggestions similar alert names, if nothing matches
 public record ExplainReport(
         Instant at,
         List<RuleReport> rules,
         List<AlertReport> alerts,
+        int dropped,
+        Optional<Cause> unlisted,
         boolean more,
+        List<Cause> notes,
         List<String> warnings,
         List<String> suggestions) {
+    /// How long an alert that has ended is part of its rule's verdict.
+    private static final Duration RECENT_ALERT = Duration.ofHours(1);
+
     public boolean isEmpty() {
-        return rules.isEmpty() && alerts.isEmpty();
+        return rules.isEmpty() && alerts.isEmpty() && unlisted.isEmpty();
     }
 
-    /// One sentence about the firing alerts if there are any, else about the rule, else about the
-    /// latest alert.
+    /// One sentence about the active alerts if there are any, else about the rule, else about the
+    /// alerts that have ended.
     public String verdict() {
-        List<AlertReport> firing = alerts.stream().filter(AlertReport::isFiring).toList();
-        if (!firing.isEmpty()) {
-            return summarize(firing);
-        }
-        if (!rules.isEmpty()) {
-            RuleReport rule = Collections.min(rules, Comparator.comparing(RuleReport::state));
-            return rule.verdict()
-                    + (rule.state() == RuleReport.State.FIRING
-                            ? ", but no matching alert reached Tocsin's own routing"
-                            : "");
-        }
-        if (!alerts.isEmpty()) {
-            return summarize(alerts);
-        }
-        return "No matching alert or rule found"
-                + (suggestions.isEmpty()
-                        ? ""
-                        : ". Did you mean " + String.join(" or ", suggestions) + "?");
+        return cause().text();
     }
 
-    private static String summarize(List<AlertReport> alerts) {
-        String first = alerts.getFirst().verdict();
-        long same = alerts.stream().filter(alert -> alert.verdict().equals(first)).count();
-        return same == alerts.size()
-                ? first
-                : "%s (%d of %d alerts)".formatted(first, same, alerts.size());
+    /// The reason that the verdict gives first.
+    public Reason reason() {
+        return cause().reason();
+    }
+
+    /// How many of the alerts in the verdict have each reason, most frequent first.
+    public List<Map.Entry<Reason, Long>> outcomes() {
+        return count(counted());
+    }
+
+    private List<Cause> counted() {
+        List<AlertReport> active = alerts.stream().filter(alert -> alert.isActive(at)).toList();
+        return Stream.concat(
+                        (active.isEmpty() && rules.isEmpty() ? alerts : active)
+                                .stream().map(AlertReport::cause),
+                        Collections.nCopies(dropped, RuleDiagnosis.dropped()).stream())
+                .toList();
+    }
+
+    private Cause cause() {
+        List<Cause> counted = counted();
+        if (counted.size() > dropped) {
+            return summarize(counted);
+        }
+        Optional<RuleReport> rule = rules.stream().min(Comparator.comparing(RuleReport::state));
+        if (unlisted.isPresent()
+                && rule.filter(found -> found.reason() != Reason.FIRING).isEmpty()) {
+            return new Cause(
+                    unlisted.get().reason(),
+                    "Probably rejected: " + asClause(unlisted.get().text()));
+        }
+        return rule.map(this::ofRule)
+                .orElseGet(() ->
+                        new Cause(
+                                Reason.UNKNOWN,
+                                "No matching alert or rule found"
+                                        + (suggestions.isEmpty()
+                                                ? ""
+                                                : ". Did you mean "
+                                                        + String.join(" or ", suggestions)
+                                                        + "?")));
+    }
+
+    private Cause ofRule(RuleReport rule) {
+        var own = new Cause(rule.reason(), rule.verdict());
+        if (rule.reason() == Reason.FIRING) {
+            return new Cause(
+                    rule.reason(),
+                    rule.verdict() + ", but no matching alert reached Tocsin's own routing");
+        }
+        return alerts.stream()
+                .findFirst()
+                .filter(last ->
+                        rule.reason() == Reason.CONDITION_FALSE
+                                && last.reason() != Reason.SENT
+                                && last.changedWithin(RECENT_ALERT, at))
+                .map(last -> last.cause().and("now " + asClause(rule.verdict())))
+                .orElse(own);
+    }
+
+    private Cause summarize(List<Cause> causes) {
+        if (causes.size() == 1) {
+            return causes.getFirst();
+        }
+        List<Map.Entry<Reason, Long>> counts = count(causes);
+        String all = causes.size() + (more ? " listed alerts" : " alerts");
+        if (counts.size() == 1) {
+            Cause first = causes.getFirst();
+            return causes.stream().allMatch(first::equals) && !more
+                    ? first
+                    : new Cause(
+                            first.reason(),
+                            "%s (all %s %s)"
+                                    .formatted(first.text(), all, first.reason().summary()));
+        }
+        List<String> parts =
+                counts.stream()
+                        .map(each -> each.getValue() + " " + each.getKey().summary())
+                        .toList();
+        Cause example =
+                causes.stream()
+                        .filter(each -> each.reason() != Reason.SENT)
+                        .findFirst()
+                        .orElseThrow();
+        return new Cause(
+                example.reason(),
+                "%s: %s and %s. %s"
+                        .formatted(
+                                all,
+                                String.join(", ", parts.subList(0, parts.size() - 1)),
+                                parts.getLast(),
+                                example.text()));
+    }
+
+    private static List<Map.Entry<Reason, Long>> count(List<Cause> causes) {
+        return causes.stream()
+                .collect(Collectors.groupingBy(Cause::reason, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .sorted(
+                        Map.Entry.<Reason, Long>comparingByValue()
+                                .reversed()
+                                .thenComparing(Map.Entry::getKey))
+                .toList();
     }
 }

@@ -6,23 +6,29 @@ import tocsin.history.EventQuery;
 import tocsin.history.StoredEvent;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.Explanation;
+import tocsin.reason.Reason;
 import tocsin.replica.Replication;
+import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleSpec;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Explains alerts from their rule to the provider's reply, now or at a past time.
 public record ExplainService(ExplainSource source, RuleSource rules) {
@@ -36,6 +42,10 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     /// How many recent starts and ends are searched for candidates and suggestions.
     private static final int MAX_SEARCHED = 2_000;
 
+    /// What can still delay or stop the notification of an alert that has ended.
+    private static final Set<Reason> IN_OUTBOX =
+            EnumSet.range(Reason.QUEUED, Reason.OUTBOX_DROPPED);
+
     /// Explains one alert.
     ///
     /// @throws IllegalArgumentException if the time is in the future
@@ -48,13 +58,22 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                         .flatMap(found -> found.labels().toMap().entrySet().stream())
                         .map(label -> Matcher.equal(label.getKey(), label.getValue()))
                         .toList();
-        List<RuleDiagnosis> selected =
-                exact.isEmpty() ? List.of() : RuleDiagnosis.select(rules, exact);
+        InputDiagnosis input = input(at);
+        List<RuleReport> found =
+                diagnose(
+                        exact.isEmpty()
+                                ? List.of()
+                                : RuleDiagnosis.select(rules, input.groups(), exact),
+                        input,
+                        at);
         return new ExplainReport(
-                at.orElseGet(source::now),
-                diagnose(selected, at),
+                input.rejections().at(),
+                found,
                 alerts,
+                0,
+                Optional.empty(),
                 false,
+                notes(input, found, alerts),
                 warnings,
                 List.of());
     }
@@ -65,20 +84,116 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     public ExplainReport explain(List<Matcher> matchers, Optional<Instant> at)
             throws InterruptedException {
         List<String> warnings = synchronize(at);
-        List<RuleDiagnosis> selected = RuleDiagnosis.select(rules, matchers);
-        List<Fingerprint> candidates = candidates(matchers, at);
+        InputDiagnosis input = input(at);
+        List<RuleDiagnosis> selected = RuleDiagnosis.select(rules, input.groups(), matchers);
+        List<Optional<Labels>> routed =
+                at.isPresent()
+                        ? List.of()
+                        : selected.stream().flatMap(rule -> rule.routed().stream()).toList();
+        List<Fingerprint> candidates =
+                candidates(
+                        matchers,
+                        routed.stream().flatMap(Optional::stream).collect(Collectors.toSet()),
+                        at);
         List<AlertReport> alerts =
                 candidates.stream()
                         .limit(MAX_ALERTS)
                         .flatMap(id -> report(id, at).stream())
                         .toList();
+        if (at.isEmpty() && alerts.stream().anyMatch(ExplainService::isAheadOfHistory)) {
+            warnings = synchronize(at);
+            alerts =
+                    alerts.stream()
+                            .flatMap(alert -> report(alert.fingerprint(), at).stream())
+                            .toList();
+        }
+        List<RuleReport> found =
+                Stream.concat(
+                                diagnose(selected, input, at).stream(),
+                                input.loads().rules(matchers).stream()
+                                        .filter(missing ->
+                                                selected.stream()
+                                                        .noneMatch(rule ->
+                                                                rule.spec()
+                                                                        .name()
+                                                                        .equals(missing.name()))))
+                        .limit(MAX_RULES)
+                        .toList();
+        Optional<Cause> unlisted =
+                input.rejections()
+                        .unlistedAlerts(matchers)
+                        .filter(_ -> !isOneKnownAlert(matchers, candidates));
+        var notes = new ArrayList<>(notes(input, found, alerts));
+        if (at.isEmpty()) {
+            differing("rule files", RuleMemberView::rulesHash).ifPresent(notes::add);
+            differing("routing", RuleMemberView::routingHash).ifPresent(notes::add);
+        }
+        if (!alerts.isEmpty()) {
+            unlisted.ifPresent(notes::add);
+        }
         return new ExplainReport(
-                at.orElseGet(source::now),
-                diagnose(selected, at),
+                input.rejections().at(),
+                found,
                 alerts,
+                (int) routed.stream().filter(Optional::isEmpty).count(),
+                unlisted,
                 candidates.size() > MAX_ALERTS || selected.size() > MAX_RULES,
+                notes,
                 warnings,
-                selected.isEmpty() && alerts.isEmpty() ? suggestions(matchers) : List.of());
+                found.isEmpty() && alerts.isEmpty() ? suggestions(matchers) : List.of());
+    }
+
+    private Optional<Cause> differing(String what, Function<RuleMemberView, String> hash) {
+        return rules.members().stream().map(hash).filter(each -> !each.isEmpty()).distinct().count()
+                        > 1
+                ? Optional.of(
+                        new Cause(
+                                Reason.CONFIG_DIFFERS,
+                                "Members have different "
+                                        + what
+                                        + ", so they may answer differently"))
+                : Optional.empty();
+    }
+
+    private static boolean isOneKnownAlert(List<Matcher> matchers, List<Fingerprint> candidates) {
+        return matchers.size() > 1 && candidates.size() == 1;
+    }
+
+    /// Whether a notification was logged after the history was read. Only its event says whether
+    /// shadow mode recorded it.
+    private static boolean isAheadOfHistory(AlertReport alert) {
+        return alert.reason() == Reason.SENT
+                && alert.history().stream().noneMatch(line -> line.event().kind().isDelivery());
+    }
+
+    private InputDiagnosis input(Optional<Instant> at) throws InterruptedException {
+        Instant time = at.orElseGet(source::now);
+        return new InputDiagnosis(
+                rules,
+                rules.groups(),
+                new RejectionSearch(source.history(), time),
+                new LoadFailures(
+                        source.history(),
+                        at.orElse(time.plus(Replication.CLOCKS_APART)),
+                        member -> at.isPresent() || source.isLive(member)));
+    }
+
+    private static List<Cause> notes(
+            InputDiagnosis input, List<RuleReport> rules, List<AlertReport> alerts) {
+        var notes = new LinkedHashSet<Cause>();
+        rules.forEach(rule -> notes.addAll(rule.notes()));
+        if (rules.isEmpty() || !rules.stream().allMatch(rule -> rule.group().isEmpty())) {
+            notes.addAll(input.loads().notes());
+        }
+        if (rules.stream().anyMatch(rule -> rule.state() == RuleReport.State.NO_DATA)) {
+            input.rejections().unnamed(true).ifPresent(notes::add);
+        }
+        if (alerts.isEmpty()
+                && (rules.isEmpty()
+                        || rules.stream().anyMatch(rule -> rule.reason() == Reason.FIRING))) {
+            input.rejections().unnamed(false).ifPresent(notes::add);
+        }
+        return List.copyOf(notes);
     }
 
     private List<String> synchronize(Optional<Instant> at) throws InterruptedException {
@@ -97,22 +212,26 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         return warnings;
     }
 
-    private List<RuleReport> diagnose(List<RuleDiagnosis> selected, Optional<Instant> at) {
+    private List<RuleReport> diagnose(
+            List<RuleDiagnosis> selected, InputDiagnosis input, Optional<Instant> at) {
         return selected.stream()
                 .limit(MAX_RULES)
-                .map(rule ->
-                        rule.report(
-                                at.orElseGet(source::now), at.isPresent(), source.history()::host))
+                .map(rule -> rule.report(input, at.isPresent(), source.history()::host))
                 .toList();
     }
 
-    /// The alerts that were firing at the time, and then the others, each newest first.
-    private List<Fingerprint> candidates(List<Matcher> matchers, Optional<Instant> at) {
+    /// The alerts that were firing at the time, then those that were rejected lately, and then the
+    /// others, each newest first.
+    ///
+    /// @param relabelled alerts that matched before relabelling
+    private List<Fingerprint> candidates(
+            List<Matcher> matchers, Set<Labels> relabelled, Optional<Instant> at) {
         Instant time = at.orElseGet(source::now);
         Map<Fingerprint, Boolean> ended = new LinkedHashMap<>();
         source.alerts().stream()
                 .filter(alert ->
-                        Matcher.all(matchers, alert.labels())
+                        (Matcher.all(matchers, alert.labels())
+                                        || relabelled.contains(alert.labels()))
                                 && (at.isEmpty() || !alert.startsAt().isAfter(time)))
                 .sorted(
                         Comparator.comparing(Alert::startsAt)
@@ -129,6 +248,13 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                                     event.labels().fingerprint(),
                                     at.isEmpty() || event.kind() != Event.Kind.RECEIVED));
         }
+        RejectionSearch.alerts(source.history(), upTo(at), matchers)
+                .limit(MAX_SEARCHED)
+                .forEach(event ->
+                        ended.merge(
+                                event.alerts().getFirst(),
+                                event.at().plus(RejectionSearch.RECENT).isBefore(time),
+                                Boolean::logicalAnd));
         return ended.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
@@ -165,22 +291,38 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
             return Optional.empty();
         }
         var names = new EventNames(source, events, _ -> Optional.of(id));
-        var past = new PastState(id, events, names, source::discards);
+        Labels labels =
+                current.map(found -> found.alert().alert().labels())
+                        .orElseGet(() -> names.labels(id));
+        var past =
+                new PastState(
+                        id,
+                        events,
+                        names,
+                        new PastState.Routing(
+                                source.routes(labels), source::discards, source.limitsGroups()),
+                        at.orElseGet(source::now));
         // For a resolved alert, the question is whether it paged while it fired.
-        String verdict =
+        Optional<Explanation> decisive =
                 current.filter(found ->
-                                found.state().equals("firing") || past.state().equals("firing"))
-                        .map(Explanation::verdict)
-                        .orElseGet(past::verdict);
+                        found.state().equals("firing")
+                                || past.state().equals("firing")
+                                || (past.isUndecided() && IN_OUTBOX.contains(found.reason())));
+        Cause cause =
+                decisive.map(found ->
+                                past.withRejectedUpdate(new Cause(found.reason(), found.verdict())))
+                        .orElseGet(past::cause);
+        boolean rejected = decisive.isEmpty() && past.state().equals(PastState.REJECTED);
         return Optional.of(
                 new AlertReport(
                         id,
-                        current.map(found -> found.alert().alert().labels())
-                                .orElseGet(() -> names.labels(id)),
-                        current.map(Explanation::state)
-                                .orElse(at.isPresent() ? past.state() : "forgotten"),
-                        verdict,
-                        current,
+                        labels,
+                        current.filter(_ -> !rejected)
+                                .map(Explanation::state)
+                                .orElse(at.isPresent() || rejected ? past.state() : "forgotten"),
+                        cause.reason(),
+                        cause.text(),
+                        current.filter(_ -> !rejected),
                         stored.stream().map(each -> names.line(each, Optional.of(id))).toList(),
                         stored.size() == MAX_EVENTS));
     }
@@ -196,12 +338,8 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 .newest(EventQuery.ALL.labels(List.of()))
                 .limit(MAX_SEARCHED)
                 .forEach(each -> known.add(each.event().labels().get(Labels.ALERT_NAME)));
-        return matchers.stream()
-                .filter(matcher ->
-                        matcher.name().equals(Labels.ALERT_NAME)
-                                && matcher.type() == MatchType.EQUAL)
-                .findFirst()
-                .map(matcher -> SimilarNames.find(matcher.value(), known))
+        return Expressions.required(matchers, Labels.ALERT_NAME)
+                .map(name -> SimilarNames.find(name, known))
                 .orElse(List.of());
     }
 }

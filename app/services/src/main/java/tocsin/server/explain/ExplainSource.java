@@ -7,6 +7,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryPool;
 import tocsin.pipeline.Explanation;
+import tocsin.routing.Route;
 
 import java.time.Instant;
 import java.util.List;
@@ -37,6 +38,21 @@ public interface ExplainSource {
 
     /// Whether a receiver is configured without integrations.
     boolean discards(String receiver);
+
+    /// The routes that an alert matches.
+    default List<Route> routes(Labels alert) {
+        return List.of();
+    }
+
+    /// Whether the number of groups is limited.
+    default boolean limitsGroups() {
+        return false;
+    }
+
+    /// Whether a member, as the history names it, is part of the cluster now.
+    default boolean isLive(String member) {
+        return true;
+    }
 
     /// The memory that reports may use.
     MemoryPool memory();

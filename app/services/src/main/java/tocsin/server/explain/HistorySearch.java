@@ -109,8 +109,10 @@ public final class HistorySearch {
                 source.history()
                         .newest(EventQuery.ALL.labels(matchers))
                         .map(each -> each.event().labels());
-        return Stream.concat(stored, past)
-                .map(Labels::fingerprint)
+        Stream<Fingerprint> rejected =
+                RejectionSearch.alerts(source.history(), EventQuery.ALL, matchers)
+                        .map(event -> event.alerts().getFirst());
+        return Stream.concat(Stream.concat(stored, past).map(Labels::fingerprint), rejected)
                 .distinct()
                 .limit(MAX_MATCHING_ALERTS)
                 .collect(Collectors.toCollection(LinkedHashSet::new));

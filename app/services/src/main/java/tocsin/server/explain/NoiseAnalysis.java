@@ -7,6 +7,7 @@ import tocsin.history.EventQuery;
 import tocsin.history.EventStore;
 import tocsin.history.Occurrence;
 import tocsin.history.Occurrences;
+import tocsin.history.StoredEvent;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryLease;
@@ -15,6 +16,7 @@ import tocsin.server.explain.NoiseReport.Count;
 import tocsin.server.explain.NoiseReport.Flapping;
 import tocsin.server.explain.NoiseReport.Timing;
 import tocsin.server.replay.Night;
+import tocsin.shadow.internal.ShadowReplies;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -101,8 +103,10 @@ public final class NoiseAnalysis {
         HistorySearch.startsAfter(history, since).ifPresent(warnings::add);
 
         EventQuery range = EventQuery.ALL.since(since).before(until);
-        EventQuery deliveries =
+        EventQuery firing =
                 range.kinds(Event.Kind::isDelivery).where(event -> !event.firing().isEmpty());
+        EventQuery deliveries = firing.where(event -> !ShadowReplies.isShadow(event.detail()));
+        countRecorded(firing.where(event -> ShadowReplies.isShadow(event.detail())));
         Occurrences.read(history, range, source.memory(), this::countOccurrence);
         nameOlderAlerts(deliveries, since);
         day(since)
@@ -127,6 +131,22 @@ public final class NoiseAnalysis {
                 Timing.of(rules.values().stream().flatMap(rule -> rule.toAcknowledge.stream())),
                 Timing.of(rules.values().stream().flatMap(rule -> rule.toResolve.stream())),
                 List.copyOf(warnings));
+    }
+
+    /// Counts one integration of each receiver, because shadow mode adds a webhook to each.
+    private void countRecorded(EventQuery recorded) {
+        Map<String, String> counted = new HashMap<>();
+        long count =
+                source.history()
+                        .oldest(recorded)
+                        .map(StoredEvent::event)
+                        .filter(event ->
+                                counted.computeIfAbsent(event.receiverName(), _ -> event.receiver())
+                                        .equals(event.receiver()))
+                        .count();
+        if (count > 0) {
+            warnings.add("Notifications that shadow mode only recorded are not counted: " + count);
+        }
     }
 
     private void countOccurrence(Occurrence occurrence) {

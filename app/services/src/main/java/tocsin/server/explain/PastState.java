@@ -1,12 +1,25 @@
 package tocsin.server.explain;
 
+import static tocsin.pipeline.DeliveryStatus.time;
+
+import tocsin.duration.DurationText;
 import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.EventData;
+import tocsin.history.internal.Rejection;
+import tocsin.history.internal.Truncation;
 import tocsin.labels.Fingerprint;
+import tocsin.notify.plan.SkipReason;
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.pipeline.internal.BacklogEntry;
+import tocsin.reason.Reason;
+import tocsin.routing.Route;
+import tocsin.shadow.internal.ShadowReplies;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,23 +29,45 @@ import java.util.function.Predicate;
 
 /// Reconstructs from an alert's events what had happened to its latest occurrence.
 final class PastState {
+    static final String REJECTED = "rejected";
+
+    private static final String NEXT_FLUSH = "next flush ";
+
     /// @param receiver with or without its integration
     private record Destination(String group, String receiver) {}
 
+    /// Today's configuration.
+    ///
+    /// @param routes those that the alert matches
+    /// @param discards whether a receiver has no integrations
+    record Routing(List<Route> routes, Predicate<String> discards, boolean limitsGroups) {}
+
     private final Fingerprint alert;
     private final EventNames names;
-    private final Predicate<String> discards;
+    private final Routing routing;
     private final Map<Destination, DeliveryStatus> statuses = new LinkedHashMap<>();
     private final Map<Destination, Integer> failures = new HashMap<>();
     private final Map<Destination, Event> muting = new LinkedHashMap<>();
+
+    private final Instant now;
+
+    /// When the alert last joined each of its groups.
+    private final Map<Destination, Event> groups = new LinkedHashMap<>();
+
+    private Optional<Event> start = Optional.empty();
+    private Optional<Event> rejection = Optional.empty();
+    private boolean postedEnded;
     private Optional<Event> end = Optional.empty();
     private Optional<Event> acknowledgement = Optional.empty();
 
     /// @param events oldest first
-    PastState(Fingerprint alert, List<Event> events, EventNames names, Predicate<String> discards) {
+    /// @param now the time that is explained
+    PastState(
+            Fingerprint alert, List<Event> events, EventNames names, Routing routing, Instant now) {
+        this.now = now;
         this.alert = alert;
         this.names = names;
-        this.discards = discards;
+        this.routing = routing;
         events.forEach(this::apply);
     }
 
@@ -40,13 +75,16 @@ final class PastState {
         var destination = new Destination(event.group(), event.receiver());
         var route = new Destination(event.group(), event.receiverName());
         switch (event.kind()) {
-            case RECEIVED -> received();
-            case RESOLVED, EXPIRED -> end = end.or(() -> Optional.of(event));
+            case RECEIVED -> received(event);
+            case REFUSED -> rejection = Optional.of(event);
+            case UPDATED -> rejection = Optional.empty();
+            case RESOLVED, EXPIRED -> ended(event);
             case ACKNOWLEDGED -> acknowledgement = Optional.of(event);
             case UNACKNOWLEDGED -> acknowledgement = Optional.empty();
             case GROUPED -> {
+                groups.put(route, event);
                 muting.remove(route);
-                if (discards.test(event.receiver())) {
+                if (routing.discards().test(event.receiver())) {
                     statuses.put(route, DeliveryStatus.noIntegrations(event.receiver()));
                 }
             }
@@ -63,41 +101,121 @@ final class PastState {
             }
             case RETRIED, FAILED -> {
                 muting.remove(route);
-                statuses.put(
-                        destination,
+                DeliveryStatus failing =
                         DeliveryStatus.failing(
                                 event.receiverName(),
                                 failures.merge(destination, 1, Integer::sum),
-                                DeliveryStats.Failure.of(event).cause()));
+                                DeliveryStats.Failure.of(event).cause());
+                statuses.put(
+                        destination,
+                        event.kind() == Event.Kind.FAILED
+                                ? failing.givenUp(event.detail())
+                                : failing);
+            }
+            case CLAIMED -> {
+                if (end.isEmpty()
+                        && (!statuses.containsKey(destination)
+                                || statuses.get(destination).reason() == Reason.QUEUED)) {
+                    muting.remove(route);
+                    statuses.put(
+                            destination,
+                            DeliveryStatus.waiting(
+                                    Reason.SENDING,
+                                    "a request to %s has had no reply since %s"
+                                            .formatted(event.receiverName(), time(event.at()))));
+                }
             }
             case HELD -> {
                 if (event.group().isEmpty()) {
                     skippedIncident(destination, event);
-                } else if (end.isEmpty()) {
-                    muting.remove(route);
-                    statuses.putIfAbsent(
-                            destination,
-                            DeliveryStatus.waiting(
-                                    event.data() == EventData.Marker.STANDBY
-                                            ? "queued for " + event.receiverName()
-                                            : names.describe(event)));
+                } else {
+                    held(destination, route, event);
                 }
             }
             default -> {}
         }
     }
 
+    private void held(Destination destination, Destination route, Event event) {
+        Reason reason = heldReason(event);
+        if (reason == Reason.OUTBOX_DROPPED || reason == Reason.INTEGRATION_REMOVED) {
+            statuses.merge(
+                    destination,
+                    DeliveryStatus.notSent(reason, event.detail()),
+                    PastState::unlessSent);
+        } else if (end.isEmpty()) {
+            muting.remove(route);
+            statuses.putIfAbsent(
+                    destination,
+                    DeliveryStatus.waiting(
+                            reason,
+                            reason == Reason.QUEUED
+                                    ? "queued for " + event.receiverName()
+                                    : names.describe(event)));
+        }
+    }
+
+    private static DeliveryStatus unlessSent(DeliveryStatus before, DeliveryStatus next) {
+        return before.rank() == DeliveryStatus.Rank.SENT ? before : next;
+    }
+
+    /// Events have only the text of a [SkipReason] or of a wait for peers.
+    private static Reason heldReason(Event event) {
+        if (event.data() == EventData.Marker.STANDBY) {
+            return Reason.QUEUED;
+        }
+        if (event.detail().equals(new SkipReason.IntegrationRemoved().text())) {
+            return Reason.INTEGRATION_REMOVED;
+        }
+        if (event.detail().startsWith("dropped from the outbox")) {
+            return Reason.OUTBOX_DROPPED;
+        }
+        return event.detail().endsWith("(minority_hold)") ? Reason.MINORITY_HOLD : Reason.UNKNOWN;
+    }
+
+    private void ended(Event event) {
+        boolean isNext =
+                event.kind() == Event.Kind.RESOLVED
+                        && event.data() instanceof EventData.Lifetime times
+                        && end.filter(last -> times.startsAt().isAfter(endTime(last))).isPresent();
+        if (isNext) {
+            received(event);
+            muting.clear();
+        }
+        if (isNext
+                || (start.isEmpty()
+                        && end.isEmpty()
+                        && groups.isEmpty()
+                        && statuses.isEmpty()
+                        && muting.isEmpty())) {
+            postedEnded = event.kind() == Event.Kind.RESOLVED;
+        }
+        if (event.kind() == Event.Kind.RESOLVED) {
+            rejection = Optional.empty();
+        }
+        end = end.or(() -> Optional.of(event));
+    }
+
     /// An incident from a backlog says nothing about a later one that is firing.
     private void skippedIncident(Destination destination, Event event) {
         if (end.isPresent()) {
-            statuses.put(destination, DeliveryStatus.notSent(event.detail()));
+            statuses.put(
+                    destination,
+                    DeliveryStatus.notSent(
+                            BacklogEntry.Skip.reasonOf(event.detail()), event.detail()));
         }
     }
 
     /// Keeps the muting, which is not recorded again if the alert never left its group.
-    private void received() {
+    private void received(Event event) {
+        rejection = Optional.empty();
+        postedEnded = false;
+        if (start.isEmpty() || end.isPresent()) {
+            start = Optional.of(event);
+        }
         if (end.isPresent()) {
-            statuses.keySet().removeIf(destination -> !discards.test(destination.receiver()));
+            statuses.keySet()
+                    .removeIf(destination -> !routing.discards().test(destination.receiver()));
             failures.clear();
             acknowledgement = Optional.empty();
             end = Optional.empty();
@@ -111,7 +229,17 @@ final class PastState {
                 event.data() instanceof EventData.Sent
                         ? event.firing().contains(alert)
                         : end.isEmpty();
-        if (asFiring) {
+        if (ShadowReplies.isShadow(event.detail())) {
+            if (asFiring || recovered) {
+                statuses.put(
+                        destination, DeliveryStatus.recorded(event.receiverName(), event.at()));
+            }
+        } else if (asFiring && Truncation.leftOut(event, alert)) {
+            statuses.merge(
+                    destination,
+                    DeliveryStatus.leftOut(event.receiverName(), event.at()),
+                    PastState::unlessSent);
+        } else if (asFiring) {
             statuses.put(destination, DeliveryStatus.sent(event.receiverName(), event.at()));
         } else if (recovered || !statuses.containsKey(destination)) {
             statuses.put(
@@ -119,24 +247,168 @@ final class PastState {
         }
     }
 
-    String state() {
-        return end.map(event -> event.kind().word()).orElse("firing");
+    /// Whether the last thing that happened is the rejection of a new occurrence.
+    private boolean isRejected() {
+        return rejection.isPresent()
+                && (end.isPresent() || (start.isEmpty() && groups.isEmpty() && statuses.isEmpty()));
     }
 
-    String verdict() {
+    String state() {
+        return isRejected() ? REJECTED : end.map(event -> event.kind().word()).orElse("firing");
+    }
+
+    /// Whether the history has no final outcome of a notification.
+    boolean isUndecided() {
+        return !isRejected()
+                && statuses.values().stream()
+                        .noneMatch(each -> each.rank() == DeliveryStatus.Rank.SENT);
+    }
+
+    /// Mentions an update of a firing alert that was rejected.
+    Cause withRejectedUpdate(Cause cause) {
+        return rejection
+                .map(event ->
+                        cause.and(
+                                "an update was rejected at "
+                                        + time(event.at())
+                                        + ": "
+                                        + event.detail()))
+                .orElse(cause);
+    }
+
+    Cause cause() {
+        if (isRejected()) {
+            Event event = rejection.orElseThrow();
+            return new Cause(
+                    Rejection.of(event).map(Rejection::reason).orElse(Reason.UNKNOWN),
+                    "Rejected at " + time(event.at()) + ": " + event.detail());
+        }
         var all = new ArrayList<>(statuses.values());
         muting.forEach((route, event) -> all.add(muted(route, event)));
-        if (all.isEmpty()) {
-            all.add(
-                    end.isPresent()
-                            ? DeliveryStatus.notSent("no attempt was made while it fired")
-                            : DeliveryStatus.waiting(
-                                    "waiting for its group's flush or in the outbox"));
+        boolean onlyResolved =
+                all.stream().allMatch(each -> each.reason() == Reason.RESOLUTION_SENT);
+        Cause cause = new Cause(DeliveryStatus.reason(all), DeliveryStatus.verdict(all));
+        if (onlyResolved) {
+            DeliveryStatus status = unattempted();
+            var why = new Cause(status.reason(), status.headline());
+            cause =
+                    all.isEmpty()
+                            ? why
+                            : status.reason() == Reason.UNKNOWN
+                                    ? cause
+                                    : why.and(DeliveryStatus.asClause(cause.text()));
         }
-        return DeliveryStatus.verdict(all)
-                + acknowledgement.map(event -> "; acknowledged " + event.detail()).orElse("")
-                + end.map(event -> "; " + state() + " at " + DeliveryStatus.time(event.at()))
-                        .orElse("");
+        return withRejectedUpdate(
+                new Cause(
+                        cause.reason(),
+                        cause.text()
+                                + acknowledgement
+                                        .map(event -> "; acknowledged " + event.detail())
+                                        .orElse("")
+                                + end.map(event -> "; " + state() + " at " + time(event.at()))
+                                        .orElse("")));
+    }
+
+    /// Explains an occurrence for which no firing notification was attempted.
+    private DeliveryStatus unattempted() {
+        if (postedEnded) {
+            return DeliveryStatus.notSent(
+                    Reason.POSTED_ENDED,
+                    "it had already ended when it was posted (endsAt was in the past)");
+        }
+        if (routing.limitsGroups()
+                && start.isPresent()
+                && groups.isEmpty()
+                && start.get().at().plusSeconds(1).isBefore(now)) {
+            return DeliveryStatus.notSent(
+                    Reason.GROUP_LIMIT,
+                    "the alert joined no group, because --dispatch.group-limit was reached");
+        }
+        Instant until = end.map(PastState::endTime).orElse(now);
+        return groups.values().stream()
+                .flatMap(joined -> flush(joined).stream())
+                .min(Comparator.comparing(Flush::at))
+                .map(flush -> flush.at().isAfter(until) ? beforeFlush(flush) : afterFlush(flush))
+                .orElseGet(() ->
+                        end.isPresent()
+                                ? DeliveryStatus.notSent(
+                                        Reason.UNKNOWN, "no attempt while it fired is on record")
+                                : DeliveryStatus.waiting(
+                                        Reason.GROUP_WAIT, "waiting for its group's flush"));
+    }
+
+    /// An expiry is recorded only at the next flush.
+    private static Instant endTime(Event event) {
+        return event.kind() == Event.Kind.EXPIRED
+                        && event.data() instanceof EventData.Lifetime times
+                ? times.expiredAt().orElse(event.at())
+                : event.at();
+    }
+
+    /// The first flush of a group after the alert started.
+    ///
+    /// @param setting the name and value of the setting that it waited for
+    private record Flush(Instant at, String receiver, boolean isFirst, String setting) {}
+
+    private Optional<Flush> flush(Event joined) {
+        if (!joined.detail().startsWith(NEXT_FLUSH)) {
+            return Optional.empty();
+        }
+        Instant next = Instant.parse(joined.detail().substring(NEXT_FLUSH.length()));
+        Optional<Route> route =
+                routing.routes().stream()
+                        .filter(each ->
+                                each.receiver().equals(joined.receiver())
+                                        && joined.group().startsWith(each.key()))
+                        .findFirst();
+        if (route.isEmpty()) {
+            return Optional.of(
+                    new Flush(next, joined.receiver(), true, "group_wait or group_interval"));
+        }
+        Duration wait = route.get().groupWait();
+        Duration interval = route.get().groupInterval();
+        boolean isFirst = !next.isAfter(joined.at().plus(wait).plusSeconds(1));
+        // An alert that fires again may never have left its group.
+        Instant started = start.map(Event::at).orElse(next);
+        if (started.isAfter(next) && started.isAfter(joined.at())) {
+            next =
+                    next.plus(
+                            interval.multipliedBy(
+                                    Duration.between(next, started).dividedBy(interval) + 1));
+            isFirst = false;
+        }
+        return Optional.of(
+                new Flush(
+                        next,
+                        joined.receiver(),
+                        isFirst,
+                        isFirst
+                                ? "group_wait: " + DurationText.format(wait)
+                                : "group_interval: " + DurationText.format(interval)));
+    }
+
+    private DeliveryStatus beforeFlush(Flush flush) {
+        return end.isPresent()
+                ? DeliveryStatus.notSent(
+                        Reason.ENDED_BEFORE_FLUSH,
+                        "it ended before its group's flush at %s (%s)"
+                                .formatted(time(flush.at()), flush.setting()))
+                : DeliveryStatus.waiting(
+                        flush.isFirst() ? Reason.GROUP_WAIT : Reason.GROUP_INTERVAL,
+                        "the next group flush is at %s (%s)"
+                                .formatted(time(flush.at()), flush.setting()));
+    }
+
+    private DeliveryStatus afterFlush(Flush flush) {
+        return end.isPresent()
+                ? DeliveryStatus.notSent(
+                        Reason.UNKNOWN,
+                        "no attempt while it fired is on record, although a flush was due at "
+                                + time(flush.at()))
+                : DeliveryStatus.waiting(
+                        Reason.QUEUED,
+                        "queued for %s since the group flush at %s"
+                                .formatted(flush.receiver(), time(flush.at())));
     }
 
     private DeliveryStatus muted(Destination route, Event event) {
@@ -145,14 +417,21 @@ final class PastState {
                         + " "
                         + names.describe(event)
                         + " since "
-                        + DeliveryStatus.time(event.at());
+                        + time(event.at());
         boolean wasSent =
                 statuses.entrySet().stream()
                         .anyMatch(each ->
                                 each.getKey().group().equals(route.group())
                                         && each.getValue().rank() == DeliveryStatus.Rank.SENT);
+        Reason typed =
+                switch (event.kind()) {
+                    case INHIBITED -> Reason.INHIBITED;
+                    case SILENCED -> Reason.SILENCED;
+                    default -> Reason.TIME_MUTED;
+                };
         return wasSent
-                ? new DeliveryStatus(DeliveryStatus.Rank.NOT_SENT, "Not repeated: " + reason, "")
-                : DeliveryStatus.notSent(reason);
+                ? new DeliveryStatus(
+                        DeliveryStatus.Rank.NOT_SENT, "Not repeated: " + reason, "", typed)
+                : DeliveryStatus.notSent(typed, reason);
     }
 }

@@ -7,15 +7,18 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.promql.eval.QueryException;
+import tocsin.reason.Reason;
 import tocsin.rules.AlertState;
 import tocsin.rules.LateData;
 import tocsin.rules.RuleAlert;
+import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.LateAlert.Effect;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.server.explain.RuleReport.State;
+import tocsin.server.explain.RuleSource.Value;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,20 +41,23 @@ record RuleDiagnosis(
         RuleView rule,
         RuleSpec.Alerting spec,
         List<Matcher> matchers) {
-    private record Outcome(State state, String verdict) {}
+    /// How long ago a pending alert may have been reset to be mentioned.
+    private static final String RESET_RANGE = "1h";
+
+    private record Outcome(State state, Reason reason, String verdict) {}
 
     /// The rules that could raise matching alerts. Without a matcher for the name, only those that
     /// have such an alert.
-    static List<RuleDiagnosis> select(RuleSource source, List<Matcher> matchers)
-            throws InterruptedException {
+    static List<RuleDiagnosis> select(
+            RuleSource source, List<RuleGroupView> groups, List<Matcher> matchers) {
         boolean named =
                 matchers.stream().anyMatch(matcher -> matcher.name().equals(Labels.ALERT_NAME));
         var selected = new ArrayList<RuleDiagnosis>();
-        for (RuleGroupView group : source.groups()) {
+        for (RuleGroupView group : groups) {
             for (RuleView rule : group.rules()) {
                 if (rule.spec() instanceof RuleSpec.Alerting spec
                         && (named
-                                ? ConditionAnalysis.mayMatch(matchers, staticLabels(spec))
+                                ? LiveData.mayMatch(matchers, staticLabels(spec))
                                 : hasAlert(rule, matchers))) {
                     selected.add(new RuleDiagnosis(source, group, rule, spec, matchers));
                 }
@@ -73,10 +80,10 @@ record RuleDiagnosis(
                 .with(Labels.ALERT_NAME, rule.name());
     }
 
-    RuleReport report(Instant at, boolean isPast, UnaryOperator<String> hosts) {
+    RuleReport report(InputDiagnosis input, boolean isPast, UnaryOperator<String> hosts) {
         Outcome outcome;
         try {
-            outcome = isPast ? past(at) : present(at);
+            outcome = isPast ? past(input) : present(input);
         } catch (QueryException | IllegalArgumentException e) {
             outcome = failed(String.valueOf(e.getMessage()));
         }
@@ -92,27 +99,97 @@ record RuleDiagnosis(
                 rule.query(),
                 owner,
                 outcome.state(),
-                outcome.verdict());
+                outcome.reason(),
+                outcome.verdict(),
+                notes(input, outcome));
     }
 
-    private Outcome present(Instant now) {
+    private List<Cause> notes(InputDiagnosis input, Outcome outcome) {
+        var notes = new ArrayList<Cause>();
+        if (outcome.state() != State.FIRING) {
+            input.rejectedInput(rule.query(), onSeries()).stream()
+                    .filter(cause -> !outcome.verdict().contains(cause.text()))
+                    .forEach(cause -> notes.add(new Cause(cause.reason(), "Some " + cause.text())));
+            blocked()
+                    .ifPresent(cause ->
+                            notes.add(
+                                    new Cause(
+                                            cause.reason(),
+                                            "If "
+                                                    + spec.name()
+                                                    + " fires, it will not be sent: "
+                                                    + cause.text())));
+        }
+        return notes;
+    }
+
+    /// What keeps all alerts of this rule from the routing tree.
+    private Optional<Cause> blocked() {
+        if (source.isShadowed(group.spec())) {
+            return Optional.of(
+                    new Cause(
+                            Reason.RULE_SHADOWED,
+                            "the group "
+                                    + group.spec().name()
+                                    + " is in shadow mode, so it is evaluated without notifying"));
+        }
+        return source.routesAlerts()
+                ? Optional.empty()
+                : Optional.of(
+                        new Cause(
+                                Reason.OWN_PIPELINE_OFF,
+                                "alerting.own_pipeline is off, so the alerts of rules go only to"
+                                        + " external Alertmanagers"));
+    }
+
+    /// The matching alerts that fire now, as relabelling leaves them; empty for a dropped one.
+    List<Optional<Labels>> routed() {
+        return blocked().isPresent()
+                ? List.of()
+                : rule.alerts().stream()
+                        .filter(alert ->
+                                alert.state().orElse(null) instanceof AlertState.Firing
+                                        && Matcher.all(matchers, alert.labels()))
+                        .map(alert -> source.relabel(alert.labels()))
+                        .toList();
+    }
+
+    /// The cause for an alert that relabelling drops.
+    static Cause dropped() {
+        return new Cause(Reason.RELABEL_DROPPED, "Not sent: alert_relabel_configs drops the alert");
+    }
+
+    private Outcome present(InputDiagnosis input) {
         if (!rule.lastError().isEmpty()) {
             return failed(rule.lastError());
         }
-        Outcome outcome =
+        List<RuleAlert> active =
                 rule.alerts().stream()
-                        .filter(alert -> ConditionAnalysis.mayMatch(matchers, alert.labels()))
-                        .flatMap(alert -> alert.state().stream())
-                        .min(Comparator.comparing(AlertState::activeAt))
+                        .filter(alert -> LiveData.mayMatch(matchers, alert.labels()))
+                        .filter(alert -> alert.state().isPresent())
+                        .sorted(
+                                Comparator.comparing(
+                                        alert -> alert.state().orElseThrow().activeAt()))
+                        .toList();
+        List<Labels> firing =
+                active.stream()
+                        .filter(alert -> alert.state().orElseThrow() instanceof AlertState.Firing)
+                        .map(RuleAlert::labels)
+                        .toList();
+        Outcome outcome =
+                active.stream()
+                        .findFirst()
+                        .flatMap(RuleAlert::state)
                         .map(state ->
-                                state instanceof AlertState.Firing firing
-                                        ? firing(firing.firedAt())
+                                state instanceof AlertState.Firing first
+                                        ? firing(first.firedAt(), firing)
                                         : pending(state.activeAt()))
-                        .orElseGet(() -> inactive(now));
+                        .orElseGet(() -> inactive(input));
         return withLateSamples(outcome);
     }
 
-    private Outcome past(Instant at) {
+    private Outcome past(InputDiagnosis input) {
+        Instant at = input.rejections().at();
         Optional<Outcome> problem =
                 rule.history().evaluations().stream()
                         .filter(each ->
@@ -124,47 +201,126 @@ record RuleDiagnosis(
         if (problem.isPresent()) {
             return problem.get();
         }
-        String states =
-                staticLabels(spec).toMap().entrySet().stream()
-                        .map(label -> Matcher.equal(label.getKey(), label.getValue()).toString())
-                        .collect(Collectors.joining(",", "ALERTS_FOR_STATE{", "}"));
         Outcome inactive =
-                inactive(at); // also reproduces an evaluation error while an alert was active
-        return source.query(group.spec(), states, at).stream()
-                .filter(each -> ConditionAnalysis.mayMatch(matchers, each.labels()))
-                .map(each -> Instant.ofEpochMilli((long) (each.value() * 1_000)))
+                inactive(input); // also reproduces an evaluation error while an alert was active
+        List<Value> active = states("%s", "ALERTS_FOR_STATE", at);
+        List<Labels> firing =
+                active.stream()
+                        .filter(each -> !activeAt(each).plus(spec.holdFor()).isAfter(at))
+                        .map(RuleDiagnosis::alertLabels)
+                        .toList();
+        return active.stream()
+                .map(RuleDiagnosis::activeAt)
                 .min(Comparator.naturalOrder())
-                .map(activeAt ->
-                        activeAt.plus(spec.holdFor()).isAfter(at)
-                                ? pending(activeAt)
-                                : firing(activeAt.plus(spec.holdFor())))
+                .map(since ->
+                        firing.isEmpty()
+                                ? pending(since)
+                                : firing(since.plus(spec.holdFor()), firing))
                 .orElse(inactive);
     }
 
-    private Outcome inactive(Instant at) {
-        List<Matcher> onSeries =
-                matchers.stream()
-                        .filter(matcher ->
-                                !matcher.name().equals(Labels.ALERT_NAME)
-                                        && !spec.labels().containsKey(matcher.name()))
-                        .toList();
-        return new ConditionAnalysis(text -> source.query(group.spec(), text, at), onSeries)
-                .whyEmpty(rule.query())
-                .map(cause ->
-                        new Outcome(
-                                cause.noData() ? State.NO_DATA : State.INACTIVE,
-                                "Not firing: " + cause.text()))
-                .orElseGet(() ->
-                        new Outcome(
-                                State.INACTIVE,
-                                "Not firing: the condition is true, but no evaluation had seen that"
-                                        + " by "
-                                        + time(at)));
+    /// Queries the series that this rule writes about its matching alerts.
+    ///
+    /// @param format the query, with a place for the selector
+    private List<Value> states(String format, String metric, Instant at, Matcher... more) {
+        var all = new ArrayList<>(List.of(more));
+        all.add(Matcher.equal(Labels.METRIC_NAME, metric));
+        staticLabels(spec).forEachLabel((name, value) -> all.add(Matcher.equal(name, value)));
+        return source
+                .query(group.spec(), format.formatted(LiveData.plain(metric, all)), at)
+                .stream()
+                .filter(each -> LiveData.mayMatch(matchers, each.labels()))
+                .toList();
+    }
+
+    private static Instant activeAt(Value state) {
+        return Instant.ofEpochMilli((long) (state.value() * 1_000));
+    }
+
+    private static Labels alertLabels(Value state) {
+        return state.labels().without(Set.of(Labels.METRIC_NAME, "alertstate"));
+    }
+
+    private List<Matcher> onSeries() {
+        return matchers.stream()
+                .filter(matcher ->
+                        !matcher.name().equals(Labels.ALERT_NAME)
+                                && !spec.labels().containsKey(matcher.name()))
+                .toList();
+    }
+
+    private Outcome inactive(InputDiagnosis input) {
+        Instant at = input.rejections().at();
+        Cause cause =
+                input.whyEmpty(group.spec(), rule.query(), onSeries())
+                        .map(found -> withReset(found, at))
+                        .orElseGet(() -> unseen(at));
+        return new Outcome(
+                cause.isNoData() ? State.NO_DATA : State.INACTIVE,
+                cause.reason(),
+                "Not firing: " + cause.text());
+    }
+
+    /// Mentions an alert that was pending lately and never fired.
+    private Cause withReset(Cause cause, Instant at) {
+        try {
+            return spec.holdFor().isZero() ? cause : withLastPending(cause, at);
+        } catch (QueryException _) {
+            return cause; // the rule itself did not fail
+        }
+    }
+
+    private Cause withLastPending(Cause cause, Instant at) {
+        String lately = "last_over_time(%s[" + RESET_RANGE + "])";
+        Set<Labels> fired =
+                states(lately, "ALERTS", at, Matcher.equal("alertstate", "firing")).stream()
+                        .map(RuleDiagnosis::alertLabels)
+                        .collect(Collectors.toSet());
+        return states(lately, "ALERTS_FOR_STATE", at).stream()
+                .filter(each -> !fired.contains(alertLabels(each)))
+                .map(RuleDiagnosis::activeAt)
+                .max(Comparator.naturalOrder())
+                .map(since ->
+                        new Cause(
+                                        cause.isNoData() ? cause.reason() : Reason.PENDING_RESET,
+                                        cause.text())
+                                .and(
+                                        "it was pending from %s, but not for long enough (for: %s)"
+                                                .formatted(
+                                                        time(since),
+                                                        DurationText.format(spec.holdFor()))))
+                .orElse(cause);
+    }
+
+    /// Explains a true condition without an alert.
+    private Cause unseen(Instant at) {
+        Optional<RuleGroupMark.Tick> last =
+                group.ticks().stream()
+                        .filter(tick -> !tick.slot().isAfter(at))
+                        .max(Comparator.comparing(RuleGroupMark.Tick::slot));
+        String skipped =
+                last.map(tick ->
+                                switch (tick.kind()) {
+                                    case TOO_SLOW -> "the one before it was still running";
+                                    case LET_GO -> "no member ran it in time";
+                                    case IN_TIME, CAUGHT_UP -> "";
+                                })
+                        .orElse("");
+        return skipped.isEmpty()
+                ? new Cause(
+                        Reason.NOT_EVALUATED,
+                        "the condition is true, but no evaluation had seen that by %s (interval: %s)"
+                                .formatted(time(at), DurationText.format(group.interval())))
+                : new Cause(
+                        Reason.EVALUATION_SKIPPED,
+                        "the condition is true, but the evaluation at %s was skipped, because %s"
+                                .formatted(time(last.orElseThrow().slot()), skipped));
     }
 
     private Outcome pending(Instant since) {
         return new Outcome(
                 State.PENDING,
+                Reason.PENDING,
                 "Not firing yet: pending since %s until %s (for: %s)"
                         .formatted(
                                 time(since),
@@ -172,12 +328,30 @@ record RuleDiagnosis(
                                 DurationText.format(spec.holdFor())));
     }
 
-    private static Outcome firing(Instant since) {
-        return new Outcome(State.FIRING, "Firing since " + time(since));
+    private Outcome firing(Instant since, List<Labels> alerts) {
+        String verdict = "Firing since " + time(since);
+        return blocked()
+                .map(cause -> new Cause(cause.reason(), "not sent: " + cause.text()))
+                .or(() ->
+                        Optional.of(dropped())
+                                .filter(_ ->
+                                        alerts.stream()
+                                                .allMatch(each -> source.relabel(each).isEmpty())))
+                .map(cause ->
+                        new Outcome(
+                                State.FIRING,
+                                cause.reason(),
+                                verdict + ", but " + DeliveryStatus.asClause(cause.text())))
+                .orElseGet(() -> new Outcome(State.FIRING, Reason.FIRING, verdict));
     }
 
     private static Outcome failed(String error) {
-        return new Outcome(State.FAILED, "Rule evaluation failed: " + error);
+        return error.startsWith("exceeded limit of ")
+                ? new Outcome(
+                        State.FAILED,
+                        Reason.RULE_LIMIT,
+                        "Rule evaluation failed: " + error + " (the limit of its group)")
+                : new Outcome(State.FAILED, Reason.RULE_FAILED, "Rule evaluation failed: " + error);
     }
 
     private Outcome withLateSamples(Outcome outcome) {
@@ -201,13 +375,14 @@ record RuleDiagnosis(
                 .map(note ->
                         new Outcome(
                                 State.LATE,
+                                Reason.SAMPLES_LATE,
                                 "%s held since %s, because %s; %s"
                                         .formatted(
                                                 note.subject(),
                                                 note.since(),
                                                 cause,
                                                 DeliveryStatus.asClause(verdict))))
-                .orElseGet(() -> new Outcome(outcome.state(), verdict));
+                .orElseGet(() -> new Outcome(outcome.state(), outcome.reason(), verdict));
     }
 
     /// The matching alerts that late samples affected in one way, and the earliest time.
@@ -218,7 +393,7 @@ record RuleDiagnosis(
                 rule.lateAlerts().stream()
                         .filter(alert ->
                                 alert.effect() == effect
-                                        && ConditionAnalysis.mayMatch(matchers, alert.labels()))
+                                        && LiveData.mayMatch(matchers, alert.labels()))
                         .map(LateAlert::since)
                         .toList();
         String subject = times.size() == 1 ? one : several.formatted(times.size());

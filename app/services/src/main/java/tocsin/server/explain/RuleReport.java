@@ -1,10 +1,15 @@
 package tocsin.server.explain;
 
+import tocsin.reason.Reason;
+
+import java.util.List;
 import java.util.Locale;
 
 /// What an alerting rule was doing.
 ///
+/// @param group empty if the rule is not loaded
 /// @param owner the host that evaluates it; empty if unknown, and for a past time
+/// @param notes further facts that may matter
 public record RuleReport(
         String name,
         String group,
@@ -12,7 +17,9 @@ public record RuleReport(
         String expression,
         String owner,
         State state,
-        String verdict) {
+        Reason reason,
+        String verdict,
+        List<Cause> notes) {
     /// The states of a rule, in the order in which they explain a missing notification.
     public enum State {
         FAILED,

@@ -2,28 +2,25 @@ package tocsin.server.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import tocsin.history.EventStore;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.promql.eval.Engine;
-import tocsin.promql.eval.EngineMetrics;
-import tocsin.promql.eval.EngineOptions;
-import tocsin.promql.eval.Result;
+import tocsin.reason.Reason;
 import tocsin.rules.LateData;
+import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.LateAlert.Effect;
 import tocsin.rules.RuleSpec;
-import tocsin.rules.SampleSink;
-import tocsin.rules.memory.MemorySeries;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,15 +29,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 class RuleDiagnosisTest implements RuleSource {
-    private static final Instant NOW = Instant.parse("2026-01-05T03:00:00Z");
+    private static final Instant NOW = TestSamples.NOW;
 
-    private final MemorySeries samples = new MemorySeries();
-    private final Engine engine =
-            new Engine(
-                    samples,
-                    EngineOptions.SERVER,
-                    Engine.Limits.SERVER,
-                    new EngineMetrics(new PrometheusRegistry()));
+    private final TestSamples samples = new TestSamples();
+    private List<RuleGroupMark.Tick> ticks = List.of();
+    private boolean shadowed;
+    private boolean routes = true;
+    private String lastError = "";
     private List<RuleGroupView> groups = List.of();
     private Optional<LateData> late = Optional.empty();
     private List<LateAlert> lateAlerts = List.of();
@@ -50,10 +45,15 @@ class RuleDiagnosisTest implements RuleSource {
         add(Labels.of("__name__", "used", "host", "a"), 50);
         add(Labels.of("__name__", "used", "host", "b"), 80);
         add(Labels.of("__name__", "quota", "host", "a"), 60);
+        samples.add(Labels.of("__name__", "gone"), 15, 1_200, i -> i);
+        samples.add(Labels.of("__name__", "long_gone"), 15, 3 * 86_400, i -> i);
+        samples.add(Labels.of("__name__", "fading"), 15, 290, i -> i);
+        samples.add(Labels.of("__name__", "minutely"), 60, 40, i -> i);
+        samples.add(Labels.of("__name__", "sparse"), 600, 400, i -> i);
     }
 
     private void add(Labels series, double value) {
-        samples.append(List.of(new SampleSink.Sample(series, NOW.toEpochMilli(), value)));
+        samples.add(series, NOW, value);
     }
 
     @Override
@@ -63,20 +63,24 @@ class RuleDiagnosisTest implements RuleSource {
 
     @Override
     public List<RuleSource.Value> query(RuleGroupSpec group, String expression, Instant at) {
-        return switch (engine.instant(expression, at.toEpochMilli(), Engine.Wishes.none())
-                .value()) {
-            case Result.Value.Vector(var vector) ->
-                    vector.stream()
-                            .map(each -> new RuleSource.Value(each.labels(), each.value()))
-                            .toList();
-            case Result.Value.Scalar(_, double value) ->
-                    List.of(new RuleSource.Value(Labels.EMPTY, value));
-            default -> throw new AssertionError(expression);
-        };
+        return samples.query(expression, at);
     }
 
-    private String verdict(String expression, boolean past, Matcher... more)
-            throws InterruptedException {
+    @Override
+    public boolean isShadowed(RuleGroupSpec group) {
+        return shadowed;
+    }
+
+    @Override
+    public boolean routesAlerts() {
+        return routes;
+    }
+
+    private String verdict(String expression, boolean past, Matcher... more) throws IOException {
+        return report(expression, past, more).verdict();
+    }
+
+    private RuleReport report(String expression, boolean past, Matcher... more) throws IOException {
         var spec =
                 new RuleSpec.Alerting(
                         "Full",
@@ -92,7 +96,7 @@ class RuleDiagnosisTest implements RuleSource {
                         expression,
                         "inactive",
                         "ok",
-                        "",
+                        lastError,
                         Optional.of(NOW),
                         Duration.ZERO,
                         List.of(),
@@ -113,16 +117,25 @@ class RuleDiagnosisTest implements RuleSource {
                                 List.of(rule),
                                 Optional.of(NOW),
                                 Duration.ZERO,
-                                List.of()));
+                                ticks));
         return RuleDiagnosis.select(
                         this,
+                        groups,
                         Stream.concat(
                                         Stream.of(Matcher.equal("alertname", "Full")),
                                         Stream.of(more))
                                 .toList())
                 .getFirst()
-                .report(NOW, past, host -> host)
-                .verdict();
+                .report(input(), past, host -> host);
+    }
+
+    private InputDiagnosis input() throws IOException {
+        EventStore history = EventStore.read(Path.of("no-history"));
+        return new InputDiagnosis(
+                this,
+                groups,
+                new RejectionSearch(history, NOW),
+                new LoadFailures(history, NOW, _ -> true));
     }
 
     @ParameterizedTest
@@ -143,6 +156,94 @@ class RuleDiagnosisTest implements RuleSource {
     void theVerdictNamesThePartThatHasNoResult(String expression, String expected)
             throws Exception {
         assertThat(verdict(expression, false)).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    usd > 1 | series-missing | matches no series, and matched none in the last 2w
+                    used{host="c"} > 1 | label-mismatch | not with host="c" (only "a", "b")
+                    used{node="a"} > 1 | label-mismatch | used exists, but has no label node
+                    gone > 1 | series-stopped | the last sample is from 2026-01-05T02:40:00Z
+                    rate(gone[5m]) > 1 | series-stopped | the last sample is from 2026-01-05T02:40:00Z
+                    rate(fading[5m]) > 1 | series-stopped | the last sample is from 2026-01-05T02:55:10Z
+                    long_gone > 1 | series-stopped | the last sample is from 2026-01-02T03:00:00Z
+                    rate(minutely[1m]) > 0 | window-too-short | needs two samples, and they come every 1m
+                    rate(minutely[30s]) > 0 | window-too-short | come every 1m, which is longer than its window
+                    sparse > 0 | window-too-short | every 10m, which is longer than the default lookback
+                    rate(used[5m]) > 0 | too-few-samples | has only one sample
+                    used offset 1d > 0 | too-few-samples | none at the time that it reads
+                    sum(used) / quota > 1 | join-mismatch | sum(used) lacks the label host
+                    used > 70 and quota > 1 | condition-false | the left has {host="b"}, the right {host="a"}
+                    used > 90 | condition-false | used is 80
+                    histogram_quantile(0.9, used) > 1 | label-mismatch | lacks the label le
+                    clamp(used, 2, 1) | no-result | has no result
+                    used > 1 | not-evaluated | (interval: 1m)
+                    quota / on() used | rule-failed | found duplicate series
+                    """)
+    void eachCauseHasItsCode(String expression, String code, String text) throws Exception {
+        RuleReport report = report(expression, false);
+        assertThat(report.verdict()).contains(text);
+        assertThat(report.reason().code()).isEqualTo(code);
+    }
+
+    @Test
+    void oneStoppedSeriesIsFoundAmongOthers() throws Exception {
+        samples.add(Labels.of("__name__", "used", "host", "c.1:80"), 15, 1_200, i -> i);
+        assertThat(report("used > 1", false, Matcher.equal("host", "c.1:80")).reason())
+                .isEqualTo(Reason.SERIES_STOPPED);
+    }
+
+    @Test
+    void theLimitOfAGroupIsNotJustAnError() throws Exception {
+        lastError = "exceeded limit of 1 with 2 alerts";
+        assertThat(report("used > 1", false).reason()).isEqualTo(Reason.RULE_LIMIT);
+    }
+
+    @Test
+    void aSkippedEvaluationIsNamed() throws Exception {
+        ticks =
+                List.of(
+                        new RuleGroupMark.Tick(
+                                NOW,
+                                "a",
+                                Duration.ZERO,
+                                Duration.ZERO,
+                                0,
+                                RuleGroupMark.Kind.TOO_SLOW));
+        assertThat(report("used > 1", false).reason()).isEqualTo(Reason.EVALUATION_SKIPPED);
+    }
+
+    @Test
+    void aPendingAlertThatWasResetIsMentioned() throws Exception {
+        Instant since = NOW.minusSeconds(900);
+        samples.add(
+                Labels.of("__name__", "ALERTS_FOR_STATE", "alertname", "Full"),
+                since,
+                (double) since.getEpochSecond());
+        RuleReport report = report("used > 90", false);
+        assertThat(report.verdict())
+                .endsWith("pending from 2026-01-05T02:45:00Z, but not for long enough (for: 10m)");
+        assertThat(report.reason()).isEqualTo(Reason.PENDING_RESET);
+    }
+
+    @Test
+    void aFiringRuleSaysWhatKeepsItsAlertsFromRouting() throws Exception {
+        add(
+                Labels.of("__name__", "ALERTS_FOR_STATE", "alertname", "Full"),
+                (double) NOW.minusSeconds(900).getEpochSecond());
+        assertThat(report("used > 1", true).reason()).isEqualTo(Reason.FIRING);
+        routes = false;
+        assertThat(report("used > 1", true).reason()).isEqualTo(Reason.OWN_PIPELINE_OFF);
+        shadowed = true;
+        assertThat(report("used > 1", true).reason()).isEqualTo(Reason.RULE_SHADOWED);
+        assertThat(verdict("used > 1", true))
+                .contains("but not sent: the group g is in shadow mode");
+        assertThat(report("used > 90", false).notes())
+                .extracting(Cause::reason)
+                .containsExactly(Reason.RULE_SHADOWED);
     }
 
     @Test
@@ -168,6 +269,7 @@ class RuleDiagnosisTest implements RuleSource {
                         "The alert is held since 2026-01-05T03:00:00Z, because 2 series are overdue"
                                 + " by up to 3m; ");
         assertThat(verdict("used > 90", false, Matcher.equal("host", "b"))).doesNotContain("held");
+        assertThat(report("used > 90", false).reason()).isEqualTo(Reason.SAMPLES_LATE);
     }
 
     @Test
@@ -189,8 +291,10 @@ class RuleDiagnosisTest implements RuleSource {
         lateAlerts = List.of(lateAlert("a", Effect.WITHDRAWN), lateAlert("b", Effect.WITHDRAWN));
         assertThat(verdict("used > 90", false))
                 .contains("2 alerts fired while samples were missing");
-        assertThat(RuleDiagnosis.select(this, List.of(Matcher.equal("host", "a")))).hasSize(1);
-        assertThat(RuleDiagnosis.select(this, List.of(Matcher.equal("host", "c")))).isEmpty();
+        assertThat(RuleDiagnosis.select(this, groups, List.of(Matcher.equal("host", "a"))))
+                .hasSize(1);
+        assertThat(RuleDiagnosis.select(this, groups, List.of(Matcher.equal("host", "c"))))
+                .isEmpty();
     }
 
     private static LateAlert lateAlert(String host, Effect effect) {

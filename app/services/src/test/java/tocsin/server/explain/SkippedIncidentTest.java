@@ -5,22 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.EventStore;
-import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.memory.MemoryBudget;
-import tocsin.memory.MemoryPool;
-import tocsin.memory.MemoryUse;
-import tocsin.pipeline.Explanation;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// The history explains an incident from a backlog that was not notified.
@@ -65,43 +58,13 @@ final class SkippedIncidentTest {
     private String verdict(Event... events) throws IOException {
         var source = new HistoryOnly(EventStore.read(folder));
         var names = new EventNames(source, List.of(events), _ -> Optional.empty());
-        return new PastState(ALERT.fingerprint(), List.of(events), names, _ -> false).verdict();
-    }
-
-    private record HistoryOnly(EventStore history) implements ExplainSource {
-        @Override
-        public Instant now() {
-            return Instant.EPOCH;
-        }
-
-        @Override
-        public List<String> synchronize() {
-            return List.of();
-        }
-
-        @Override
-        public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
-            return Optional.empty();
-        }
-
-        @Override
-        public List<Alert> alerts() {
-            return List.of();
-        }
-
-        @Override
-        public List<Labels> labels(Set<Fingerprint> alerts) {
-            return List.of();
-        }
-
-        @Override
-        public boolean discards(String receiver) {
-            return false;
-        }
-
-        @Override
-        public MemoryPool memory() {
-            return MemoryBudget.unlimited().pool(MemoryUse.ALERTS);
-        }
+        return new PastState(
+                        ALERT.fingerprint(),
+                        List.of(events),
+                        names,
+                        new PastState.Routing(List.of(), _ -> false, false),
+                        Instant.EPOCH)
+                .cause()
+                .text();
     }
 }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /// `explain`: a verdict, and the rules, deliveries and events behind it.
 @Command(name = "explain", description = "Explain why an alert was or was not notified.")
@@ -66,6 +67,7 @@ public final class Explain implements Callable<Integer> {
         }
         String verdict = report.path("verdict").asText();
         out.line(verdict);
+        report.path("notes").forEach(note -> out.line("Note: " + note.path("text").asText()));
         out.warnings(report);
         report.path("rules").forEach(rule -> printRule(rule, verdict, out));
         found.forEach(alert -> printAlert(alert, verdict, out));
@@ -80,7 +82,8 @@ public final class Explain implements Callable<Integer> {
         ArrayNode array = Json.MAPPER.createArrayNode();
         for (JsonNode alert : found) {
             ObjectNode element = alert.deepCopy();
-            List.of("at", "rules", "complete", "warnings")
+            Stream.of("at", "rules", "complete", "warnings", "notes")
+                    .filter(report::has)
                     .forEach(field -> element.set(field, report.get(field)));
             array.add(element);
         }
@@ -89,6 +92,13 @@ public final class Explain implements Callable<Integer> {
 
     private static void printRule(JsonNode rule, String verdict, ReportPrinter out) {
         out.line("");
+        if (rule.path("group").asText().isEmpty()) {
+            out.line(
+                    "Rule %s (in %s, not loaded)"
+                            .formatted(rule.path("name").asText(), rule.path("file").asText()));
+            printIfDifferent(rule, verdict, out);
+            return;
+        }
         out.line(
                 "Rule %s (group %s in %s%s)"
                         .formatted(

@@ -9,6 +9,9 @@ import org.eclipse.jetty.server.Request;
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.config.web.Role;
+import tocsin.labels.Labels;
+import tocsin.reason.Reason;
+import tocsin.routing.Route;
 import tocsin.server.http.FastPathHandler;
 
 import java.io.IOException;
@@ -68,9 +71,21 @@ public final class AlertPostHandler implements FastPathHandler {
     @Override
     public Response handle(Request request, InputStream body)
             throws IOException, InterruptedException {
-        var posted =
-                AlertPosts.read(
-                        body, alerting::now, alerting.resolveTimeout(), names, bounds, pool);
+        AlertPosts.Posted posted;
+        try {
+            posted =
+                    AlertPosts.read(
+                            body,
+                            alerting::now,
+                            alerting.resolveTimeout(),
+                            names,
+                            bounds,
+                            pool,
+                            alerting::rejected);
+        } catch (ApiException e) {
+            alerting.rejected(Reason.ALERT_INVALID, Labels.EMPTY, String.valueOf(e.getMessage()));
+            throw e;
+        }
         List<Alert> alerts = posted.alerts();
         metrics.received(alerts, alerting.now());
         metrics.refused(posted.rejections());

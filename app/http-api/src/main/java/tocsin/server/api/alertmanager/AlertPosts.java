@@ -31,14 +31,16 @@ final class AlertPosts {
     private final AlertBounds bounds;
     private final AlertPool pool;
     private final List<Alert> alerts = new ArrayList<>();
-    private final Rejections rejections = new Rejections();
+    private final Rejections rejections;
 
     private AlertPosts(
             Instant now,
             Duration resolveTimeout,
             Predicate<String> names,
             AlertBounds bounds,
-            AlertPool pool) {
+            AlertPool pool,
+            Rejections.Listener listener) {
+        this.rejections = new Rejections(listener);
         this.now = now;
         this.defaultEnd = now.plus(resolveTimeout);
         this.names = names;
@@ -60,13 +62,14 @@ final class AlertPosts {
             Duration resolveTimeout,
             Predicate<String> names,
             AlertBounds bounds,
-            AlertPool pool)
+            AlertPool pool,
+            Rejections.Listener listener)
             throws IOException {
         List<Post> read;
         try (var reader = new BodyReader("alerts", body)) {
             read = reader.all(new Decoder(reader)::posts);
         }
-        var posts = new AlertPosts(clock.instant(), resolveTimeout, names, bounds, pool);
+        var posts = new AlertPosts(clock.instant(), resolveTimeout, names, bounds, pool, listener);
         for (int i = 0; i < read.size(); i++) {
             posts.accept(i, read.get(i));
         }
@@ -77,16 +80,17 @@ final class AlertPosts {
         Optional<OffsetDateTime> start = post.startsAt.isPresent() ? post.startsAt : post.endsAt;
         Instant startsAt = start.isPresent() ? start.get().toInstant() : now;
         Instant endsAt = post.endsAt.isPresent() ? post.endsAt.get().toInstant() : defaultEnd;
-        if (endsAt.isBefore(startsAt)) {
-            rejections.invalid("start time must be before end time");
-            return;
-        }
         Labels labels = labels(post.labels);
-        if (labels.isEmpty()) {
-            rejections.invalid("at least one label pair required");
+        if (endsAt.isBefore(startsAt)) {
+            rejections.invalid(labels, "start time must be before end time");
             return;
         }
-        if (!checkNames("label set", labels) || !checkNames("annotations", post.annotations)) {
+        if (labels.isEmpty()) {
+            rejections.invalid(labels, "at least one label pair required");
+            return;
+        }
+        if (!checkNames(labels, "label set", labels)
+                || !checkNames(labels, "annotations", post.annotations)) {
             return;
         }
         Description known = pool.last(labels.fingerprintBits());
@@ -110,10 +114,11 @@ final class AlertPosts {
         return time.isPresent() ? time.get().getOffset() : ZoneOffset.UTC;
     }
 
-    private boolean checkNames(String kind, Labels labels) {
+    private boolean checkNames(Labels alert, String kind, Labels labels) {
         for (int i = 0; i < labels.size(); i++) {
             if (!names.test(labels.name(i))) {
                 rejections.invalid(
+                        alert,
                         "invalid " + kind + ": invalid name " + Quoting.quote(labels.name(i)));
                 return false;
             }

@@ -3,6 +3,7 @@ package tocsin.server.api.alertmanager;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.reason.Reason;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,9 @@ public interface Alerting {
     ///
     /// @return the number that a limit rejected
     int put(List<Alert> alerts) throws InterruptedException;
+
+    /// Records that a posted alert was not accepted, or a whole request if there are no labels.
+    default void rejected(Reason reason, Labels alert, String message) {}
 
     /// The unresolved alerts, sorted by fingerprint. The receiver filter needs to match only one of
     /// an alert's receivers.

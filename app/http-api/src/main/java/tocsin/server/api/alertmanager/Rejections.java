@@ -1,6 +1,8 @@
 package tocsin.server.api.alertmanager;
 
 import tocsin.alert.Alert;
+import tocsin.labels.Labels;
+import tocsin.reason.Reason;
 import tocsin.server.api.alertmanager.AlertBounds.Bound;
 import tocsin.server.api.alertmanager.AlertBounds.Excess;
 
@@ -18,9 +20,24 @@ final class Rejections {
 
     private final List<String> lines = new ArrayList<>();
     private final Map<Bound, Integer> oversized = new EnumMap<>(Bound.class);
+    private final Listener listener;
     private int count;
 
-    void invalid(String reason) {
+    /// Receives each rejection, with the labels of its alert.
+    interface Listener {
+        void rejected(Reason reason, Labels alert, String message);
+    }
+
+    Rejections(Listener listener) {
+        this.listener = listener;
+    }
+
+    void invalid(Labels alert, String reason) {
+        listener.rejected(Reason.ALERT_INVALID, alert, reason);
+        add(reason);
+    }
+
+    private void add(String reason) {
         count++;
         if (lines.size() < LINES) {
             lines.add(Excerpts.cut(reason, CHARS));
@@ -30,9 +47,8 @@ final class Rejections {
     /// Records an oversized alert, with its position in the request.
     void oversized(int index, Alert alert, Excess excess) {
         oversized.merge(excess.bound(), 1, Integer::sum);
-        invalid(
-                "alert %d %s: %s"
-                        .formatted(index, Excerpts.labels(alert.labels()), excess.message()));
+        listener.rejected(Reason.ALERT_TOO_LARGE, alert.labels(), excess.message());
+        add("alert %d %s: %s".formatted(index, Excerpts.labels(alert.labels()), excess.message()));
     }
 
     int count() {

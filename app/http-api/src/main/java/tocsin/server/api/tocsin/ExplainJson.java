@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 
 import tocsin.alert.Alert;
 import tocsin.history.Event;
+import tocsin.history.internal.Rejection;
 import tocsin.pipeline.Explanation;
 import tocsin.server.explain.AlertReport;
 import tocsin.server.explain.EventLine;
@@ -20,6 +21,15 @@ import java.util.function.UnaryOperator;
 record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
     void report(ExplainReport report) throws IOException {
         json.writeStringField("verdict", report.verdict());
+        json.writeStringField("code", report.reason().code());
+        JsonFields.objects(
+                json,
+                "outcomes",
+                report.outcomes(),
+                outcome -> {
+                    json.writeStringField("code", outcome.getKey().code());
+                    json.writeNumberField("alerts", outcome.getValue());
+                });
         context(report);
         JsonFields.objects(json, "alerts", report.alerts(), this::alert);
         json.writeBooleanField("more", report.more());
@@ -28,7 +38,19 @@ record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
     void context(ExplainReport report) throws IOException {
         json.writeStringField("at", report.at().toString());
         JsonFields.completeness(json, report.warnings());
+        notes(report);
         JsonFields.objects(json, "rules", report.rules(), this::rule);
+    }
+
+    void notes(ExplainReport report) throws IOException {
+        JsonFields.objects(
+                json,
+                "notes",
+                report.notes(),
+                note -> {
+                    json.writeStringField("code", note.reason().code());
+                    json.writeStringField("text", note.text());
+                });
     }
 
     private void rule(RuleReport rule) throws IOException {
@@ -39,10 +61,12 @@ record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
         JsonFields.unlessEmpty(json, "owner", rule.owner());
         json.writeStringField("state", rule.state().word());
         json.writeStringField("verdict", rule.verdict());
+        json.writeStringField("code", rule.reason().code());
     }
 
     void alert(AlertReport alert) throws IOException {
         json.writeStringField("verdict", alert.verdict());
+        json.writeStringField("code", alert.reason().code());
         json.writeStringField("name", alert.name());
         json.writeStringField("fingerprint", alert.fingerprint().toString());
         json.writeStringField("state", alert.state());
@@ -87,6 +111,7 @@ record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
 
     private void integration(Explanation.Ear integration) throws IOException {
         json.writeStringField("integration", integration.place());
+        json.writeStringField("code", integration.reason().code());
         json.writeStringField("reason", integration.why());
         json.writeStringField("why", integration.why()); // deprecated
         if (integration.lastTold().isPresent()) {
@@ -126,5 +151,7 @@ record ExplainJson(JsonGenerator json, UnaryOperator<String> hosts) {
         }
         JsonFields.unlessEmpty(json, "groupKey", event.group());
         JsonFields.unlessEmpty(json, "detail", event.detail());
+        JsonFields.unlessEmpty(
+                json, "code", Rejection.of(event).map(found -> found.reason().code()).orElse(""));
     }
 }

@@ -8,12 +8,16 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Matcher;
+import tocsin.server.explain.Cause;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.http.JsonAnswer;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Explains why alerts were or were not notified.
 @Path("/api/tocsin/v1/explain")
@@ -60,15 +64,20 @@ public final class ExplainResource {
     }
 
     private static Response notFound(ExplainReport report) {
+        List<String> context =
+                Stream.concat(report.notes().stream().map(Cause::text), report.warnings().stream())
+                        .toList();
         Response body =
                 JsonAnswer.of(json -> {
                     json.writeStartObject();
                     json.writeStringField(
                             "error",
                             report.verdict()
-                                    + (report.warnings().isEmpty()
+                                    + (context.isEmpty()
                                             ? ""
-                                            : " (" + String.join("; ", report.warnings()) + ")"));
+                                            : " (" + String.join("; ", context) + ")"));
+                    json.writeStringField("code", report.reason().code());
+                    new ExplainJson(json, UnaryOperator.identity()).notes(report);
                     JsonFields.strings(json, "suggestions", report.suggestions());
                     json.writeEndObject();
                 });

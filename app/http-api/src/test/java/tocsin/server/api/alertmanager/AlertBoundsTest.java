@@ -21,7 +21,7 @@ class AlertBoundsTest {
     }
 
     private static String errors(AlertBounds bounds, Alert alert) {
-        var rejections = new Rejections();
+        var rejections = new Rejections((_, _, _) -> {});
         bounds.excess(alert).ifPresent(excess -> rejections.oversized(7, alert, excess));
         return String.join("\n", rejections.lines());
     }
@@ -72,9 +72,9 @@ class AlertBoundsTest {
 
     @Test
     void theErrorsOfOneRequestAreLimited() {
-        var rejections = new Rejections();
+        var rejections = new Rejections((_, _, _) -> {});
         for (int i = 0; i < 50; i++) {
-            rejections.invalid("x".repeat(5_000));
+            rejections.invalid(Labels.EMPTY, "x".repeat(5_000));
         }
         Alert alert = alert(Labels.of("a", "1"), Labels.EMPTY);
         rejections.oversized(50, alert, new Excess(Bound.SIZE, "large"));

@@ -61,7 +61,8 @@ final class AlertPostsTest {
                 TIMEOUT,
                 LabelNames::isUtf8,
                 bounds,
-                pool);
+                pool,
+                (_, _, _) -> {});
     }
 
     private List<Alert> read(String body) throws IOException {

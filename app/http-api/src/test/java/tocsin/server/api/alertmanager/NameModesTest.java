@@ -33,7 +33,8 @@ class NameModesTest {
                 Duration.ofMinutes(5),
                 parser::accepts,
                 AlertBounds.NONE,
-                AlertPool.small());
+                AlertPool.small(),
+                (_, _, _) -> {});
     }
 
     private static Alerting.PostedSilence silence(MatcherParser parser, String name)

@@ -5,6 +5,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.Explanation;
 import tocsin.server.explain.AlertReport;
+import tocsin.server.explain.Cause;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.RuleReport;
@@ -19,6 +20,7 @@ import java.util.List;
 /// An explanation, as its template needs it.
 record ReportView(
         String verdict,
+        List<Cause> notes,
         List<String> warnings,
         List<Suggestion> suggestions,
         List<RuleReport> rules,
@@ -50,6 +52,7 @@ record ReportView(
     static ReportView of(ExplainReport report, String verdict, ExplainSource source) {
         return new ReportView(
                 verdict,
+                report.notes(),
                 report.warnings(),
                 report.suggestions().stream()
                         .map(name -> new Suggestion(name, explainLink(name)))

@@ -1,0 +1,168 @@
+package tocsin.server.explain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.history.DiskHistory;
+import tocsin.history.Event;
+import tocsin.history.Event.Kind;
+import tocsin.history.EventData;
+import tocsin.history.EventStore;
+import tocsin.history.internal.Rejection;
+import tocsin.history.internal.Truncation;
+import tocsin.labels.Labels;
+import tocsin.notify.lease.PeerWait;
+import tocsin.notify.plan.SkipReason;
+import tocsin.reason.Reason;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The history alone gives the reason for an alert that has ended, or for a past time.
+final class PastReasonsTest {
+    private static final Labels ALERT = Labels.of("alertname", "Down");
+    private static final String PAGER = "pager/webhook[0]";
+    private static final Event RECEIVED = Event.of(at(0), Kind.RECEIVED, ALERT, "");
+    private static final Event GROUPED = inGroup(0, Kind.GROUPED, "pager", "next flush " + at(30));
+    private static final Event RECORDED =
+            inGroup(30, Kind.DELIVERED, PAGER, "shadow mode: recorded, not sent")
+                    .with(new EventData.Sent(1));
+    private static final Event SENT =
+            inGroup(30, Kind.DELIVERED, PAGER, "status 200").with(new EventData.Sent(1));
+
+    private @TempDir Path folder;
+
+    private static Instant at(int seconds) {
+        return TestSamples.NOW.plusSeconds(seconds);
+    }
+
+    private static Event inGroup(int seconds, Kind kind, String receiver, String detail) {
+        return Event.of(at(seconds), kind, List.of(ALERT.fingerprint()), "{}:{}", receiver, detail);
+    }
+
+    private static Event resolved(int seconds) {
+        return Event.of(at(seconds), Kind.RESOLVED, ALERT, "");
+    }
+
+    private static Event rejected(int seconds) {
+        return new Rejection(at(seconds), Reason.ALERT_TOO_LARGE, ALERT, true, "too large").event();
+    }
+
+    private Cause cause(int seconds, Event... events) throws IOException {
+        var names =
+                new EventNames(
+                        new HistoryOnly(EventStore.read(folder)),
+                        List.of(events),
+                        _ -> Optional.empty());
+        return new PastState(
+                        ALERT.fingerprint(),
+                        List.of(events),
+                        names,
+                        new PastState.Routing(List.of(), _ -> false, true),
+                        at(seconds))
+                .cause();
+    }
+
+    private Reason reason(Event... events) throws IOException {
+        return cause(60, events).reason();
+    }
+
+    @Test
+    void anAlertWithoutAnAttemptHasItsOwnReason() throws IOException {
+        assertThat(cause(10, RECEIVED, GROUPED).reason()).isEqualTo(Reason.GROUP_WAIT);
+        assertThat(reason(RECEIVED, GROUPED)).isEqualTo(Reason.QUEUED);
+        assertThat(reason(RECEIVED)).isEqualTo(Reason.GROUP_LIMIT);
+        assertThat(reason(RECEIVED, GROUPED, resolved(10))).isEqualTo(Reason.ENDED_BEFORE_FLUSH);
+        assertThat(reason(resolved(0), GROUPED)).isEqualTo(Reason.POSTED_ENDED);
+        assertThat(reason(RECEIVED, GROUPED, resolved(50))).isEqualTo(Reason.UNKNOWN);
+    }
+
+    @Test
+    void aResolvedNotificationDoesNotHideWhyNoFiringOneWasSent() throws IOException {
+        assertThat(
+                        cause(60, RECEIVED, GROUPED, resolved(10), SENT.with(new EventData.Sent(0)))
+                                .text())
+                .startsWith("Not sent: it ended before its group's flush")
+                .contains("resolved notification sent to pager");
+    }
+
+    @Test
+    void aLaterOccurrenceThatWasPostedEndedDoesNotInheritANotification() throws IOException {
+        Event again = resolved(50).with(new EventData.Lifetime(at(45), Optional.empty(), false));
+        Event repeated = resolved(50).with(new EventData.Lifetime(at(0), Optional.empty(), false));
+        assertThat(reason(RECEIVED, GROUPED, SENT, resolved(40), again))
+                .isEqualTo(Reason.POSTED_ENDED);
+        assertThat(reason(RECEIVED, GROUPED, SENT, resolved(40), repeated)).isEqualTo(Reason.SENT);
+    }
+
+    @Test
+    void anAlertThatMaxAlertsLeftOutWasNotSentUnlessEarlier() throws IOException {
+        Event without =
+                inGroup(
+                                35,
+                                Kind.DELIVERED,
+                                PAGER,
+                                Truncation.note(List.of(Labels.EMPTY.fingerprint()), 2))
+                        .with(SENT.data());
+        assertThat(reason(RECEIVED, GROUPED, without)).isEqualTo(Reason.TRUNCATED);
+        assertThat(reason(RECEIVED, GROUPED, SENT, without)).isEqualTo(Reason.SENT);
+    }
+
+    @Test
+    void mutingAndHoldsAreTyped() throws IOException {
+        Map<Event, Reason> expected =
+                Map.of(
+                        inGroup(30, Kind.SILENCED, "pager", "by x"), Reason.SILENCED,
+                        inGroup(30, Kind.INHIBITED, "pager", "by x"), Reason.INHIBITED,
+                        inGroup(30, Kind.TIME_MUTED, "pager", "by x"), Reason.TIME_MUTED,
+                        inGroup(30, Kind.CLAIMED, PAGER, ""), Reason.SENDING,
+                        inGroup(30, Kind.HELD, PAGER, new SkipReason.IntegrationRemoved().text()),
+                                Reason.INTEGRATION_REMOVED,
+                        inGroup(30, Kind.HELD, PAGER, new SkipReason.Dropped(at(30)).text()),
+                                Reason.OUTBOX_DROPPED,
+                        inGroup(30, Kind.HELD, PAGER, new PeerWait.MinorityHold(at(90)).text()),
+                                Reason.MINORITY_HOLD);
+        for (var each : expected.entrySet()) {
+            assertThat(reason(RECEIVED, GROUPED, each.getKey())).isEqualTo(each.getValue());
+        }
+    }
+
+    @Test
+    void aRejectionDecidesUnlessTheAlertFires() throws IOException {
+        assertThat(reason(rejected(0))).isEqualTo(Reason.ALERT_TOO_LARGE);
+        assertThat(reason(rejected(0), RECEIVED, GROUPED, SENT)).isEqualTo(Reason.SENT);
+        assertThat(reason(RECEIVED, GROUPED, SENT, resolved(40), rejected(50)))
+                .isEqualTo(Reason.ALERT_TOO_LARGE);
+        assertThat(cause(60, RECEIVED, GROUPED, SENT, rejected(50)).text())
+                .startsWith("Sent to pager")
+                .contains("an update was rejected");
+    }
+
+    @Test
+    void whatShadowModeRecordedCountsNowhereAsSent() throws Exception {
+        assertThat(reason(RECEIVED, GROUPED, RECORDED, resolved(40)))
+                .isEqualTo(Reason.SHADOW_RECORDED);
+        try (var history = new DiskHistory(folder, 1 << 20, new PrometheusRegistry())) {
+            Event copy =
+                    inGroup(30, Kind.DELIVERED, "pager/webhook[1]", RECORDED.detail())
+                            .with(RECORDED.data());
+            List.of(RECEIVED, RECORDED, copy).forEach(history::add);
+        }
+        EventStore store = EventStore.read(folder);
+        assertThat(store.deliveries().of(PAGER)).isEmpty();
+        NoiseReport noise =
+                NoiseAnalysis.report(
+                        new HistoryOnly(store), new Parameters(Map.of(), _ -> List.of(), at(60)));
+        assertThat(noise.receivers()).isEmpty();
+        assertThat(noise.warnings())
+                .contains("Notifications that shadow mode only recorded are not counted: 1");
+    }
+}
