@@ -66,6 +66,7 @@ public final class Assembly {
     private final RulesPart rules;
     private final AlertmanagersPart alertmanagers;
     private final HttpServer http;
+    private final LoadRecorder loads;
 
     /// Serializes reloads and the end of start-up.
     private final ReentrantLock loading = new ReentrantLock();
@@ -89,6 +90,7 @@ public final class Assembly {
         this.silences = silences;
         this.rules = rules;
         this.http = http;
+        this.loads = new LoadRecorder(config, pipeline.history());
     }
 
     /// Opens a member; its components are registered with `lifecycle`, even if this fails.
@@ -121,6 +123,7 @@ public final class Assembly {
         PipelinePart pipeline =
                 PipelinePart.create(
                         options, first.routing(), telemetry, mesh, budget, lifecycle, registry);
+        ingestion.rejections().recordIn(pipeline.history().disk()::add);
         var elsewhere = AlertmanagersPart.open(options, own, lifecycle, registry);
         var silences = SilencesPart.open(pipeline, mesh, external, own.silences());
         var alerts = new RuleAlertSink(pipeline, elsewhere);
@@ -158,6 +161,7 @@ public final class Assembly {
         var assembly =
                 new Assembly(
                         scraping, config, storages, pipeline, silences, rules, elsewhere, http);
+        assembly.loads.started();
         reloading.of = assembly;
         assembly.beginOnceSettled(options, mesh, ingestion, lifecycle);
         http.addresses().forEach(address -> announce(address, security));
@@ -397,8 +401,10 @@ public final class Assembly {
             if (hasBegun) {
                 rules.use(loaded);
             }
+            loads.loaded();
         } catch (StartException e) {
             config.refuse();
+            loads.failed(String.valueOf(e.getMessage()));
             throw e;
         } finally {
             loading.unlock();

@@ -7,6 +7,8 @@ import tocsin.history.DiskHistory;
 import tocsin.history.EventStore;
 import tocsin.history.HistoryReplication;
 import tocsin.history.HistorySettings;
+import tocsin.history.internal.RejectionRecorder;
+import tocsin.labels.Labels;
 import tocsin.mesh.wire.Lane;
 import tocsin.notify.Destination;
 import tocsin.outbox.Health;
@@ -30,7 +32,11 @@ import java.util.stream.Stream;
 /// The alert history and its replication.
 ///
 /// @param replication empty if clustering is off
-record HistoryPart(DiskHistory disk, Optional<HistoryReplication> replication, MeshPart mesh) {
+record HistoryPart(
+        DiskHistory disk,
+        Optional<HistoryReplication> replication,
+        MeshPart mesh,
+        RejectionRecorder rejectedAlerts) {
     private static final int DEFAULT_WEB_PORT = 9093;
     private static final int HEAP_PER_INDEX_BYTE = 64;
 
@@ -63,7 +69,8 @@ record HistoryPart(DiskHistory disk, Optional<HistoryReplication> replication, M
                                 lifecycle.opened(
                                         "history replication",
                                         new HistoryReplication(disk, channel))),
-                mesh);
+                mesh,
+                new RejectionRecorder(disk::add, Instant::now, Labels.ALERT_NAME));
     }
 
     /// The port tells apart members that share a machine.

@@ -242,7 +242,7 @@ record HttpRoutes(
     private ExplainService explainService() {
         return new ExplainService(
                 new PipelineExplainSource(pipeline, memory.budget().pool(MemoryUse.QUERIES)),
-                new LoadedRuleSource(rules, storages.consoleQueries(), config));
+                new LoadedRuleSource(rules, storages.consoleQueries(), config, alertmanagers));
     }
 
     private RuleStatusService ruleStatus() {

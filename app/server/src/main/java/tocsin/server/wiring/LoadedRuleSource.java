@@ -1,8 +1,11 @@
 package tocsin.server.wiring;
 
+import tocsin.alert.Alert;
+import tocsin.labels.Labels;
 import tocsin.promql.maths.GoNumber;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
+import tocsin.rules.RuleMemberView;
 import tocsin.server.explain.RuleSource;
 import tocsin.server.reload.ConfigPart;
 
@@ -10,10 +13,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Gives explanations the running rules. Their queries run as ad-hoc queries, so they cannot delay
 /// an evaluation.
-record LoadedRuleSource(RulesPart rules, tocsin.server.ui.graph.Queries queries, ConfigPart config)
+record LoadedRuleSource(
+        RulesPart rules,
+        tocsin.server.ui.graph.Queries queries,
+        ConfigPart config,
+        AlertmanagersPart alertmanagers)
         implements RuleSource {
     @Override
     public List<RuleGroupView> groups() throws InterruptedException {
@@ -33,7 +41,30 @@ record LoadedRuleSource(RulesPart rules, tocsin.server.ui.graph.Queries queries,
                                 series.labels(),
                                 Objects.requireNonNullElse(
                                         GoNumber.parse(series.points().getLast().value()),
-                                        Double.NaN)))
+                                        Double.NaN),
+                                series.points().stream()
+                                        .map(point -> Instant.ofEpochMilli(point.millis()))
+                                        .toList()))
                 .toList();
+    }
+
+    @Override
+    public List<RuleMemberView> members() {
+        return rules.members();
+    }
+
+    @Override
+    public boolean routesAlerts() {
+        return alertmanagers.handsToOwnPipeline();
+    }
+
+    @Override
+    public Optional<Labels> relabel(Labels alert) {
+        Instant any = Instant.EPOCH;
+        return alertmanagers
+                .labelled(List.of(new Alert(alert, Labels.EMPTY, any, any, any, "", false)))
+                .stream()
+                .map(Alert::labels)
+                .findFirst();
     }
 }

@@ -11,6 +11,7 @@ import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertStatus;
 import tocsin.pipeline.StateFilter;
 import tocsin.pipeline.Views;
+import tocsin.reason.Reason;
 import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.BatchedList;
@@ -91,6 +92,11 @@ public final class PipelineAlerting implements Alerting {
     @Override
     public int put(List<Alert> alerts) throws InterruptedException {
         return answer(part.telemetry().ingest(alerts, () -> putting(alerts)));
+    }
+
+    @Override
+    public void rejected(Reason reason, Labels alert, String message) {
+        part.history().rejectedAlerts().add(reason, alert, message);
     }
 
     private CompletableFuture<Integer> putting(List<Alert> alerts) {

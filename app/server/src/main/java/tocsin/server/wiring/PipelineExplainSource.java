@@ -8,6 +8,7 @@ import tocsin.labels.Labels;
 import tocsin.memory.MemoryPool;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.Explanation;
+import tocsin.routing.Route;
 import tocsin.server.explain.ExplainSource;
 
 import java.time.Instant;
@@ -54,6 +55,23 @@ record PipelineExplainSource(PipelinePart part, MemoryPool memory) implements Ex
                         .flatMap(id -> pipeline.views().alert(id).stream())
                         .map(view -> view.alert().labels())
                         .toList());
+    }
+
+    @Override
+    public List<Route> routes(Labels alert) {
+        return part.config().pipeline().route().match(alert);
+    }
+
+    @Override
+    public boolean limitsGroups() {
+        return part.pipeline().groupLimit() > 0;
+    }
+
+    @Override
+    public boolean isLive(String member) {
+        MeshPart mesh = part.history().mesh();
+        return member.equals(mesh.self())
+                || mesh.view().peers().stream().anyMatch(peer -> peer.name().equals(member));
     }
 
     @Override

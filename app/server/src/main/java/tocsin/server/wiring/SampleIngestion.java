@@ -46,6 +46,7 @@ final class SampleIngestion implements SampleCoverage {
     private final LocalStore store;
     private final Metadata metadata;
     private final HaTracker pairs;
+    private final SampleRejections rejections;
     private final RemoteWriteReceiver receiver;
     private final Optional<SampleReplication> replication;
     private volatile boolean settled;
@@ -59,6 +60,7 @@ final class SampleIngestion implements SampleCoverage {
             throws StartException {
         store = part.store();
         metadata = part.metricMetadata();
+        rejections = new SampleRejections(store, options.replication().pairs().replicaLabel());
         LoopThread loop =
                 lifecycle.opened("HA tracker loop", new LoopThread("ha-tracker", LOOP_LIMIT));
         pairs =
@@ -79,7 +81,8 @@ final class SampleIngestion implements SampleCoverage {
                                 InstantSource.system(),
                                 new IngestMetrics(registry),
                                 metadata)
-                        .withHaTracker(pairs);
+                        .withHaTracker(pairs)
+                        .withListener(rejections);
         receiver =
                 options.query().features().contains(ZEROS_AT_STARTS)
                         ? plain.withZerosAtStarts()
@@ -116,6 +119,10 @@ final class SampleIngestion implements SampleCoverage {
         } catch (IOException e) {
             throw new StartException("cannot start sample replication: " + e.getMessage(), e);
         }
+    }
+
+    SampleRejections rejections() {
+        return rejections;
     }
 
     void membershipSettled() {
@@ -155,7 +162,8 @@ final class SampleIngestion implements SampleCoverage {
                                 () -> OtlpRules.of(own.get().otlp(), options.query().lookback()),
                                 new OtlpMetrics(registry),
                                 metadata)
-                        .withHaTracker(pairs);
+                        .withHaTracker(pairs)
+                        .withListener(rejections);
         if (options.query().features().contains(ZEROS_AT_STARTS)) {
             otlp = otlp.withZerosAtStarts();
         }
