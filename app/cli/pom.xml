@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>io.tocsin</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -1,19 +1,23 @@
 package tocsin.server.cli.rules;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.rules.RuleFile;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.Streams;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/// `check rules`: validates rule files and finds duplicate rules.
+/// `check rules`: validates rule files and finds duplicate rules. With `--url`, it also finds rules
+/// that cannot fire.
 @Command(name = "rules", description = "Check rule files.")
 public final class CheckRules implements Callable<Integer> {
     private final Globals globals;
@@ -30,6 +34,8 @@ public final class CheckRules implements Callable<Integer> {
     @Option(names = "--ignore-unknown-fields", description = "Ignore unknown fields.")
     boolean ignoreUnknown;
 
+    @Mixin LiveCheck live = new LiveCheck();
+
     @Parameters(arity = "0..*", description = "Files to check (default: standard input).")
     List<Path> files = List.of();
 
@@ -40,18 +46,29 @@ public final class CheckRules implements Callable<Integer> {
     @Override
     public Integer call() {
         CommandFiles.requireFiles(files);
-        Set<Lint> lints = Lint.of(lint, Lint.FOR_RULES, globals.streams().out());
+        boolean isLive = live.isRequested();
+        Streams own = globals.streams();
+        // Only the findings may go to standard output as JSON.
+        Streams streams =
+                isLive && globals.wantsJson() ? new Streams(own.in(), own.err(), own.err()) : own;
+        Set<Lint> lints = Lint.of(lint, Lint.FOR_RULES, streams.out());
         var check =
                 new RuleCheck(
-                        globals.streams(),
+                        streams,
                         globals.features,
                         ignoreUnknown ? RuleFile.Unknown.IGNORED : RuleFile.Unknown.REFUSED,
                         lints.contains(Lint.DUPLICATE_RULES));
+        var valid = new ArrayList<LiveCheck.Source>();
+        RuleCheck.Verdict verdict;
         if (files.isEmpty()) {
-            globals.streams().out().print("Checking standard input\n");
-            String text = CommandFiles.text(globals.streams().in());
-            return check.text("standard input", text).exitStatus(lintFatal);
+            streams.out().print("Checking standard input\n");
+            verdict = check.text("standard input", CommandFiles.text(streams.in()), valid::add);
+        } else {
+            verdict = check.all(files, valid::add);
         }
-        return check.all(files).exitStatus(lintFatal);
+        int status = verdict.exitStatus(lintFatal);
+        return isLive && live.fails(globals, valid, lintFatal) && status == 0
+                ? RuleCheck.LINT_FAILED
+                : status;
     }
 }

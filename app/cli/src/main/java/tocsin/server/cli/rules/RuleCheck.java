@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// Checks rule files, with promtool's output.
 ///
@@ -22,7 +23,7 @@ import java.util.TreeMap;
 /// @param duplicates whether to report duplicate rules
 public record RuleCheck(
         Streams streams, String features, RuleFile.Unknown unknown, boolean duplicates) {
-    private static final int LINT_FAILED = 3;
+    static final int LINT_FAILED = 3;
 
     /// The result of checking files.
     public enum Verdict {
@@ -44,11 +45,16 @@ public record RuleCheck(
     }
 
     public Verdict all(List<Path> files) {
+        return all(files, _ -> {});
+    }
+
+    /// @param valid receives each file that has no errors
+    Verdict all(List<Path> files, Consumer<LiveCheck.Source> valid) {
         Verdict verdict = Verdict.GOOD;
         for (Path file : files) {
             streams.out().print("Checking " + file + "\n");
             try {
-                verdict = verdict.and(text(file.toString(), ConfigFiles.text(file)));
+                verdict = verdict.and(text(file.toString(), ConfigFiles.text(file), valid));
             } catch (CommandException e) {
                 failed(List.of(String.valueOf(e.getMessage())));
                 verdict = Verdict.BAD;
@@ -57,7 +63,7 @@ public record RuleCheck(
         return verdict;
     }
 
-    Verdict text(String name, String text) {
+    Verdict text(String name, String text, Consumer<LiveCheck.Source> valid) {
         var problems = new Problems();
         var syntax = RuleTemplates.checking(RuleSyntax.of(Features.parser(features)));
         List<RuleGroupSpec> groups = RuleFile.read(name, text, syntax, unknown, problems);
@@ -68,6 +74,7 @@ public record RuleCheck(
         }
         PrintStream out = streams.out();
         List<RuleSpec> rules = groups.stream().flatMap(group -> group.rules().stream()).toList();
+        valid.accept(new LiveCheck.Source(name, text, rules));
         List<RuleSpec> twice = duplicates ? twiceIn(rules) : List.of();
         if (!twice.isEmpty()) {
             failed(List.of(output(twice)));

@@ -1,0 +1,126 @@
+package tocsin.server.rulecheck;
+
+import tocsin.labels.Labels;
+import tocsin.labels.LabelsBuilder;
+import tocsin.promql.ast.Expr;
+import tocsin.promql.eval.QueryException;
+import tocsin.reason.Reason;
+import tocsin.rules.RuleSpec;
+import tocsin.server.explain.Cause;
+import tocsin.server.explain.Expressions;
+import tocsin.server.explain.JoinAnalysis;
+import tocsin.server.explain.LiveData;
+import tocsin.server.explain.RuleSource.Value;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Finds what keeps a rule from firing, or its alerts from being useful.
+///
+/// @param routing empty if the routing tree is unknown
+/// @param recorded the metrics of the recording rules that are checked, which need not exist yet
+public record RuleChecker(
+        CheckTarget target, Optional<AlertRouting> routing, Set<String> recorded) {
+    private static final int MAX_ROUTED = 10_000;
+
+    public List<Finding> check(RuleSpec rule) {
+        var data = new LiveData(target::query, List.of());
+        var check = new ExpressionCheck(target, data, recorded);
+        var findings = new ArrayList<Finding>();
+        Optional<Expr> expr = Expressions.parse(rule.expression());
+        try {
+            var _ = data.evaluate(rule.expression());
+            expr.map(check::check).ifPresent(findings::addAll);
+        } catch (QueryException e) {
+            findings.add(
+                    Finding.error(
+                            new Cause(
+                                    Reason.RULE_FAILED,
+                                    "the evaluation fails: " + e.getMessage())));
+        }
+        if (rule instanceof RuleSpec.Alerting alerting) {
+            List<Labels> series =
+                    expr.flatMap(check::series).orElse(List.of()).stream()
+                            .map(Value::labels)
+                            .sorted()
+                            .toList();
+            if (!series.isEmpty()) {
+                Set<String> names = JoinAnalysis.names(series.stream());
+                templates("label", alerting.labels(), names, findings);
+                templates("annotation", alerting.annotations(), names, findings);
+            }
+            routing.flatMap(tree -> lost(tree, alerting, series)).ifPresent(findings::add);
+        }
+        return findings.stream().distinct().toList();
+    }
+
+    private static void templates(
+            String kind,
+            Map<String, String> templates,
+            Set<String> present,
+            List<Finding> findings) {
+        templates.forEach((name, template) -> {
+            for (String label : TemplateLabels.needed(template)) {
+                // Removing a comparison can remove or keep the metric name.
+                if (!present.contains(label) && !label.equals(Labels.METRIC_NAME)) {
+                    Set<String> others = new TreeSet<>(present);
+                    others.remove(Labels.METRIC_NAME);
+                    findings.add(
+                            Finding.error(
+                                    new Cause(
+                                            Reason.TEMPLATE_LABEL_MISSING,
+                                            "the %s %s uses the label %s, which the result lacks (it has %s)"
+                                                    .formatted(
+                                                            kind,
+                                                            name,
+                                                            label,
+                                                            others.isEmpty()
+                                                                    ? "no labels"
+                                                                    : String.join(", ", others)))));
+                }
+            }
+        });
+    }
+
+    private static Optional<Finding> lost(
+            AlertRouting routing, RuleSpec.Alerting rule, List<Labels> series) {
+        Predicate<String> templated = name -> rule.labels().getOrDefault(name, "").contains("{{");
+        // Without series, only the rule's own labels are known.
+        Predicate<String> unknown =
+                series.isEmpty()
+                        ? templated.or(name ->
+                                !name.equals(Labels.ALERT_NAME) && !rule.labels().containsKey(name))
+                        : templated;
+        List<Labels> alerts =
+                (series.isEmpty() ? Stream.of(Labels.EMPTY) : series.stream().limit(MAX_ROUTED))
+                        .map(each -> {
+                            LabelsBuilder alert =
+                                    each.without(Set.of(Labels.METRIC_NAME)).toBuilder();
+                            rule.labels().forEach(alert::set);
+                            return alert.set(Labels.ALERT_NAME, rule.name()).build();
+                        })
+                        .toList();
+        List<Cause> lost =
+                alerts.stream().flatMap(alert -> routing.whyLost(alert, unknown).stream()).toList();
+        boolean all = lost.size() == alerts.size();
+        String count =
+                all
+                        ? "its alerts reach"
+                        : "%d of its %d possible alerts reach"
+                                .formatted(lost.size(), alerts.size());
+        return lost.stream()
+                .findFirst()
+                .map(first ->
+                        new Finding(
+                                all,
+                                new Cause(
+                                        first.reason(),
+                                        count + " no integration: " + first.text())));
+    }
+}

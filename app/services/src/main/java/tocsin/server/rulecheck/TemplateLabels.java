@@ -1,0 +1,43 @@
+package tocsin.server.rulecheck;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// Finds the labels that a template prints.
+final class TemplateLabels {
+    private static final Pattern ACTION = Pattern.compile("\\{\\{-?\\s*(.*?)}}", Pattern.DOTALL);
+    private static final Pattern LABEL =
+            Pattern.compile("(?:\\$labels|(?<![\\w)])\\.Labels)(?:\\.(\\w+)|\\s+\"([^\"]+)\")");
+    private static final Pattern TEST =
+            Pattern.compile("^(?:else\\s+)?(?:if|with)\\b|(?:^|[(|]\\s*)or\\s");
+    private static final Pattern LOOP = Pattern.compile("^(?:range|with)\\b");
+
+    private TemplateLabels() {}
+
+    /// Leaves out the labels that the template tests with `if`, `with` or `or`, since it expects
+    /// them to be missing at times.
+    static Set<String> needed(String template) {
+        var printed = new TreeSet<String>();
+        var tested = new HashSet<String>();
+        boolean dotChanged = false;
+        for (String action :
+                ACTION.matcher(template).results().map(found -> found.group(1)).toList()) {
+            if (action.startsWith("/*")) {
+                continue;
+            }
+            Set<String> into = TEST.matcher(action).find() ? tested : printed;
+            for (MatchResult label : LABEL.matcher(action).results().toList()) {
+                // Inside of `range` and `with`, `.Labels` belongs to something else.
+                if (!dotChanged || label.group().startsWith("$")) {
+                    into.add(label.group(1) != null ? label.group(1) : label.group(2));
+                }
+            }
+            dotChanged |= LOOP.matcher(action).find();
+        }
+        printed.removeAll(tested);
+        return printed;
+    }
+}
