@@ -529,6 +529,8 @@ components:
       type: object
       required: [fingerprint, state, history]
       properties:
+        code: {$ref: "#/components/schemas/ReasonCode"}
+        notes: {type: array, items: {$ref: "#/components/schemas/ExplainNote"}}
         verdict: {type: string}
         name: {type: string}
         at: {type: string, format: date-time}
@@ -552,6 +554,9 @@ components:
       type: object
       required: [verdict, at, complete, warnings, rules, alerts, more]
       properties:
+        code: {$ref: "#/components/schemas/ReasonCode"}
+        notes: {type: array, items: {$ref: "#/components/schemas/ExplainNote"}}
+        outcomes: {type: array, items: {type: object, required: [code, alerts], properties: {code: {$ref: "#/components/schemas/ReasonCode"}, alerts: {type: integer}}}}
         verdict: {type: string}
         at: {type: string, format: date-time}
         complete: {type: boolean}
@@ -559,16 +564,26 @@ components:
         rules: {type: array, items: {$ref: "#/components/schemas/RuleExplanation"}}
         alerts: {type: array, items: {$ref: "#/components/schemas/Explanation"}}
         more: {type: boolean}
+    ReasonCode: {type: string, description: "Where a sample, rule, alert or notification stopped. The manual lists the codes, and later releases may add more"}
+    ExplainNote:
+      type: object
+      required: [code, text]
+      properties:
+        code: {$ref: "#/components/schemas/ReasonCode"}
+        text: {type: string}
     UnknownAlert:
       type: object
       required: [error, suggestions]
       properties:
+        code: {$ref: "#/components/schemas/ReasonCode"}
+        notes: {type: array, items: {$ref: "#/components/schemas/ExplainNote"}}
         error: {type: string}
         suggestions: {type: array, items: {type: string}}
     RuleExplanation:
       type: object
       required: [name, group, file, expression, state, verdict]
       properties:
+        code: {$ref: "#/components/schemas/ReasonCode"}
         name: {type: string}
         group: {type: string}
         file: {type: string}
@@ -664,6 +679,7 @@ components:
             type: object
             required: [integration, why]
             properties:
+              code: {$ref: "#/components/schemas/ReasonCode"}
               integration: {type: string}
               reason: {type: string}
               lastNotification: {$ref: "#/components/schemas/LastNotification"}
@@ -677,6 +693,7 @@ components:
       type: object
       required: [at, event, alerts]
       properties:
+        code: {$ref: "#/components/schemas/ReasonCode"}
         type: {type: string}
         member: {type: string}
         host: {type: string}
