@@ -38,6 +38,9 @@ class ReleasedSurfaceIT {
                                     + " time",
                     "tocsin.promql.source.ArrivalListener",
                             "a store reports late samples to the rules through it",
+                    "tocsin.reason.Reason", "the typed reason of an explanation or a rejection",
+                    "tocsin.storage.ingest.RejectionListener",
+                            "a receiver reports the samples that it does not store through it",
                     "tocsin.rules.RuleEngine",
                             "the service behind RuleManager, which keeps the packages free of"
                                     + " cycles",
