@@ -19,14 +19,16 @@ import java.util.function.Supplier;
 /// Writes rejections to the history, without letting a flood fill it. Thread-safe.
 ///
 /// In each [#PERIOD], a label set is recorded once for each reason. After [#MAX_PER_NAME] label
-/// sets of one name, one event stands for the rest of that name. After [#MAX_NAMES] names, one
-/// event for each reason stands for all others.
+/// sets of one name, one event stands for the rest of that name; after [#MAX_EVENTS] in all, only
+/// the first of a name is still recorded by itself. After [#MAX_NAMES] names, one event for each
+/// reason stands for all others.
 public final class RejectionRecorder {
     /// How often a rejection that goes on is recorded again.
     public static final Duration PERIOD = Duration.ofMinutes(5);
 
     static final int MAX_PER_NAME = 10;
     static final int MAX_NAMES = 100;
+    static final int MAX_EVENTS = 100;
 
     /// @param name a hash, because rejected names may be long
     private record Key(Reason reason, int name) {}
@@ -37,6 +39,8 @@ public final class RejectionRecorder {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Key, Set<Fingerprint>> recorded = new HashMap<>();
     private final Set<Reason> overflowed = new HashSet<>();
+    private final Set<Key> summarised = new HashSet<>();
+    private int events;
     private Instant periodStart = Instant.EPOCH;
 
     /// @param nameLabel the label that holds the name of an alert or a metric
@@ -64,6 +68,8 @@ public final class RejectionRecorder {
                 periodStart = now;
                 recorded.clear();
                 overflowed.clear();
+                summarised.clear();
+                events = 0;
             }
             admit(new Rejection(now, reason, labels, exact, message))
                     .map(Rejection::event)
@@ -81,13 +87,15 @@ public final class RejectionRecorder {
                     : Optional.empty();
         }
         Set<Fingerprint> seen = recorded.computeIfAbsent(key, _ -> new HashSet<>());
-        if (seen.size() > MAX_PER_NAME || !seen.add(rejection.labels().fingerprint())) {
+        if (summarised.contains(key) || !seen.add(rejection.labels().fingerprint())) {
             return Optional.empty();
         }
-        return Optional.of(
-                seen.size() > MAX_PER_NAME
-                        ? summary(rejection, rejection.labels().retain(Set.of(nameLabel)))
-                        : rejection);
+        events++;
+        if (seen.size() > (events > MAX_EVENTS ? 1 : MAX_PER_NAME)) {
+            summarised.add(key);
+            return Optional.of(summary(rejection, rejection.labels().retain(Set.of(nameLabel))));
+        }
+        return Optional.of(rejection);
     }
 
     private static Rejection summary(Rejection first, Labels labels) {

@@ -55,6 +55,14 @@ final class RejectionRecorderTest {
     }
 
     @Test
+    void floodsOfManyNamesStayBounded() {
+        IntStream.range(0, 50_000).forEach(i -> reject("N" + i / 100, i));
+        assertThat(events.size())
+                .isLessThanOrEqualTo(
+                        RejectionRecorder.MAX_EVENTS + 2 * RejectionRecorder.MAX_NAMES);
+    }
+
+    @Test
     void anOversizedAlertIsShortenedAndKeepsItsNameAndFingerprint() {
         Labels huge = Labels.of("alertname", "Huge");
         for (int i = 0; i < 300; i++) {
