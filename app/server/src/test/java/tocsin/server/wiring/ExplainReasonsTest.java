@@ -55,7 +55,7 @@ class ExplainReasonsTest {
               - {alert: Delta, expr: orders_total > 0}
               - {alert: Stopped, expr: stopped > 0}
               - {alert: Sparse, expr: 'rate(sparse[1m]) > 0'}
-              - {alert: Conflict, expr: conflict > 5}
+              - {alert: Conflict, expr: conflict > 5 and raced}
               - {record: 'job:broken', expr: 'vector(1) > 2'}
               - {alert: OnRecorded, expr: 'job:broken > 0'}
               - {alert: OnUnloaded, expr: 'job:new > 0'}
@@ -107,7 +107,7 @@ class ExplainReasonsTest {
                 home.resolve("alertmanager.yml"),
                 """
                 route: {receiver: none, group_by: [alertname], group_wait: 1h, routes: [{matchers: [page=yes], receiver: pager},
-                  {matchers: [alertname=Cut], receiver: pager, group_wait: 0s, group_interval: 1s}]}
+                  {matchers: [alertname=Cut], receiver: pager, group_wait: 3s}]}
                 receivers: [{name: none}, {name: pager, webhook_configs: [{url: 'http://127.0.0.1:%d', max_alerts: 1}]}]
                 """
                         .formatted(receiver.getAddress().getPort()));
@@ -148,6 +148,8 @@ class ExplainReasonsTest {
         write(0, 1, "up", "cluster", "eu", "replica", "a");
         write(0, 1, "up", "cluster", "eu", "replica", "b");
         write(0, 1, "only_on_b", "cluster", "eu", "replica", "b");
+        write(0, 1, "raced", "cluster", "eu", "replica", "b");
+        write(0, 1, "raced", "cluster", "eu", "replica", "a");
         post(
                 "/api/v1/otlp/v1/metrics",
                 "{'resourceMetrics': [{'scopeMetrics': [{'metrics': [{'name': 'orders', 'sum': {'aggregationTemporality': 1, 'isMonotonic': true, 'dataPoints': [{'timeUnixNano': '%d000000', 'asInt': '1'}]}}]}]}]}"
@@ -187,6 +189,9 @@ class ExplainReasonsTest {
         alert("'alertname': 'Ended', 'page': 'yes'", ", 'endsAt': '2020-01-01T00:00:00Z'");
         alert("'alertname': 'Brief', 'page': 'yes'", "");
         await("Brief", "group-wait");
+        alert(
+                "'alertname': 'Lapsed', 'page': 'yes'",
+                ", 'endsAt': '" + Instant.now().plusSeconds(10) + "'");
         alert("'alertname': 'Brief', 'page': 'yes'", ", 'endsAt': '" + Instant.now() + "'");
     }
 
@@ -272,6 +277,7 @@ class ExplainReasonsTest {
                     Capped | no-integrations | 12 alerts: 10 rejected by the limit per name and 2 without an integration
                     Cut | truncated | 2 alerts: 1 left out by max_alerts and 1 sent
                     Ended | posted-ended | had already ended when it was posted
+                    Lapsed | ended-before-flush | (group_wait: 1h); expired at
                     Brief | ended-before-flush | (group_wait: 1h)
                     """)
     void eachReasonHasItsOwnVerdict(String filter, String code, String text) throws Exception {
@@ -280,7 +286,13 @@ class ExplainReasonsTest {
 
     @Test
     void aRejectedSampleOfALiveSeriesIsMentioned() throws Exception {
-        await("Conflict", answer -> answer.toString().contains("\"code\":\"sample-conflict\""));
+        await(
+                "Conflict",
+                answer ->
+                        answer.path("notes").findValuesAsText("code").stream()
+                                .filter(code -> !code.startsWith("config"))
+                                .toList()
+                                .equals(List.of("sample-conflict")));
     }
 
     @Test

@@ -113,12 +113,9 @@ public record ExplainReport(
         String all = causes.size() + (more ? " listed alerts" : " alerts");
         if (counts.size() == 1) {
             Cause first = causes.getFirst();
-            return causes.stream().allMatch(first::equals) && !more
-                    ? first
-                    : new Cause(
-                            first.reason(),
-                            "%s (all %s %s)"
-                                    .formatted(first.text(), all, first.reason().summary()));
+            return new Cause(
+                    first.reason(),
+                    "%s (all %s %s)".formatted(first.text(), all, first.reason().summary()));
         }
         List<String> parts =
                 counts.stream()

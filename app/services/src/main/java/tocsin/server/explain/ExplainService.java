@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,7 +53,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     public ExplainReport explain(Fingerprint alert, Optional<Instant> at)
             throws InterruptedException {
         List<String> warnings = synchronize(at);
-        List<AlertReport> alerts = report(alert, at).stream().toList();
+        List<AlertReport> alerts = reports(List.of(alert), at);
         List<Matcher> exact =
                 alerts.stream()
                         .flatMap(found -> found.labels().toMap().entrySet().stream())
@@ -95,28 +96,14 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                         matchers,
                         routed.stream().flatMap(Optional::stream).collect(Collectors.toSet()),
                         at);
-        List<AlertReport> alerts =
-                candidates.stream()
-                        .limit(MAX_ALERTS)
-                        .flatMap(id -> report(id, at).stream())
-                        .toList();
-        if (at.isEmpty() && alerts.stream().anyMatch(ExplainService::isAheadOfHistory)) {
-            warnings = synchronize(at);
-            alerts =
-                    alerts.stream()
-                            .flatMap(alert -> report(alert.fingerprint(), at).stream())
-                            .toList();
-        }
+        List<AlertReport> alerts = reports(candidates, at);
+        Set<String> loaded =
+                selected.stream().map(rule -> rule.spec().name()).collect(Collectors.toSet());
+        Stream<RuleReport> missing =
+                input.loads().rules(matchers).stream()
+                        .filter(rule -> !loaded.contains(rule.name()));
         List<RuleReport> found =
-                Stream.concat(
-                                diagnose(selected, input, at).stream(),
-                                input.loads().rules(matchers).stream()
-                                        .filter(missing ->
-                                                selected.stream()
-                                                        .noneMatch(rule ->
-                                                                rule.spec()
-                                                                        .name()
-                                                                        .equals(missing.name()))))
+                Stream.concat(diagnose(selected, input, at).stream(), missing)
                         .limit(MAX_RULES)
                         .toList();
         Optional<Cause> unlisted =
@@ -143,15 +130,27 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 found.isEmpty() && alerts.isEmpty() ? suggestions(matchers) : List.of());
     }
 
+    private List<AlertReport> reports(List<Fingerprint> ids, Optional<Instant> at)
+            throws InterruptedException {
+        Supplier<List<AlertReport>> read =
+                () ->
+                        ids.stream()
+                                .limit(MAX_ALERTS)
+                                .flatMap(id -> report(id, at).stream())
+                                .toList();
+        List<AlertReport> alerts = read.get();
+        if (alerts.stream().noneMatch(ExplainService::isAheadOfHistory)) {
+            return alerts;
+        }
+        var _ = source.synchronize();
+        return read.get();
+    }
+
     private Optional<Cause> differing(String what, Function<RuleMemberView, String> hash) {
-        return rules.members().stream().map(hash).filter(each -> !each.isEmpty()).distinct().count()
-                        > 1
-                ? Optional.of(
-                        new Cause(
-                                Reason.CONFIG_DIFFERS,
-                                "Members have different "
-                                        + what
-                                        + ", so they may answer differently"))
+        long versions = rules.members().stream().map(hash).distinct().count();
+        String text = "Members have different " + what + ", so they may answer differently";
+        return versions > 1
+                ? Optional.of(new Cause(Reason.CONFIG_DIFFERS, text))
                 : Optional.empty();
     }
 
@@ -220,8 +219,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 .toList();
     }
 
-    /// The alerts that were firing at the time, then those that were rejected lately, and then the
-    /// others, each newest first.
+    /// The alerts that were firing at the time, or had just been rejected, and then the others.
     ///
     /// @param relabelled alerts that matched before relabelling
     private List<Fingerprint> candidates(
@@ -302,6 +300,8 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                         new PastState.Routing(
                                 source.routes(labels), source::discards, source.limitsGroups()),
                         at.orElseGet(source::now));
+        current.filter(found -> found.state().equals("expired"))
+                .ifPresent(found -> past.expire(found.alert().alert().endsAt()));
         // For a resolved alert, the question is whether it paged while it fired.
         Optional<Explanation> decisive =
                 current.filter(found ->

@@ -1,5 +1,6 @@
 package tocsin.server.explain;
 
+import tocsin.history.internal.Rejection;
 import tocsin.labels.Matcher;
 import tocsin.promql.eval.QueryException;
 import tocsin.reason.Reason;
@@ -47,7 +48,7 @@ record InputDiagnosis(
                                     .or(() ->
                                             rejections.samples(
                                                     selector,
-                                                    data::isOfInterest,
+                                                    each -> data.isOfInterest(each.labels()),
                                                     data.lastSeen(selector).last()))
                                     .map(cause -> cause.and(seen.text()))
                                     .orElse(seen);
@@ -106,7 +107,8 @@ record InputDiagnosis(
     }
 
     /// Recent rejections of samples that an expression reads, which may have changed its result.
-    List<Cause> rejectedInput(String expression, List<Matcher> matchers) {
+    List<Cause> rejectedInput(RuleGroupSpec group, String expression, List<Matcher> matchers) {
+        var data = new LiveData(text -> source.query(group, text, rejections.at()), matchers);
         Optional<Instant> since = Optional.of(rejections.at().minus(RejectionSearch.RECENT));
         return Expressions.parse(expression).stream()
                 .flatMap(Expressions::selectors)
@@ -115,10 +117,24 @@ record InputDiagnosis(
                         rejections
                                 .samples(
                                         selector,
-                                        series -> LiveData.mayMatch(matchers, series),
+                                        each ->
+                                                data.isOfInterest(each.labels())
+                                                        && stillMatters(each, data),
                                         since)
                                 .stream())
                 .distinct()
                 .toList();
+    }
+
+    /// The standby may merely have been the first to send a new series.
+    private static boolean stillMatters(Rejection rejection, LiveData data) {
+        if (rejection.reason() != Reason.HA_STANDBY) {
+            return true;
+        }
+        var exact = new ArrayList<Matcher>();
+        rejection.labels().forEachLabel((name, value) -> exact.add(Matcher.equal(name, value)));
+        return rejection.exact()
+                && data.queries() < MAX_SELECTORS
+                && data.probe(LiveData.plain("", exact)).filter(List::isEmpty).isPresent();
     }
 }

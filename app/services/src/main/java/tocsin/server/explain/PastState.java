@@ -9,6 +9,7 @@ import tocsin.history.EventData;
 import tocsin.history.internal.Rejection;
 import tocsin.history.internal.Truncation;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.notify.plan.SkipReason;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.pipeline.internal.BacklogEntry;
@@ -247,6 +248,13 @@ final class PastState {
         }
     }
 
+    /// Ends an occurrence whose expiry will be recorded only at its group's next flush.
+    void expire(Instant at) {
+        if (start.isPresent() && end.isEmpty()) {
+            end = Optional.of(Event.of(at, Event.Kind.EXPIRED, Labels.EMPTY, ""));
+        }
+    }
+
     /// Whether the last thing that happened is the rejection of a new occurrence.
     private boolean isRejected() {
         return rejection.isPresent()
@@ -285,18 +293,15 @@ final class PastState {
         }
         var all = new ArrayList<>(statuses.values());
         muting.forEach((route, event) -> all.add(muted(route, event)));
-        boolean onlyResolved =
-                all.stream().allMatch(each -> each.reason() == Reason.RESOLUTION_SENT);
         Cause cause = new Cause(DeliveryStatus.reason(all), DeliveryStatus.verdict(all));
-        if (onlyResolved) {
+        if (all.stream().allMatch(each -> each.reason() == Reason.RESOLUTION_SENT)) {
             DeliveryStatus status = unattempted();
             var why = new Cause(status.reason(), status.headline());
-            cause =
-                    all.isEmpty()
-                            ? why
-                            : status.reason() == Reason.UNKNOWN
-                                    ? cause
-                                    : why.and(DeliveryStatus.asClause(cause.text()));
+            if (all.isEmpty()) {
+                cause = why;
+            } else if (why.reason() != Reason.UNKNOWN) {
+                cause = why.and(DeliveryStatus.asClause(cause.text()));
+            }
         }
         return withRejectedUpdate(
                 new Cause(

@@ -78,19 +78,17 @@ record RejectionSearch(EventStore history, Instant at) {
     ///
     /// @param since empty to search as far back as possible
     Optional<Cause> samples(
-            Expr.VectorSelector selector, Predicate<Labels> ofInterest, Optional<Instant> since) {
+            Expr.VectorSelector selector, Predicate<Rejection> wanted, Optional<Instant> since) {
         return newest(
                         since.map(time -> Duration.between(time, at)).orElse(MAX_AGE),
                         Labels.METRIC_NAME,
                         selector.matchers())
-                .filter(each ->
-                        each.isOfSamples()
-                                && !each.labels().isEmpty()
-                                && ofInterest.test(each.labels()))
+                .filter(each -> each.isOfSamples() && !each.labels().isEmpty())
                 .filter(each ->
                         each.exact()
                                 ? Matcher.all(selector.matchers(), each.labels())
                                 : LiveData.mayMatch(selector.matchers(), each.labels()))
+                .filter(wanted)
                 .findFirst()
                 .map(each ->
                         new Cause(

@@ -107,7 +107,7 @@ record RuleDiagnosis(
     private List<Cause> notes(InputDiagnosis input, Outcome outcome) {
         var notes = new ArrayList<Cause>();
         if (outcome.state() != State.FIRING) {
-            input.rejectedInput(rule.query(), onSeries()).stream()
+            input.rejectedInput(group.spec(), rule.query(), onSeries()).stream()
                     .filter(cause -> !outcome.verdict().contains(cause.text()))
                     .forEach(cause -> notes.add(new Cause(cause.reason(), "Some " + cause.text())));
             blocked()

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// have if its conditions held, so their labels can be checked while all is well.
 final class Unfiltered {
     private static final Matcher NO_METRIC =
-            Matcher.equal(Labels.METRIC_NAME, "tocsin_check_no_such_metric");
+            Matcher.equal(Labels.METRIC_NAME, "no_such_metric_exists");
 
     private Unfiltered() {}
 

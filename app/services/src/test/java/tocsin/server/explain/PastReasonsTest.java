@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The history alone gives the reason for an alert that has ended, or for a past time.
 final class PastReasonsTest {
@@ -114,6 +115,42 @@ final class PastReasonsTest {
                         .with(SENT.data());
         assertThat(reason(RECEIVED, GROUPED, without)).isEqualTo(Reason.TRUNCATED);
         assertThat(reason(RECEIVED, GROUPED, SENT, without)).isEqualTo(Reason.SENT);
+    }
+
+    @Test
+    void severalAlertsAreCountedByOutcome() {
+        Cause early = new Cause(Reason.SENT, "Sent early");
+        Cause late = new Cause(Reason.SENT, "Sent late");
+        assertThat(summary(early, late, late)).isEqualTo("Sent early (all 3 alerts sent)");
+        assertThat(summary(early, late, new Cause(Reason.INHIBITED, "Not sent: inhibited by X")))
+                .isEqualTo("3 alerts: 2 sent and 1 inhibited. Not sent: inhibited by X");
+    }
+
+    private static String summary(Cause... causes) {
+        List<AlertReport> alerts =
+                Stream.of(causes)
+                        .map(each ->
+                                new AlertReport(
+                                        ALERT.fingerprint(),
+                                        ALERT,
+                                        "firing",
+                                        each.reason(),
+                                        each.text(),
+                                        Optional.empty(),
+                                        List.of(),
+                                        false))
+                        .toList();
+        return new ExplainReport(
+                        at(0),
+                        List.of(),
+                        alerts,
+                        0,
+                        Optional.empty(),
+                        false,
+                        List.of(),
+                        List.of(),
+                        List.of())
+                .verdict();
     }
 
     @Test
