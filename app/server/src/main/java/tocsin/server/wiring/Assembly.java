@@ -67,6 +67,7 @@ public final class Assembly {
     private final ShadowRulesPart shadowRules;
     private final AlertmanagersPart alertmanagers;
     private final HttpServer http;
+    private final LoadRecorder loads;
 
     /// Serializes reloads and the end of start-up.
     private final ReentrantLock loading = new ReentrantLock();
@@ -92,6 +93,7 @@ public final class Assembly {
         this.rules = rules;
         this.shadowRules = shadowRules;
         this.http = http;
+        this.loads = new LoadRecorder(config, pipeline.history());
     }
 
     /// Opens a member; its components are registered with `lifecycle`, even if this fails.
@@ -124,6 +126,7 @@ public final class Assembly {
         PipelinePart pipeline =
                 PipelinePart.create(
                         options, first.routing(), telemetry, mesh, budget, lifecycle, registry);
+        ingestion.rejections().recordIn(pipeline.history().disk()::add);
         var elsewhere = AlertmanagersPart.open(options, own, lifecycle, registry);
         var silences = SilencesPart.open(pipeline, mesh, external, own.silences());
         var alerts = new RuleAlertSink(pipeline, elsewhere);
@@ -184,6 +187,7 @@ public final class Assembly {
                         shadowRules,
                         elsewhere,
                         http);
+        assembly.loads.started();
         reloading.of = assembly;
         assembly.beginOnceSettled(options, mesh, ingestion, lifecycle);
         http.addresses().forEach(address -> announce(address, security));
@@ -427,8 +431,10 @@ public final class Assembly {
                 rules.use(loaded);
                 shadowRules.rulesLoaded();
             }
+            loads.loaded();
         } catch (StartException e) {
             config.refuse();
+            loads.failed(String.valueOf(e.getMessage()));
             throw e;
         } finally {
             loading.unlock();
