@@ -47,7 +47,7 @@ choose_collector() {
   done
   if [ -z "$named" ] && [ "${heap_mib:-$((memory_mib * percent / 100))}" -ge 2048 ]; then named=-XX:+UseG1GC; fi
   # By default G1 doubles the heap during a backlog, and then has no reason to collect what the backlog left.
-  sizing="-XX:MaxNewSize=128m -XX:MinHeapFreeRatio=35 -XX:MaxHeapFreeRatio=50 -XX:GCTimeRatio=1 -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=1"
+  sizing="-XX:MaxNewSize=128m -XX:MinHeapFreeRatio=25 -XX:MaxHeapFreeRatio=35 -XX:GCTimeRatio=1 -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=1"
   case $named in
   '' | -XX:+UseSerialGC) ;;
   *) collector="-XX:-UseSerialGC $named $sizing" ;;

@@ -40,9 +40,14 @@ class ReleasedSurfaceIT {
                     Map.entry(
                             "tocsin.promql.source.ArrivalListener",
                             "a store reports late samples to the rules through it"),
-Map.entry("tocsin.reason.Reason", "the typed reason of an explanation or a rejection"),
-Map.entry("tocsin.storage.ingest.RejectionListener", "a receiver reports the samples that it does not store through it"),
-Map.entry("tocsin.rules.RuleEngine",
+                    Map.entry(
+                            "tocsin.reason.Reason",
+                            "the typed reason of an explanation or a rejection"),
+                    Map.entry(
+                            "tocsin.storage.ingest.RejectionListener",
+                            "a receiver reports the samples that it does not store through it"),
+                    Map.entry(
+                            "tocsin.rules.RuleEngine",
                             "the service behind RuleManager, which keeps the packages free of"
                                     + " cycles"),
                     Map.entry("tocsin.rules.RuleEngine$Manual", "part of RuleEngine"),
