@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 
 /// Queues alerts for one Alertmanager, with one request in flight. Rules resend active alerts, so
 /// failed requests are not retried and a full queue drops its oldest alerts. Confined to the event
@@ -37,7 +38,8 @@ final class AlertmanagerQueue {
             EventLoop loop,
             Executor io,
             Alertmanagers.Limits limits,
-            AlertmanagersMetrics.TargetMetrics metrics) {}
+            AlertmanagersMetrics.TargetMetrics metrics,
+            Consumer<String> failures) {}
 
     /// The result of a request.
     ///
@@ -70,6 +72,7 @@ final class AlertmanagerQueue {
                     .addKeyValue("alertmanager", address.shown())
                     .addKeyValue("dropped", lost)
                     .log("Alert notification queue full, dropping alerts");
+            report("its queue is full");
         }
         send();
     }
@@ -142,7 +145,14 @@ final class AlertmanagerQueue {
                     .addKeyValue("alerts", alerts)
                     .addKeyValue("err", outcome.failure())
                     .log("Error sending alerts");
+            report(outcome.failure());
         }
         send();
+    }
+
+    private void report(String cause) {
+        dependencies
+                .failures()
+                .accept("sending alerts to " + address.shown() + " failed: " + cause);
     }
 }

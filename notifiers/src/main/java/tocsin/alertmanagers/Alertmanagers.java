@@ -15,12 +15,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Sends alerts from rules to every discovered Alertmanager. Each has its own queue, so a slow one
 /// does not delay the others. State changes only on the event loop.
 public final class Alertmanagers {
     private final EventLoop loop;
+    private volatile Consumer<String> failures = _ -> {};
     private final Executor io;
     private final Limits limits;
     private final AlertmanagersMetrics metrics;
@@ -84,6 +86,11 @@ public final class Alertmanagers {
         metrics.capacity(limits.queueCapacity());
     }
 
+    /// Sets a listener for the reasons that alerts were not sent. It is called on the event loop.
+    public void onFailure(Consumer<String> listener) {
+        failures = listener;
+    }
+
     /// Applies a configuration. Unchanged sets keep their queues. Thread-safe.
     ///
     /// @param forAll relabelling applied to every alert first
@@ -114,7 +121,12 @@ public final class Alertmanagers {
     private AlertmanagerQueue queue(AlertmanagerQueue.Address address) {
         return new AlertmanagerQueue(
                 address,
-                new AlertmanagerQueue.Dependencies(loop, io, limits, metrics.of(address.shown())),
+                new AlertmanagerQueue.Dependencies(
+                        loop,
+                        io,
+                        limits,
+                        metrics.of(address.shown()),
+                        text -> failures.accept(text)),
                 this::idle);
     }
 
@@ -172,6 +184,9 @@ public final class Alertmanagers {
 
     private void enqueue(List<SentAlert> alerts) {
         if (!alerts.isEmpty()) {
+            if (sets.stream().allMatch(set -> set.active().isEmpty())) {
+                failures.accept("alerts were not sent, because no external Alertmanager was found");
+            }
             sets.forEach(set -> set.send(relabelled(alerts, set.ready().set().alertRelabel())));
         }
     }

@@ -29,6 +29,7 @@ public record Rejection(Instant at, Reason reason, Labels labels, boolean exact,
     /// Whether it concerns alerts.
     public boolean isOfAlerts() {
         return !isOfSamples()
+                && reason != Reason.FORWARDING_FAILED
                 && reason != Reason.RELOAD_FAILED
                 && reason != Reason.FILE_QUARANTINED;
     }

@@ -27,6 +27,8 @@ public enum Reason {
     OTLP_REJECTED("with rejected OTLP points"),
     /// Only the standby replica of an HA pair sends a series.
     HA_STANDBY("with standby samples"),
+    /// The HTTP server refused a write request, as for its credentials or its size.
+    WRITE_REFUSED("with refused writes"),
     /// A write request was unreadable, or could not be stored.
     WRITE_FAILED("with failed writes"),
     /// An alert keeps its state because samples are overdue.
@@ -73,6 +75,10 @@ public enum Reason {
     RELABEL_DROPPED("dropped by relabelling"),
     /// The alerts of rules go only to external Alertmanagers.
     OWN_PIPELINE_OFF("not routed here"),
+    /// An external Alertmanager did not get the alerts of rules.
+    FORWARDING_FAILED("not forwarded"),
+    /// The HTTP server refused a request with alerts, as for its credentials or its size.
+    ALERTS_REFUSED("in a refused request"),
     /// A posted alert, or its request, was invalid.
     ALERT_INVALID("rejected as invalid"),
     /// A posted alert exceeded a size limit.

@@ -11,10 +11,12 @@ import tocsin.alertmanagers.AlertmanagerSet;
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.alertmanagers.AlertmanagersMetrics;
 import tocsin.config.TocsinFile;
+import tocsin.history.internal.RejectionRecorder;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
 import tocsin.loop.LoopThread;
+import tocsin.reason.Reason;
 import tocsin.relabel.RelabelRule;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
@@ -112,6 +114,11 @@ public final class AlertmanagersPart {
         external = own.externalLabels();
         relabel = alerting.relabel();
         alertmanagers.use(alerting.relabel(), ready);
+    }
+
+    /// Records failed sends in the history, for explanations.
+    void recordIn(RejectionRecorder recorder) {
+        alertmanagers.onFailure(text -> recorder.add(Reason.FORWARDING_FAILED, Labels.EMPTY, text));
     }
 
     /// Whether alerts of rules go to the pipeline in this process too.

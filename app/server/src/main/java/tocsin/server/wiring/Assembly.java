@@ -128,6 +128,7 @@ public final class Assembly {
                         options, first.routing(), telemetry, mesh, budget, lifecycle, registry);
         ingestion.rejections().recordIn(pipeline.history().disk()::add);
         var elsewhere = AlertmanagersPart.open(options, own, lifecycle, registry);
+        elsewhere.recordIn(pipeline.history().rejectedAlerts());
         var silences = SilencesPart.open(pipeline, mesh, external, own.silences());
         var alerts = new RuleAlertSink(pipeline, elsewhere);
         var joined = new RulesPart.Joined(storages.rules(), mesh, alerts, ingestion, budget);
@@ -162,7 +163,9 @@ public final class Assembly {
         var readiness = new HealthCheckRegistry();
         readiness.register("durability", new DurabilityCheck(mesh::trouble));
         List<Object> pages = pages(routes, external, new ControlPages(reloading, readiness));
-        pages.add(new RequestMetrics(settings(options.web()).prefix(), registry));
+        String prefix = settings(options.web()).prefix();
+        pages.add(new RequestMetrics(prefix, registry));
+        pages.add(new RefusedRequests(prefix, pipeline.history().rejectedAlerts()));
         pages.add(telemetry.requestHandler());
         HttpServer http =
                 lifecycle.opened(

@@ -122,6 +122,12 @@ class MovingRulesTest {
                                         "OnlyThere rule missing rule_missing"));
             }
             assertThat(check(first, "planted")).isEqualTo(2);
+            assertThat(
+                            first.json("/api/tocsin/v1/explain?filter=alertname%3DThreshold")
+                                    .path("code")
+                                    .asText())
+                    .isEqualTo("rule-shadowed");
+            assertThat(first.get("/rules")).contains("In shadow mode");
             assertThat(first.get("/shadow/rules"))
                     .contains("dropped by remote write", "Nothing notifies for alerting rules");
             Endpoint.eventually(() -> assertThat(activeAt(first, "DiskSlow")).isEqualTo(slowSince));

@@ -67,10 +67,13 @@ class ExplainReasonsTest {
             """
             rule_files: [rules.yml]
             alerting:
+              own_pipeline: true
+              alertmanagers: [{static_configs: [{targets: ['127.0.0.1:%d']}]}]
               alert_relabel_configs:
               - {source_labels: [noisy], regex: 'yes', action: drop}
               - {source_labels: [alertname], regex: Renamed, target_label: alertname, replacement: Other}
-            """;
+            """
+                    .formatted(FreePort.find());
 
     private static final Instant START = Instant.now();
 
@@ -308,6 +311,16 @@ class ExplainReasonsTest {
         await(
                 "Stopped",
                 answer -> answer.path("notes").findValuesAsText("code").contains("write-failed"));
+    }
+
+    @Test
+    void anUnreachableExternalAlertmanagerIsMentionedForAFiringRule() throws Exception {
+        await(
+                "Renamed",
+                answer ->
+                        answer.path("notes")
+                                .findValuesAsText("code")
+                                .contains("forwarding-failed"));
     }
 
     @Test

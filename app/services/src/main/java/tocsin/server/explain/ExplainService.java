@@ -187,6 +187,9 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         if (rules.stream().anyMatch(rule -> rule.state() == RuleReport.State.NO_DATA)) {
             input.rejections().unnamed(true).ifPresent(notes::add);
         }
+        if (rules.stream().anyMatch(rule -> rule.state() == RuleReport.State.FIRING)) {
+            input.rejections().forwarding().ifPresent(notes::add);
+        }
         if (alerts.isEmpty()
                 && (rules.isEmpty()
                         || rules.stream().anyMatch(rule -> rule.reason() == Reason.FIRING))) {

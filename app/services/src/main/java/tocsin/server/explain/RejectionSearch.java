@@ -62,7 +62,9 @@ record RejectionSearch(EventStore history, Instant at) {
     /// The latest recent rejection of alerts or samples whose names are unknown.
     Optional<Cause> unnamed(boolean ofSamples) {
         return newest(RECENT, Labels.ALERT_NAME, List.of())
-                .filter(each -> each.labels().isEmpty() && each.isOfSamples() == ofSamples)
+                .filter(each ->
+                        each.labels().isEmpty()
+                                && (ofSamples ? each.isOfSamples() : each.isOfAlerts()))
                 .findFirst()
                 .map(each ->
                         new Cause(
@@ -72,6 +74,15 @@ record RejectionSearch(EventStore history, Instant at) {
                                                 ofSamples ? "samples" : "alerts",
                                                 time(each.at()),
                                                 each.message())));
+    }
+
+    /// The latest recent failure to send alerts to an external Alertmanager.
+    Optional<Cause> forwarding() {
+        return newest(RECENT, Labels.ALERT_NAME, List.of())
+                .filter(each -> each.reason() == Reason.FORWARDING_FAILED)
+                .findFirst()
+                .map(each ->
+                        new Cause(each.reason(), "At " + time(each.at()) + ", " + each.message()));
     }
 
     /// The latest rejection of a selector's samples.
