@@ -12,7 +12,6 @@ import tocsin.alertmanagers.Alertmanagers;
 import tocsin.alertmanagers.AlertmanagersMetrics;
 import tocsin.config.TocsinFile;
 import tocsin.history.internal.RejectionRecorder;
-import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
 import tocsin.loop.LoopThread;
@@ -21,10 +20,8 @@ import tocsin.relabel.RelabelRule;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
-import tocsin.version.Version;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -60,7 +57,8 @@ public final class AlertmanagersPart {
     public static AlertmanagersPart open(
             Options options, TocsinFile.Read own, Lifecycle lifecycle, PrometheusRegistry registry)
             throws StartException {
-        Network network = lifecycle.opened("alertmanagers' network", new Network(rules()));
+        Network network =
+                lifecycle.opened("alertmanagers' network", Networks.open(Network.Limits.DEFAULT));
         ExecutorService io =
                 lifecycle.opened(
                         "alertmanagers io",
@@ -75,15 +73,6 @@ public final class AlertmanagersPart {
         var part = new AlertmanagersPart(network, alertmanagers, options.shadow().enabled());
         part.use(own);
         return part;
-    }
-
-    private static Network.Rules rules() {
-        return new Network.Rules(
-                Destinations.DEFAULT,
-                Network.Limits.DEFAULT,
-                "Tocsin/" + Version.TOCSIN,
-                System.getenv(),
-                InstantSource.system());
     }
 
     private static void drain(Alertmanagers alertmanagers) throws InterruptedException {

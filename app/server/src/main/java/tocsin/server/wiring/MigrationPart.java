@@ -7,7 +7,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.files.TextFiles;
-import tocsin.http.Destinations;
 import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
@@ -24,7 +23,6 @@ import tocsin.server.shadow.AlertmanagerClient;
 import tocsin.server.shadow.MemberModes;
 import tocsin.server.shadow.ObservationSchema;
 import tocsin.server.shadow.ShadowMode;
-import tocsin.version.Version;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;
@@ -33,7 +31,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
 
 /// Connects the import of Alertmanager's files, and shadow mode, to the pipeline.
@@ -142,14 +139,7 @@ final class MigrationPart {
 
     private static AlertmanagerClient client(Options.Shadow options, Lifecycle lifecycle)
             throws StartException {
-        var rules =
-                new Network.Rules(
-                        Destinations.DEFAULT,
-                        LIMITS,
-                        "Tocsin/" + Version.TOCSIN,
-                        System.getenv(),
-                        InstantSource.system());
-        Network network = lifecycle.opened("shadow network", new Network(rules));
+        Network network = lifecycle.opened("shadow network", Networks.open(LIMITS));
         try {
             HttpSettings settings =
                     options.httpConfig().isPresent()

@@ -9,7 +9,6 @@ import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
 import tocsin.config.ShadowRules;
 import tocsin.config.TocsinFile;
-import tocsin.http.Destinations;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
 import tocsin.loop.LoopThread;
@@ -21,10 +20,8 @@ import tocsin.server.lifecycle.StartException;
 import tocsin.server.shadow.rules.LocalRules;
 import tocsin.server.shadow.rules.RuleShadow;
 import tocsin.server.shadow.rules.ServerClient;
-import tocsin.version.Version;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -64,14 +61,7 @@ final class ShadowRulesPart {
             Lifecycle lifecycle,
             PrometheusRegistry registry)
             throws StartException {
-        var rules =
-                new Network.Rules(
-                        Destinations.DEFAULT,
-                        LIMITS,
-                        "Tocsin/" + Version.TOCSIN,
-                        System.getenv(),
-                        InstantSource.system());
-        Network network = lifecycle.opened("shadow rules' network", new Network(rules));
+        Network network = lifecycle.opened("shadow rules' network", Networks.open(LIMITS));
         LoopThread loop = lifecycle.opened("shadow rules' loop", new LoopThread(NAME, LOOP_LIMIT));
         ClusterView cluster = mesh.cluster(loop);
         BooleanSupplier compares =

@@ -11,7 +11,6 @@ import tocsin.config.Storages.Storage;
 import tocsin.config.TocsinFile;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.rules.TemplateQueries;
-import tocsin.http.Destinations;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
 import tocsin.http.Network;
@@ -46,7 +45,6 @@ import tocsin.storage.remote.QuerySettings;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
 import tocsin.storage.remote.RemoteExpressions;
 import tocsin.storage.replication.CoverageWarnings;
-import tocsin.version.Version;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -114,7 +112,7 @@ public final class StoragesPart {
         this.localForApi = new CoverageWarnings(store.store(), coverage);
         this.source = localForApi;
         this.engine = queries.engine(new ReadByApi(), registry);
-        this.network = lifecycle.opened("storages' network", new Network(networkRules()));
+        this.network = lifecycle.opened("storages' network", Networks.open(LIMITS));
         this.outgoing =
                 new OutgoingResults(
                         options.storage().path().resolve("remote-write"),
@@ -165,15 +163,6 @@ public final class StoragesPart {
 
     private Labels external() {
         return own.get().externalLabels();
-    }
-
-    private static Network.Rules networkRules() {
-        return new Network.Rules(
-                Destinations.DEFAULT,
-                LIMITS,
-                "Tocsin/" + Version.TOCSIN,
-                System.getenv(),
-                InstantSource.system());
     }
 
     /// Applies a new configuration.

@@ -63,17 +63,9 @@ final class InputDiagnosis {
     }
 
     Cause cause() throws IOException {
-        Expr expression = round.local().parse(rule.expression());
-        List<List<Matcher>> selectors = Selectors.of(expression);
-        List<Duration> reaches = Selectors.reaches(expression);
-        for (int i = 0; i < selectors.size(); i++) {
-            Optional<Cause> cause =
-                    selectors.get(i).isEmpty()
-                            ? Optional.empty()
-                            : compare(selectors.get(i), reaches.get(i));
-            if (cause.isPresent()) {
-                return cause.get();
-            }
+        Optional<Cause> ofInput = firstCause(this::compare);
+        if (ofInput.isPresent()) {
+            return ofInput.get();
         }
         boolean chained = round.readsRecorded(rule);
         if (lastResort
@@ -102,6 +94,14 @@ final class InputDiagnosis {
     /// Why Tocsin lacks a series that the rule reads in the server; empty if it has all. This finds
     /// the rules that are quiet on both sides, but could fire only in the server.
     Optional<Cause> missingInput() throws IOException {
+        return firstCause(this::missingInput);
+    }
+
+    private interface SelectorCheck {
+        Optional<Cause> of(List<Matcher> matchers, Duration reach) throws IOException;
+    }
+
+    private Optional<Cause> firstCause(SelectorCheck check) throws IOException {
         Expr expression = round.local().parse(rule.expression());
         List<List<Matcher>> selectors = Selectors.of(expression);
         List<Duration> reaches = Selectors.reaches(expression);
@@ -109,7 +109,7 @@ final class InputDiagnosis {
             Optional<Cause> cause =
                     selectors.get(i).isEmpty()
                             ? Optional.empty()
-                            : missingInput(selectors.get(i), reaches.get(i));
+                            : check.of(selectors.get(i), reaches.get(i));
             if (cause.isPresent()) {
                 return cause;
             }
