@@ -92,7 +92,7 @@ final class RuleComparisons {
         return pair.mode() == ComparisonEntry.Mode.SHADOW ? since : Instant.MAX;
     }
 
-    /// A comparison begins anew when Tocsin loads a rule that only a server had.
+    /// A comparison restarts when Tocsin loads a rule that only a server had.
     static boolean continues(ComparisonEntry.Rule published, RulePair pair) {
         return published.mode() != ComparisonEntry.Mode.ABSENT || pair.ours().isEmpty();
     }
