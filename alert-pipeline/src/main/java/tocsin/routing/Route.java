@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// An immutable, validated node of the routing tree, with inherited settings applied.
 ///
@@ -125,6 +126,40 @@ public final class Route {
     public void walk(Consumer<Route> each) {
         each.accept(this);
         children.forEach(child -> child.walk(each));
+    }
+
+    /// A configuration that gives this subtree under any parent, because it inherits no setting.
+    public RouteSpec spec() {
+        return new RouteSpec(
+                Optional.of(receiver),
+                matchers,
+                continues,
+                Optional.of(groupBy),
+                Optional.of(groupWait),
+                Optional.of(groupInterval),
+                Optional.of(repeatInterval),
+                muteTimeIntervals,
+                activeTimeIntervals,
+                labels,
+                children.stream().map(Route::spec).toList());
+    }
+
+    /// This tree with more routes before the children of its root.
+    public Route withFirst(List<RouteSpec> routes) {
+        RouteSpec root = spec();
+        return tree(
+                new RouteSpec(
+                        root.receiver(),
+                        matchers,
+                        continues,
+                        root.groupBy(),
+                        root.groupWait(),
+                        root.groupInterval(),
+                        root.repeatInterval(),
+                        muteTimeIntervals,
+                        activeTimeIntervals,
+                        labels,
+                        Stream.concat(routes.stream(), root.children().stream()).toList()));
     }
 
     /// The group key in Alertmanager's format: `{}/{team="x"}:{alertname="y"}`.

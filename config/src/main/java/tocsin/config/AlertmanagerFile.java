@@ -39,6 +39,7 @@ public final class AlertmanagerFile {
     /// @param warnings likely mistakes that do not prevent loading
     /// @param wording the receivers' templates
     /// @param templates the patterns of the template files
+    /// @param fragments reads the routing of teams; present if this was read from a text
     public record Read(
             PipelineConfig pipeline,
             String printed,
@@ -47,12 +48,35 @@ public final class AlertmanagerFile {
             List<String> templates,
             Optional<TracingSettings> tracing,
             List<EventOutput> eventOutputs,
-            ConfigSources sources) {
+            ConfigSources sources,
+            Optional<FragmentReader> fragments) {
         /// Copies the lists.
         public Read {
             warnings = List.copyOf(warnings);
             templates = List.copyOf(templates);
             eventOutputs = List.copyOf(eventOutputs);
+        }
+
+        /// A configuration to which teams cannot add.
+        public Read(
+                PipelineConfig pipeline,
+                String printed,
+                List<String> warnings,
+                Wording wording,
+                List<String> templates,
+                Optional<TracingSettings> tracing,
+                List<EventOutput> eventOutputs,
+                ConfigSources sources) {
+            this(
+                    pipeline,
+                    printed,
+                    warnings,
+                    wording,
+                    templates,
+                    tracing,
+                    eventOutputs,
+                    sources,
+                    Optional.empty());
         }
 
         /// A configuration without tracing or an event recorder.
@@ -83,7 +107,15 @@ public final class AlertmanagerFile {
                     templates,
                     tracing,
                     eventOutputs,
-                    sources);
+                    sources,
+                    fragments);
+        }
+
+        /// Returns a copy with the routing of teams before its own routes.
+        ///
+        /// @throws IllegalArgumentException if two receivers have one name
+        public Read withFragments(List<RoutingFragment> teams) {
+            return teams.isEmpty() ? this : FragmentMerge.merge(this, teams);
         }
     }
 
@@ -175,7 +207,14 @@ public final class AlertmanagerFile {
                                 templateGlobs(file, fields),
                                 tracing,
                                 eventOutputs,
-                                document.sources()));
+                                document.sources(),
+                                Optional.of(
+                                        new FragmentReader(
+                                                matchers,
+                                                network,
+                                                base,
+                                                document.expanded(),
+                                                wording))));
     }
 
     /// The patterns of the included files and templates that a text names, even if it has errors.

@@ -79,6 +79,11 @@ final class GlobalReader {
                 http, smtpTls, texts, folder, wording.externalUrl(), network, wording, smtpTokens);
     }
 
+    /// Whether a key holds a secret, or names its file.
+    static boolean isSecret(String key) {
+        return PAIRS.contains(key.replaceFirst("_file$", ""));
+    }
+
     private static HttpSettings http(Fields global, Path folder) {
         return new HttpConfigReader(folder).read(global, "http_config", HttpSettings.DEFAULT);
     }

@@ -16,17 +16,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Reads `receivers`.
 final class ReceiverReader {
     private static final int SIXTEEN_BITS = 0xffff;
 
-    private final Defaults defaults;
+    private final Function<Fields, Defaults> defaults;
 
     /// A hash of the settings that all integrations share.
     private final int global;
 
     ReceiverReader(Defaults defaults, Fields top) {
+        this(_ -> defaults, top);
+    }
+
+    /// @param defaults chooses what an integration inherits
+    ReceiverReader(Function<Fields, Defaults> defaults, Fields top) {
         this.defaults = defaults;
         this.global = top.node("global").map(ReceiverReader::hash).orElse(0);
     }
@@ -88,7 +94,7 @@ final class ReceiverReader {
         }
         boolean sendResolved = fields.bool("send_resolved").orElse(kind.sendsResolved());
         try {
-            Notifier notifier = kind.read(fields, defaults);
+            Notifier notifier = kind.read(fields, defaults.apply(fields));
             all.add(
                     new Integration(
                             kind.name(),

@@ -49,6 +49,18 @@ final class RouteReader {
         }
     }
 
+    /// Reads a `route` that will become a child of another tree's root. It may be absent.
+    Optional<RouteSpec> readSubtree(Fields top) {
+        return top.fields("route")
+                .map(fields -> {
+                    RouteSpec spec = spec(fields, 1);
+                    if (spec.receiver().isEmpty()) {
+                        fields.problem("receiver", "the top route must specify a receiver");
+                    }
+                    return spec;
+                });
+    }
+
     private RouteSpec spec(Fields fields, int depth) {
         Optional<String> receiver = fields.text("receiver").filter(name -> !name.isEmpty());
         receiver.filter(name -> !receivers.contains(name))

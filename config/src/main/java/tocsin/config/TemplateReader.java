@@ -11,11 +11,15 @@ import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Loads the files that `templates` lists.
 final class TemplateReader {
@@ -44,6 +48,41 @@ final class TemplateReader {
             top.problem("templates", e.getMessage());
             return Optional.empty();
         }
+    }
+
+    /// Like [#read], for a configuration whose `templates` name uploaded texts instead of files. A
+    /// text that they do not name must still be valid.
+    Optional<Templates> readUploaded(Fields top, Map<String, String> texts) {
+        List<String> patterns = top.texts("templates");
+        for (String name : Stream.concat(patterns.stream(), texts.keySet().stream()).toList()) {
+            if (name.isEmpty() || name.contains("/") || name.contains("\\") || name.equals("..")) {
+                top.problem(
+                        "templates",
+                        "invalid template name \""
+                                + name
+                                + "\": it must be a file name without a directory");
+                return Optional.empty();
+            }
+        }
+        try {
+            GoTemplates all = GoTemplates.load(List.of(), clock, Limits.DEFAULT);
+            for (Map.Entry<String, String> text : new TreeMap<>(texts).entrySet()) {
+                GoTemplates extended = all.with(text.getKey(), text.getValue());
+                all =
+                        patterns.stream().anyMatch(glob -> matches(glob, text.getKey()))
+                                ? extended
+                                : all;
+            }
+            return Optional.of(new MarkedTemplates(all, new MustacheTemplates(Limits.DEFAULT)));
+        } catch (TemplateException | IllegalArgumentException e) {
+            top.problem("templates", String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private static boolean matches(String glob, String name) {
+        return glob.equals(name)
+                || FileSystems.getDefault().getPathMatcher("glob:" + glob).matches(Path.of(name));
     }
 
     private static void files(Fields top, YamlNode.Scalar glob, Path folder, List<Path> files) {

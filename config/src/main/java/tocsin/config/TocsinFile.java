@@ -46,7 +46,8 @@ public final class TocsinFile {
             Storages storages,
             Otlp otlp,
             SilenceSettings silences,
-            Optional<ShadowRules> shadowRules) {
+            Optional<ShadowRules> shadowRules,
+            Scopes scopes) {
         /// The settings without a file.
         public static final Read DEFAULTS =
                 new Read(
@@ -63,7 +64,7 @@ public final class TocsinFile {
             ruleFiles = List.copyOf(ruleFiles);
         }
 
-        /// A file without a `shadow_rules` section.
+        /// A file without the sections `shadow_rules` and `scopes`.
         public Read(
                 List<String> ruleFiles,
                 Evaluation evaluation,
@@ -82,7 +83,8 @@ public final class TocsinFile {
                     storages,
                     otlp,
                     silences,
-                    Optional.empty());
+                    Optional.empty(),
+                    Scopes.DEFAULT);
         }
 
         /// A file without a `silences` section.
@@ -116,7 +118,8 @@ public final class TocsinFile {
                     storages,
                     otlp,
                     silences,
-                    shadowRules);
+                    shadowRules,
+                    scopes);
         }
     }
 
@@ -189,6 +192,8 @@ public final class TocsinFile {
         SilenceSettings silences =
                 top.fields("silences").map(SilencesReader::read).orElse(SilenceSettings.DEFAULT);
         Optional<ShadowRules> shadowRules = new ShadowRulesReader(folder).read(top);
+        Scopes scopes =
+                top.fields("scopes").map(new ScopesReader(folder)::read).orElse(Scopes.DEFAULT);
         top.done("tocsin.yml");
         return new Read(
                 globs,
@@ -199,7 +204,8 @@ public final class TocsinFile {
                 storages,
                 otlp,
                 silences,
-                shadowRules);
+                shadowRules,
+                scopes);
     }
 
     private static Outgoing outgoing(Fields top, Alerting alerting) {

@@ -5,6 +5,8 @@ import tocsin.labels.Labels;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
+import tocsin.yaml.YamlNode;
+import tocsin.yaml.YamlReader;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +51,19 @@ public final class RuleFile {
             String file, String text, ExpressionSyntax syntax, Unknown unknown, Problems problems) {
         var reader = new RuleFile(file, syntax, unknown, problems);
         return reader.groups(RuleDocuments.read(file, text, problems));
+    }
+
+    /// Reads one group that is written without the `groups` list around it. The result must not be
+    /// run if problems were added.
+    public static Optional<RuleGroupSpec> readGroup(
+            String file, String text, ExpressionSyntax syntax, Problems problems) {
+        var reader = new RuleFile(file, syntax, Unknown.REFUSED, problems);
+        Optional<YamlNode> top = YamlReader.read(file, text, problems);
+        if (top.isEmpty() && problems.isEmpty()) {
+            problems.add(new Problems.Problem(file, 0, "", "expected a rule group, found nothing"));
+        }
+        return top.map(node -> Fields.of(node, problems))
+                .map(group -> reader.group(group, uniqueName(group, "", new HashMap<>())));
     }
 
     private List<RuleGroupSpec> groups(List<RuleDocuments.Section> sections) {

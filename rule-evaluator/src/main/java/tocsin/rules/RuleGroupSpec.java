@@ -1,9 +1,11 @@
 package tocsin.rules;
 
+import tocsin.labels.Scope;
 import tocsin.rules.internal.time.Slots;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,16 +15,61 @@ import java.util.Optional;
 /// @param interval empty for the global default
 /// @param queryOffset empty for the global default
 /// @param limit the maximum number of series or alerts for each rule; 0 for no limit
+/// @param scope the only series that its rules may read; empty for all
 public record RuleGroupSpec(
         String file,
         String name,
         Optional<Duration> interval,
         Optional<Duration> queryOffset,
         int limit,
-        List<RuleSpec> rules) {
+        List<RuleSpec> rules,
+        Optional<Scope> scope) {
     /// Copies the rules.
     public RuleGroupSpec {
         rules = List.copyOf(rules);
+    }
+
+    /// A group without a scope.
+    public RuleGroupSpec(
+            String file,
+            String name,
+            Optional<Duration> interval,
+            Optional<Duration> queryOffset,
+            int limit,
+            List<RuleSpec> rules) {
+        this(file, name, interval, queryOffset, limit, rules, Optional.empty());
+    }
+
+    /// This group as a team's: its rules read only the team's series, and label their results.
+    ///
+    /// @throws IllegalArgumentException if the scope has several values
+    public RuleGroupSpec confinedTo(Scope team) {
+        String value =
+                team.onlyValue()
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("a rule group belongs to one team"));
+        List<RuleSpec> labelled =
+                rules.stream().map(rule -> labelled(rule, team.label(), value)).toList();
+        return new RuleGroupSpec(
+                file, name, interval, queryOffset, limit, labelled, Optional.of(team));
+    }
+
+    private static RuleSpec labelled(RuleSpec rule, String label, String value) {
+        var labels = new LinkedHashMap<>(rule.labels());
+        labels.put(label, value);
+        return switch (rule) {
+            case RuleSpec.Recording _ ->
+                    new RuleSpec.Recording(rule.name(), rule.expression(), labels, rule.line());
+            case RuleSpec.Alerting alert ->
+                    new RuleSpec.Alerting(
+                            alert.name(),
+                            alert.expression(),
+                            alert.holdFor(),
+                            alert.keepFiringFor(),
+                            labels,
+                            alert.annotations(),
+                            alert.line());
+        };
     }
 
     /// The group's key: `file;name`.

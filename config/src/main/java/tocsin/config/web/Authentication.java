@@ -3,13 +3,14 @@ package tocsin.config.web;
 import tocsin.http.Cidr;
 import tocsin.http.HttpSettings;
 import tocsin.http.Secret;
+import tocsin.labels.Scope;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +61,17 @@ public record Authentication(
     }
 
     /// An entry of `bearer_tokens`.
-    public record BearerToken(String name, Secret token, Role role) {}
+    public record BearerToken(String name, Secret token, Role role, Optional<Scope> scope) {
+        /// A token without a scope.
+        public BearerToken(String name, Secret token, Role role) {
+            this(name, token, role, Optional.empty());
+        }
+
+        /// What the token allows.
+        public Grant grant() {
+            return new Grant(role, scope);
+        }
+    }
 
     /// The `oidc` section.
     ///
@@ -89,14 +100,34 @@ public record Authentication(
     /// Maps groups to roles.
     ///
     /// @param defaultRole for users in none of the groups; empty to deny them access
-    public record RoleMapping(Map<String, Role> groups, Optional<Role> defaultRole) {
+    /// @param scopes of the groups that have one
+    public record RoleMapping(
+            Map<String, Role> groups,
+            Optional<Role> defaultRole,
+            Map<String, Scope> scopes,
+            Optional<Scope> defaultScope) {
+        /// A mapping without scopes.
+        public RoleMapping(Map<String, Role> groups, Optional<Role> defaultRole) {
+            this(groups, defaultRole, Map.of(), Optional.empty());
+        }
+
+        /// The grants of a user's groups, or else the default. There are none without access.
+        public List<Grant> grantsOf(Collection<String> memberships) {
+            var grants = new ArrayList<Grant>();
+            for (String group : memberships) {
+                Role role = groups.get(group);
+                if (role != null) {
+                    grants.add(new Grant(role, Optional.ofNullable(scopes.get(group))));
+                }
+            }
+            return grants.isEmpty()
+                    ? defaultRole.map(role -> new Grant(role, defaultScope)).stream().toList()
+                    : List.copyOf(grants);
+        }
+
         /// The highest role of a user's groups, or else the default.
         public Optional<Role> roleOf(Collection<String> memberships) {
-            return memberships.stream()
-                    .filter(groups::containsKey)
-                    .map(groups::get)
-                    .max(Comparator.naturalOrder())
-                    .or(() -> defaultRole);
+            return Grant.highestRole(grantsOf(memberships));
         }
     }
 }

@@ -8,6 +8,7 @@ import tocsin.http.Cidr;
 import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSettings;
 import tocsin.http.Secret;
+import tocsin.labels.Scope;
 import tocsin.url.WebUrl;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems.Problem;
@@ -31,8 +32,10 @@ final class AuthenticationReader {
 
     private final HttpConfigReader http;
     private final boolean checkFiles;
+    private final GrantReader grants;
 
-    AuthenticationReader(Path file, boolean checkFiles) {
+    AuthenticationReader(Path file, boolean checkFiles, GrantReader grants) {
+        this.grants = grants;
         this.http = new HttpConfigReader(file.resolveSibling(""));
         this.checkFiles = checkFiles;
     }
@@ -42,7 +45,7 @@ final class AuthenticationReader {
                 Stream.of("bearer_tokens", "oidc", "trusted_proxy").anyMatch(top::has),
                 top.fields("bearer_tokens").map(this::tokens).orElse(List.of()),
                 top.fields("oidc").map(this::oidc),
-                top.fields("trusted_proxy").map(AuthenticationReader::proxy));
+                top.fields("trusted_proxy").map(this::proxy));
     }
 
     private List<BearerToken> tokens(Fields section) {
@@ -69,7 +72,10 @@ final class AuthenticationReader {
             }
             tokens.add(
                     new BearerToken(
-                            name, token, fields.parsed("role", Role::of).orElse(Role.VIEWER)));
+                            name,
+                            token,
+                            fields.parsed("role", Role::of).orElse(Role.VIEWER),
+                            grants.scope(fields)));
             fields.done("bearer_tokens");
         }
         return tokens;
@@ -140,7 +146,7 @@ final class AuthenticationReader {
         return secret;
     }
 
-    private static TrustedProxy proxy(Fields fields) {
+    private TrustedProxy proxy(Fields fields) {
         require(fields, "user_header");
         var proxy =
                 new TrustedProxy(
@@ -182,19 +188,31 @@ final class AuthenticationReader {
         return text;
     }
 
-    private static RoleMapping roles(Fields fields) {
+    private RoleMapping roles(Fields fields) {
         var groups = new HashMap<String, Role>();
+        var scopes = new HashMap<String, Scope>();
         fields.fields("group_roles")
                 .ifPresent(section -> {
                     for (String group : section.keys()) {
-                        require(section, group);
-                        section.parsed(group, Role::of).ifPresent(role -> groups.put(group, role));
+                        if (section.node(group).isEmpty()) {
+                            require(section, group);
+                        }
+                        grants.read(section, group)
+                                .ifPresent(grant -> {
+                                    groups.put(group, grant.role());
+                                    grant.scope().ifPresent(scope -> scopes.put(group, scope));
+                                });
                     }
                 });
         if (!fields.has("group_roles") && !fields.has("default_role")) {
             fields.problem("group_roles", "no user has access: set group_roles or default_role");
         }
-        return new RoleMapping(Map.copyOf(groups), fields.parsed("default_role", Role::of));
+        Optional<Grant> others = grants.read(fields, "default_role");
+        return new RoleMapping(
+                Map.copyOf(groups),
+                others.map(Grant::role),
+                Map.copyOf(scopes),
+                others.flatMap(Grant::scope));
     }
 
     private static void require(Fields fields, String key) {

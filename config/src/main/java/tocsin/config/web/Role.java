@@ -3,14 +3,16 @@ package tocsin.config.web;
 import java.util.Arrays;
 import java.util.Locale;
 
-/// A user's permissions. Each role includes the previous ones.
+/// A user's permissions. Viewer, editor and admin each include the previous one.
 public enum Role {
     /// Has read access.
     VIEWER,
     /// Also posts alerts and samples, silences, tests receivers and manages the outbox.
     EDITOR,
     /// Also reloads the configuration and deletes samples.
-    ADMIN;
+    ADMIN,
+    /// Only posts alerts and samples. Editors and admins may do so too.
+    SENDER;
 
     /// Parses a role's name.
     ///
@@ -21,7 +23,7 @@ public enum Role {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "expected viewer, editor or admin" + found(word)));
+                                "expected sender, viewer, editor or admin" + found(word)));
     }
 
     /// A word that is long enough to be a misplaced token is not quoted.
@@ -36,6 +38,10 @@ public enum Role {
 
     /// Whether this role has all permissions of another.
     public boolean includes(Role other) {
-        return compareTo(other) >= 0;
+        return switch (this) {
+            case ADMIN -> true;
+            case EDITOR -> other != ADMIN;
+            case VIEWER, SENDER -> other == this;
+        };
     }
 }

@@ -1,6 +1,7 @@
 package tocsin.config.web;
 
 import tocsin.http.Pem;
+import tocsin.labels.Scope;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.Set;
 /// @param headers added to every response
 /// @param users the bcrypt hash of each user's password
 /// @param roles the roles of those users
+/// @param scopes of the users that have one
 public record WebConfig(
         Optional<Tls> tls,
         boolean http2,
@@ -23,7 +25,8 @@ public record WebConfig(
         Map<String, String> users,
         Map<String, Role> roles,
         Optional<RateLimit> rateLimit,
-        Authentication authentication) {
+        Authentication authentication,
+        Map<String, Scope> scopes) {
     /// No TLS and no authentication.
     static final WebConfig OPEN =
             new WebConfig(
@@ -40,6 +43,19 @@ public record WebConfig(
         headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
         users = Collections.unmodifiableMap(new LinkedHashMap<>(users));
         roles = Map.copyOf(roles);
+        scopes = Map.copyOf(scopes);
+    }
+
+    /// A configuration whose password users have no scopes.
+    public WebConfig(
+            Optional<Tls> tls,
+            boolean http2,
+            Map<String, String> headers,
+            Map<String, String> users,
+            Map<String, Role> roles,
+            Optional<RateLimit> rateLimit,
+            Authentication authentication) {
+        this(tls, http2, headers, users, roles, rateLimit, authentication, Map.of());
     }
 
     /// Whether requests must be authenticated.
@@ -51,6 +67,11 @@ public record WebConfig(
     /// viewer.
     public Role role(String user) {
         return roles.isEmpty() ? Role.ADMIN : roles.getOrDefault(user, Role.VIEWER);
+    }
+
+    /// A password user's role and scope.
+    public Grant grant(String user) {
+        return new Grant(role(user), Optional.ofNullable(scopes.get(user)));
     }
 
     /// The `tls_server_config` section, with Java's names for protocols, ciphers and groups.

@@ -6,6 +6,7 @@ import tocsin.config.web.WebConfig.Tls;
 import tocsin.duration.GoDuration;
 import tocsin.files.TextFiles;
 import tocsin.http.Pem;
+import tocsin.labels.Scope;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -42,6 +43,7 @@ public final class WebConfigFile {
     private final Path file;
     private final boolean checkFiles;
     private final Problems problems = new Problems();
+    private final GrantReader grants = new GrantReader();
 
     private WebConfigFile(Path file, boolean checkFiles) {
         this.file = file;
@@ -112,10 +114,17 @@ public final class WebConfigFile {
         http.ifPresent(each -> each.done("http_server_config"));
         Optional<RateLimit> limit = fields.fields("rate_limit").flatMap(WebConfigFile::rateLimit);
         Map<String, String> users = users(fields);
-        Map<String, Role> roles = roles(fields, users);
-        Authentication authentication = new AuthenticationReader(file, checkFiles).read(fields);
+        var roles = new LinkedHashMap<String, Role>();
+        var scopes = new LinkedHashMap<String, Scope>();
+        roles(fields, users)
+                .forEach((user, grant) -> {
+                    roles.put(user, grant.role());
+                    grant.scope().ifPresent(scope -> scopes.put(user, scope));
+                });
+        Authentication authentication =
+                new AuthenticationReader(file, checkFiles, grants).read(fields);
         fields.done("the web configuration");
-        return new WebConfig(tls, http2, headers, users, roles, limit, authentication);
+        return new WebConfig(tls, http2, headers, users, roles, limit, authentication, scopes);
     }
 
     private Optional<Tls> tls(Fields fields) {
@@ -222,15 +231,15 @@ public final class WebConfigFile {
                 : Optional.empty();
     }
 
-    private static Map<String, Role> roles(Fields fields, Map<String, String> users) {
-        var roles = new LinkedHashMap<String, Role>();
+    private Map<String, Grant> roles(Fields fields, Map<String, String> users) {
+        var roles = new LinkedHashMap<String, Grant>();
         if (fields.has("roles")) {
-            users.keySet().forEach(user -> roles.put(user, Role.VIEWER));
+            users.keySet().forEach(user -> roles.put(user, Grant.of(Role.VIEWER)));
         }
         fields.fields("roles")
                 .ifPresent(all -> {
                     for (String name : all.keys()) {
-                        all.parsed(name, Role::of).ifPresent(role -> roles.put(name, role));
+                        grants.read(all, name).ifPresent(grant -> roles.put(name, grant));
                         if (!users.containsKey(name)) {
                             all.problem(name, "there is no such user in basic_auth_users");
                         }

@@ -65,11 +65,11 @@ final class Widenings {
 
     private void users(WebConfig before, WebConfig after) {
         for (String user : after.users().keySet()) {
-            Role role = after.role(user);
-            String effect = "user \"%s\" has the role %s".formatted(user, role.word());
+            Grant role = after.grant(user);
+            String effect = "user \"%s\" has the role %s".formatted(user, role);
             if (!before.users().containsKey(user)) {
                 add("basic_auth_users", effect);
-            } else if (!before.role(user).includes(role)) {
+            } else if (!before.grant(user).includes(role)) {
                 addDrastic("roles", effect);
             }
         }
@@ -78,10 +78,10 @@ final class Widenings {
     private void token(List<BearerToken> before, BearerToken token) {
         if (before.stream()
                 .noneMatch(old ->
-                        old.name().equals(token.name()) && old.role().includes(token.role()))) {
+                        old.name().equals(token.name()) && old.grant().includes(token.grant()))) {
             add(
                     "bearer_tokens",
-                    "token \"%s\" has the role %s".formatted(token.name(), token.role().word()));
+                    "token \"%s\" has the role %s".formatted(token.name(), token.grant()));
         }
     }
 
@@ -129,22 +129,23 @@ final class Widenings {
     }
 
     private void roles(String section, RoleMapping before, RoleMapping after) {
-        raised(before.defaultRole(), after.defaultRole())
-                .ifPresent(role ->
-                        add(section + "default_role", "the default role is " + role.word()));
+        raised(before.grantsOf(List.of()), after.grantsOf(List.of()))
+                .ifPresent(role -> add(section + "default_role", "the default role is " + role));
         var groups = new TreeSet<>(before.groups().keySet());
         groups.addAll(after.groups().keySet());
         for (String group : groups) {
-            raised(before.roleOf(List.of(group)), after.roleOf(List.of(group)))
+            raised(before.grantsOf(List.of(group)), after.grantsOf(List.of(group)))
                     .ifPresent(role ->
                             add(
                                     section + "group_roles",
-                                    "group \"%s\" has the role %s".formatted(group, role.word())));
+                                    "group \"%s\" has the role %s".formatted(group, role)));
         }
     }
 
-    private static Optional<Role> raised(Optional<Role> before, Optional<Role> after) {
-        return after.filter(role -> before.isEmpty() || !before.get().includes(role));
+    private static Optional<Grant> raised(List<Grant> before, List<Grant> after) {
+        return after.stream()
+                .filter(grant -> before.stream().noneMatch(old -> old.includes(grant)))
+                .findFirst();
     }
 
     private void rateLimit(Optional<RateLimit> before, Optional<RateLimit> after) {

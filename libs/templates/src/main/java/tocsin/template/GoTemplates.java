@@ -62,6 +62,17 @@ public final class GoTemplates implements Templates {
         return new GoTemplates(set, functions, limits);
     }
 
+    /// These templates, and the definitions in a text that replace or add to them.
+    ///
+    /// @param name the text's file name, for messages
+    public GoTemplates with(String name, String definitions) throws TemplateException {
+        try {
+            return new GoTemplates(text.with(name, definitions), functions, limits);
+        } catch (tocsin.gotemplate.TemplateException e) {
+            throw new TemplateException(e.getMessage());
+        }
+    }
+
     private static String resource(String name) {
         try (var in = GoTemplates.class.getResourceAsStream(name)) {
             if (in == null) {

@@ -22,7 +22,12 @@ public interface FastPathHandler {
     /// @param errors the format of error responses
     /// @param priority whether bodies draw on the memory reserved for alerts
     record Route(
-            String path, Set<String> methods, Role role, ErrorShape errors, boolean priority) {}
+            String path,
+            Set<String> methods,
+            Role role,
+            Scoping scoping,
+            ErrorShape errors,
+            boolean priority) {}
 
     /// The requests that this handler serves.
     Route route();

@@ -45,6 +45,10 @@ final class FastPathRouter extends Handler.Wrapper {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
+        return RequestScope.serve(request, () -> route(request, response, callback));
+    }
+
+    private boolean route(Request request, Response response, Callback callback) throws Exception {
         FastPathHandler handler = handlers.get(Request.getPathInContext(request));
         if (handler == null || !handler.route().methods().contains(request.getMethod())) {
             return super.handle(request, response, callback);
@@ -54,7 +58,7 @@ final class FastPathRouter extends Handler.Wrapper {
         try (deadline;
                 var account = route.priority() ? bodies.priorityAccount() : bodies.account()) {
             handler.checkHeaders(request.getHeaders());
-            roles.require(Caller.of(request.getAttribute(Caller.ATTRIBUTE)), route.role());
+            roles.require(route.role(), route.scoping());
             send(handler, account.call(() -> invoke(handler, request, account)), request, response);
         } catch (Exception | StackOverflowError e) {
             if (response.isCommitted()) {

@@ -1,5 +1,6 @@
 package tocsin.server.http;
 
+import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
 
 /// The caller lacks the required role.
@@ -11,5 +12,10 @@ final class RoleException extends RuntimeException {
                 ("user \"%s\" has the role %s, and this needs the role %s: see roles in the web"
                                 + " configuration")
                         .formatted(caller.name(), caller.role().word(), needed.word()));
+    }
+
+    /// The caller has the role, but in too narrow a scope.
+    RoleException(Caller caller, Grant held, String problem) {
+        super("user \"%s\" has the role %s, and %s".formatted(caller.name(), held, problem));
     }
 }

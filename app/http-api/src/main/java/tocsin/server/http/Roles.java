@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.FeatureContext;
 import tocsin.config.web.Role;
 
 import java.lang.reflect.Method;
+import java.util.Optional;
 
 /// Checks the caller's role for every resource method. It runs after path matching, so no spelling
 /// of a path bypasses it.
@@ -32,7 +33,7 @@ public final class Roles implements DynamicFeature {
 
     @Override
     public void configure(ResourceInfo info, FeatureContext context) {
-        context.register(new Gate(needed(info.getResourceMethod())));
+        context.register(new Gate(info.getResourceMethod()));
     }
 
     /// The role that a method of a resource needs.
@@ -52,26 +53,36 @@ public final class Roles implements DynamicFeature {
         return reads ? Role.VIEWER : Role.EDITOR;
     }
 
-    /// Throws [RoleException] unless the caller has the role.
-    void require(Caller caller, Role needed) {
-        if (!caller.role().includes(needed)) {
+    /// How a method of a resource treats callers who have a scope; empty if it does not say.
+    public static Optional<Scoping> scoping(Method method) {
+        return Optional.ofNullable(method.getAnnotation(Scoped.class))
+                .or(() ->
+                        Optional.ofNullable(method.getDeclaringClass().getAnnotation(Scoped.class)))
+                .map(Scoped::value);
+    }
+
+    /// Throws [RoleException] unless the current caller may use a route.
+    void require(Role needed, Scoping scoping) {
+        try {
+            RequestScope.authorize(needed, scoping);
+        } catch (RoleException e) {
             forbidden.labelValues(needed.word()).inc();
-            throw new RoleException(caller, needed);
+            throw e;
         }
     }
 
     private final class Gate implements ContainerRequestFilter {
         private final Role needed;
+        private final Scoping scoping;
 
-        private Gate(Role needed) {
-            this.needed = needed;
+        private Gate(Method method) {
+            this.needed = needed(method);
+            this.scoping = scoping(method).orElse(Scoping.REFUSED);
         }
 
         @Override
         public void filter(ContainerRequestContext request) {
-            Caller caller = Caller.of(request.getProperty(Caller.ATTRIBUTE));
-            caller.writeTo(request.getHeaders());
-            require(caller, needed);
+            require(needed, scoping);
         }
     }
 }

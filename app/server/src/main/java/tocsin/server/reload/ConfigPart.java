@@ -1,5 +1,6 @@
 package tocsin.server.reload;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,8 @@ import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.ProcessMetrics;
 import tocsin.server.storages.QueryPart;
+import tocsin.server.teams.TeamConfigs;
+import tocsin.server.teams.TeamDocument;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
@@ -38,8 +41,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,6 +63,12 @@ public final class ConfigPart {
     private final Network network;
     private final Quarantine ruleFiles;
     private final boolean watches;
+    private final TeamFiles teamFiles;
+    private volatile @Nullable TeamConfigs teams;
+
+    /// The current configuration without that of teams.
+    private volatile @Nullable Loaded files;
+
     private volatile Optional<Loaded> current = Optional.empty();
     private volatile Optional<Instant> refused = Optional.empty();
 
@@ -72,12 +83,14 @@ public final class ConfigPart {
     ///
     /// @param hash the hash of `alertmanager.yml`, its included files and its variables
     /// @param ruleEngineYaml the equivalent `prometheus.yml`
+    /// @param teamFiles the files that `tocsin.yml` gives to teams
     public record Loaded(
             long hash,
             AlertmanagerFile.Read routing,
             TocsinFile.Read own,
             List<RuleGroupSpec> rules,
-            String ruleEngineYaml) {
+            String ruleEngineYaml,
+            List<TeamDocument> teamFiles) {
         /// Copies the groups.
         public Loaded {
             rules = List.copyOf(rules);
@@ -98,6 +111,7 @@ public final class ConfigPart {
         this.syntax = QueryPart.syntax(options.query());
         this.metrics = metrics;
         this.network = network;
+        this.teamFiles = new TeamFiles(options.storage().path().resolve("team-files"));
         this.ruleFiles =
                 new Quarantine(
                         options.storage().path().resolve("rule-files"),
@@ -144,7 +158,11 @@ public final class ConfigPart {
         ruleGlobsRead = List.copyOf(globs);
         if (watches) {
             this.globs =
-                    Stream.concat(globs.stream(), reader.watchedGlobs(file, text).stream())
+                    Stream.of(
+                                    globs.stream(),
+                                    reader.watchedGlobs(file, text).stream(),
+                                    TeamFiles.patterns(tocsin.scopes()))
+                            .flatMap(patterns -> patterns)
                             .toList();
             versionRead = written + WatchedFiles.version(this.globs);
         }
@@ -157,6 +175,7 @@ public final class ConfigPart {
         problems.warnings().stream().skip(known).forEach(warning -> LOG.warn("{}", warning));
 
         List<RuleGroupSpec> rules = rules(globs, tocsin, problems);
+        List<TeamDocument> ofTeams = TeamFiles.read(tocsin.scopes(), globs, problems);
         if (routing.isEmpty() || !problems.isEmpty()) {
             throw new StartException(problems.report().strip());
         }
@@ -174,17 +193,64 @@ public final class ConfigPart {
                 routing.get(),
                 tocsin,
                 rules,
-                RuleEngineYaml.print(tocsin, globs));
+                RuleEngineYaml.print(tocsin, globs),
+                ofTeams);
     }
 
     /// Makes a configuration current, after all components have accepted it.
+    ///
+    /// @return the same, with the rules and routes of teams added
     public Loaded accept(Loaded loaded) {
         network.use(loaded.own().outgoing().destinations());
-        metrics.watch(loaded.routing().pipeline().receivers());
-        current = Optional.of(loaded);
+        var server =
+                new TeamConfigs.Server(loaded.routing(), loaded.rules(), loaded.own().scopes());
+        if (teams == null) {
+            var first =
+                    new TeamConfigs(
+                            server, RuleTemplates.checking(this::check), InstantSource.system());
+            first.add(teamFiles);
+            teams = first;
+        }
+        teamFiles.use(loaded.teamFiles());
+        files = loaded;
+        Loaded merged = merge(teams().use(server));
         metrics.loaded(Instant.now(), loaded.hash());
         refused = Optional.empty();
-        return loaded;
+        return merged;
+    }
+
+    /// Makes the newest rules and routes of teams current, without reading the server's files.
+    public Loaded updateTeams() {
+        return merge(teams().update());
+    }
+
+    private Loaded merge(TeamConfigs.InForce added) {
+        Loaded own = Objects.requireNonNull(files);
+        String routes =
+                added.documents().stream()
+                        .filter(each -> each.routing().isPresent())
+                        .map(each ->
+                                each.document().name()
+                                        + each.document().scope()
+                                        + each.document().text()
+                                        + new TreeMap<>(each.document().templates()))
+                        .collect(Collectors.joining());
+        var merged =
+                new Loaded(
+                        routes.isEmpty() ? own.hash() : hash(own.hash() + routes),
+                        own.routing().withFragments(added.fragments()),
+                        own.own(),
+                        Stream.concat(own.rules().stream(), added.groups().stream()).toList(),
+                        own.ruleEngineYaml(),
+                        own.teamFiles());
+        metrics.watch(merged.routing().pipeline().receivers());
+        current = Optional.of(merged);
+        return merged;
+    }
+
+    /// The configuration of teams. It exists once a configuration has been accepted.
+    public TeamConfigs teams() {
+        return Objects.requireNonNull(teams);
     }
 
     private List<RuleGroupSpec> rules(

@@ -107,8 +107,7 @@ public final class Assembly {
         // Locked and checked first, because loading rule files can write to the data directory.
         DataDirectory home = lifecycle.opened("home", DataDirectory.open(options.storage().path()));
         var config = new ConfigPart(options, external, network, process);
-        ConfigPart.Loaded first = config.accept(config.read());
-        TocsinFile.Read own = first.own();
+        TocsinFile.Read own = config.accept(config.read()).own();
         var budget = new MemoryBudget(options.memory().budget(), options.memory().limits());
         StorePart store = StorePart.open(options, home, budget, lifecycle, registry);
         MeshPart mesh = MeshPart.open(options, home, lifecycle, registry);
@@ -118,6 +117,8 @@ public final class Assembly {
                 StoragesPart.open(
                         options, config::own, external, store, ingestion, lifecycle, registry);
 
+        // The pipeline must recover with the routes of all teams, or their groups would be lost.
+        ConfigPart.Loaded first = config.updateTeams();
         var telemetry =
                 lifecycle.opened(
                         "telemetry",
@@ -192,6 +193,10 @@ public final class Assembly {
                         http);
         assembly.loads.started();
         reloading.of = assembly;
+        config.teams()
+                .onChange(
+                        lifecycle.opened("teams", new TeamUpdates(assembly::updateTeams))
+                                ::schedule);
         assembly.beginOnceSettled(options, mesh, ingestion, lifecycle);
         http.addresses().forEach(address -> announce(address, security));
         return assembly;
@@ -256,6 +261,7 @@ public final class Assembly {
     private void begin(Options options) {
         loading.lock();
         try {
+            updateTeams();
             silences.start();
             pipeline.open(options);
             hasBegun = true;
@@ -421,11 +427,11 @@ public final class Assembly {
     private void load() throws StartException {
         loading.lock();
         try {
-            ConfigPart.Loaded loaded = config.read();
-            var following = shadowRules.prepare(loaded.own());
-            storages.use(loaded.own().storages());
-            alertmanagers.use(loaded.own());
-            config.accept(loaded);
+            ConfigPart.Loaded read = config.read();
+            var following = shadowRules.prepare(read.own());
+            storages.use(read.own().storages());
+            alertmanagers.use(read.own());
+            ConfigPart.Loaded loaded = config.accept(read);
             scraping.every(loaded.own().selfScrape());
             pipeline.use(loaded.routing());
             silences.use(loaded.own().silences());
@@ -439,6 +445,25 @@ public final class Assembly {
             config.refuse();
             loads.failed(String.valueOf(e.getMessage()));
             throw e;
+        } finally {
+            loading.unlock();
+        }
+    }
+
+    /// Applies the newest rules and routes of teams. Parts whose input is the same are left alone.
+    private void updateTeams() {
+        loading.lock();
+        try {
+            ConfigPart.Loaded before = config.current().orElseThrow();
+            ConfigPart.Loaded after = config.updateTeams();
+            boolean rerouted = after.hash() != before.hash();
+            if (rerouted) {
+                pipeline.use(after.routing());
+            }
+            if (hasBegun && (rerouted || !after.rules().equals(before.rules()))) {
+                rules.use(after);
+                shadowRules.rulesLoaded();
+            }
         } finally {
             loading.unlock();
         }

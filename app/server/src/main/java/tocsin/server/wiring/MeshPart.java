@@ -47,6 +47,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,7 @@ import java.util.function.IntSupplier;
 /// The mesh of a member: its name, its links, its maps and their logs.
 public final class MeshPart {
     private static final Logger LOG = LoggerFactory.getLogger(MeshPart.class);
+    private static final String SCOPES = "scopes";
     private static final Duration MISSING_AFTER = ClusterTiming.DEFAULT.syncTimeout();
     private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(5);
     private static final Duration LOOK_EVERY = Duration.ofMillis(50);
@@ -234,7 +236,8 @@ public final class MeshPart {
 
     private static Set<String> capabilities(Options options) {
         var capabilities =
-                new HashSet<String>(Set.of(Mesh.CONFLICT_REPLIES, HistoryReplication.CAPABILITY));
+                new HashSet<String>(
+                        Set.of(Mesh.CONFLICT_REPLIES, HistoryReplication.CAPABILITY, SCOPES));
         capabilities.addAll(MemberModes.capabilities(options.shadow().enabled()));
         if (options.replication().enabled()) {
             capabilities.add(SampleReplication.CAPABILITY);
@@ -316,6 +319,14 @@ public final class MeshPart {
         return links instanceof AtomixLinks cluster
                 ? Optional.of(cluster.channel(capability, lane))
                 : Optional.empty();
+    }
+
+    /// The live peers whose release does not know scopes.
+    List<String> peersWithoutScopes() {
+        return links.peers().stream()
+                .map(peer -> peer.name())
+                .filter(peer -> !links.supports(peer, SCOPES))
+                .toList();
     }
 
     /// The maps that members share.

@@ -142,7 +142,13 @@ public final class RuleGroup {
     private static RuleGroupSpec withoutLines(RuleGroupSpec spec) {
         List<RuleSpec> bare = spec.rules().stream().map(rule -> rule.atLine(0)).toList();
         return new RuleGroupSpec(
-                spec.file(), spec.name(), spec.interval(), spec.queryOffset(), spec.limit(), bare);
+                spec.file(),
+                spec.name(),
+                spec.interval(),
+                spec.queryOffset(),
+                spec.limit(),
+                bare,
+                spec.scope());
     }
 
     public void close() {

@@ -13,6 +13,7 @@ import tocsin.labels.Labels;
 import tocsin.reason.Reason;
 import tocsin.routing.Route;
 import tocsin.server.http.FastPathHandler;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,13 @@ import java.util.function.Predicate;
 public final class AlertPostHandler implements FastPathHandler {
     static final String PATH = "/api/v2/alerts";
     private static final Route ROUTE =
-            new Route(PATH, Set.of("POST"), Role.EDITOR, new Conventions(), /* priority= */ true);
+            new Route(
+                    PATH,
+                    Set.of("POST"),
+                    Role.SENDER,
+                    Scoping.REFUSED,
+                    new Conventions(),
+                    /* priority= */ true);
 
     private final Alerting alerting;
     private final Predicate<String> names;

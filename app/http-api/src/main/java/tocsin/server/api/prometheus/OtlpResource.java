@@ -8,9 +8,11 @@ import jakarta.ws.rs.core.Response;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.config.web.Role;
 import tocsin.server.api.prometheus.OtlpWrite.Encoding;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
+import tocsin.server.http.RequiresRole;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -39,6 +41,7 @@ public final class OtlpResource {
 
     /// Stores a request.
     @POST
+    @RequiresRole(Role.SENDER)
     public Response write(
             @HeaderParam(HttpHeaders.CONTENT_ENCODING) @Nullable String encoding,
             @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String type,

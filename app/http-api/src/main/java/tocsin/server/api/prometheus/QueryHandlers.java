@@ -18,6 +18,7 @@ import tocsin.promql.parse.ParseException;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ClientWatch.Watching;
 import tocsin.server.http.FastPathHandler;
+import tocsin.server.http.Scoping;
 import tocsin.server.http.SlowClientLimiter;
 
 import java.io.IOException;
@@ -88,6 +89,7 @@ public final class QueryHandlers {
                             path,
                             Set.of("GET", "HEAD", "POST"),
                             Role.VIEWER,
+                            Scoping.REFUSED,
                             new PromConventions(),
                             /* priority= */ false);
             this.local = local;

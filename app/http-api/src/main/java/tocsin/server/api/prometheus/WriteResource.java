@@ -10,10 +10,12 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import org.eclipse.jetty.http.HttpField;
 import org.jspecify.annotations.Nullable;
 
+import tocsin.config.web.Role;
 import tocsin.server.api.prometheus.RemoteWrite.Outcome;
 import tocsin.server.api.prometheus.RemoteWrite.Protocol;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
+import tocsin.server.http.RequiresRole;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +37,7 @@ public final class WriteResource {
 
     /// Stores a request.
     @POST
+    @RequiresRole(Role.SENDER)
     public Response write(
             @HeaderParam(HttpHeaders.CONTENT_ENCODING) @Nullable String encoding,
             @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String type,

@@ -5,6 +5,7 @@ import tocsin.server.http.Caller;
 import tocsin.server.http.Caller.Method;
 
 import java.util.List;
+import java.util.Optional;
 
 /// The result of authenticating a request.
 sealed interface Access {
@@ -19,8 +20,9 @@ sealed interface Access {
     record Busy() implements Access {}
 
     static Access byGroups(String user, List<String> groups, RoleMapping roles, Method method) {
-        return roles.roleOf(groups)
-                .<Access>map(role -> new Granted(new Caller(user, role, method)))
+        return Optional.of(roles.grantsOf(groups))
+                .filter(grants -> !grants.isEmpty())
+                .<Access>map(grants -> new Granted(new Caller(user, grants, method)))
                 .orElseGet(() ->
                         new Forbidden(
                                 "user \"%s\" is in no group that group_roles lists"

@@ -61,7 +61,7 @@ final class AuthorizationHeader {
         if (login.length < 2 || config.users().isEmpty()) {
             return Optional.empty();
         }
-        var caller = new Caller(login[0], config.role(login[0]), Method.PASSWORD);
+        var caller = new Caller(login[0], List.of(config.grant(login[0])), Method.PASSWORD);
         return switch (passwords.check(config.users(), login[0], login[1])) {
             case ADMITTED -> Optional.of(new Access.Granted(caller));
             case BUSY -> Optional.of(new Access.Busy());
@@ -75,7 +75,8 @@ final class AuthorizationHeader {
                 .filter(token -> matches(token, bytes))
                 .findFirst()
                 .map(token ->
-                        new Access.Granted(new Caller(token.name(), token.role(), Method.TOKEN)));
+                        new Access.Granted(
+                                new Caller(token.name(), List.of(token.grant()), Method.TOKEN)));
     }
 
     private boolean matches(BearerToken token, byte[] presented) {

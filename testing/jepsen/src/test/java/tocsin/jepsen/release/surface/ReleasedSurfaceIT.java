@@ -62,6 +62,19 @@ class ReleasedSurfaceIT {
                     Map.entry(
                             "tocsin.config.ShadowRules",
                             "the shadow_rules section of TocsinFile.Read"),
+                    Map.entry(
+                            "tocsin.labels.Scope",
+                            "confines a user, a rule group or routes to teams"),
+                    Map.entry("tocsin.quota.Limit", "names what a team may have only so much of"),
+                    Map.entry("tocsin.quota.Limits", "the limits of one team"),
+                    Map.entry("tocsin.config.Scopes", "the scopes section of TocsinFile.Read"),
+                    Map.entry("tocsin.config.Scopes$Team", "part of Scopes"),
+                    Map.entry(
+                            "tocsin.config.FragmentReader",
+                            "reads the routing of teams beside an AlertmanagerFile.Read"),
+                    Map.entry("tocsin.config.RoutingFragment", "the result of FragmentReader"),
+                    Map.entry("tocsin.config.RoutingFragment$Source", "part of RoutingFragment"),
+                    Map.entry("tocsin.config.web.Grant", "a role with its scope in WebConfig"),
                     Map.entry("tocsin.config.ShadowRules$Selector", "part of ShadowRules"),
                     Map.entry("tocsin.config.ShadowRules$Server", "part of ShadowRules"));
 

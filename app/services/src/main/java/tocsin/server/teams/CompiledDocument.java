@@ -1,0 +1,94 @@
+package tocsin.server.teams;
+
+import tocsin.config.FragmentReader;
+import tocsin.config.RoutingFragment;
+import tocsin.metering.internal.RequestMemory;
+import tocsin.rules.ExpressionSyntax;
+import tocsin.rules.RuleFile;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.yaml.Problems;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
+
+/// A parsed document: its rule groups or its routing, or else its errors.
+///
+/// @param errors one line for each; empty if it is valid
+/// @param bytes the size of its text
+public record CompiledDocument(
+        TeamDocument document,
+        List<RuleGroupSpec> groups,
+        Optional<RoutingFragment> routing,
+        String errors,
+        long bytes) {
+    /// Copies the groups.
+    public CompiledDocument {
+        groups = List.copyOf(groups);
+    }
+
+    /// Parses a document.
+    public static CompiledDocument of(
+            TeamDocument document, ExpressionSyntax syntax, FragmentReader fragments) {
+        if (!document.error().isEmpty()) {
+            return invalid(document, document.error());
+        }
+        var problems = new Problems();
+        try (var _ = RequestMemory.temporary()) {
+            List<RuleGroupSpec> groups = groups(document, syntax, problems);
+            Optional<RoutingFragment> routing = routing(document, fragments, problems);
+            return problems.isEmpty()
+                    ? new CompiledDocument(document, groups, routing, "", document.bytes())
+                    : invalid(document, problems.report().strip());
+        } catch (RejectedExecutionException e) {
+            return invalid(document, document.id() + " is too large: " + e.getMessage());
+        }
+    }
+
+    private static CompiledDocument invalid(TeamDocument document, String errors) {
+        return new CompiledDocument(document, List.of(), Optional.empty(), errors, 0);
+    }
+
+    private static List<RuleGroupSpec> groups(
+            TeamDocument document, ExpressionSyntax syntax, Problems problems) {
+        Stream<RuleGroupSpec> groups =
+                switch (document.kind()) {
+                    case RULE_FILE ->
+                            RuleFile.read(document.name(), document.text(), syntax, problems)
+                                    .stream();
+                    case RULE_GROUP ->
+                            RuleFile.readGroup(document.name(), document.text(), syntax, problems)
+                                    .stream();
+                    case ROUTES, ALERTMANAGER -> Stream.empty();
+                };
+        return groups.map(group -> document.scope().map(group::confinedTo).orElse(group)).toList();
+    }
+
+    private static Optional<RoutingFragment> routing(
+            TeamDocument document, FragmentReader fragments, Problems problems) {
+        return switch (document.kind()) {
+            case RULE_FILE, RULE_GROUP -> Optional.empty();
+            case ROUTES, ALERTMANAGER ->
+                    fragments.read(
+                            new RoutingFragment.Source(
+                                    document.id(),
+                                    document.name(),
+                                    document.scope(),
+                                    document.kind() == TeamDocument.Kind.ALERTMANAGER),
+                            document.text(),
+                            document.templates(),
+                            problems);
+        };
+    }
+
+    /// Whether it has no errors.
+    public boolean isValid() {
+        return errors.isEmpty();
+    }
+
+    /// The number of rules.
+    public long rules() {
+        return groups.stream().mapToLong(group -> group.rules().size()).sum();
+    }
+}

@@ -1,0 +1,116 @@
+package tocsin.server.teams;
+
+import tocsin.config.Scopes;
+import tocsin.labels.Scope;
+import tocsin.notify.Receiver;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.quota.Limit;
+import tocsin.rules.RuleGroupSpec;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The names and amounts that the documents in force use, which decide whether another fits.
+final class Ledger {
+    private static final String SERVER = "";
+
+    /// The id of the document that has each name.
+    private final Map<String, String> names = new HashMap<>();
+
+    private final Map<Scope, Map<Limit, Long>> usage = new HashMap<>();
+
+    /// Starts with the names in the server's own files.
+    Ledger(PipelineConfig routing, List<RuleGroupSpec> groups) {
+        names(groups, routing.receivers(), routing.timeIntervals().keySet())
+                .forEach(name -> names.put(name, SERVER));
+    }
+
+    void add(CompiledDocument document) {
+        names(document).forEach(name -> names.putIfAbsent(name, document.document().id()));
+        count(document, 1);
+    }
+
+    void remove(CompiledDocument document) {
+        names(document).forEach(name -> names.remove(name, document.document().id()));
+        count(document, -1);
+    }
+
+    private void count(CompiledDocument document, int sign) {
+        document.document()
+                .owner()
+                .ifPresent(owner ->
+                        amounts(document)
+                                .forEach((limit, amount) ->
+                                        usage.computeIfAbsent(owner, _ -> new HashMap<>())
+                                                .merge(limit, sign * amount, Long::sum)));
+    }
+
+    long used(Scope team, Limit limit) {
+        return usage.getOrDefault(team, Map.of()).getOrDefault(limit, 0L);
+    }
+
+    /// A name of the document that something else has, as a message.
+    Optional<String> conflict(CompiledDocument document) {
+        String id = document.document().id();
+        // An upload without a prefix replaces the server's routing, so it may reuse its names.
+        boolean replaces =
+                document.routing()
+                        .filter(routing -> routing.source().prefix().isEmpty())
+                        .isPresent();
+        return names(document).stream()
+                .filter(name -> !names.getOrDefault(name, id).equals(id))
+                .filter(name -> !(replaces && SERVER.equals(names.get(name))))
+                .findFirst()
+                .map(name -> id + ": the " + name + " is already defined elsewhere");
+    }
+
+    /// The limit that the document would exceed in place of its previous version, as a message. A
+    /// team that is above a limit can still make changes that use no more.
+    Optional<String> excess(
+            CompiledDocument document, Optional<CompiledDocument> previous, Scopes scopes) {
+        Scope owner =
+                document.document()
+                        .owner()
+                        .filter(scope -> scope.label().equals(scopes.label()))
+                        .orElse(null);
+        if (owner == null) {
+            return Optional.empty();
+        }
+        String team = owner.values().getFirst();
+        for (Limit limit : List.of(Limit.RULES, Limit.CONFIG_BYTES)) {
+            long growth =
+                    amounts(document).getOrDefault(limit, 0L)
+                            - previous.map(old -> amounts(old).get(limit)).orElse(0L);
+            if (growth > 0 && !scopes.limitsOf(team).allow(limit, used(owner, limit) + growth)) {
+                return Optional.of(
+                        document.document().id()
+                                + ": "
+                                + limit.exceeded(team, scopes.limitsOf(team).of(limit)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Map<Limit, Long> amounts(CompiledDocument document) {
+        return Map.of(Limit.RULES, document.rules(), Limit.CONFIG_BYTES, document.bytes());
+    }
+
+    private static List<String> names(CompiledDocument document) {
+        return document.routing()
+                .map(routing ->
+                        names(List.of(), routing.receivers(), routing.timeIntervals().keySet()))
+                .orElseGet(() -> names(document.groups(), List.of(), List.of()));
+    }
+
+    private static List<String> names(
+            List<RuleGroupSpec> groups, List<Receiver> receivers, Iterable<String> intervals) {
+        var all = new ArrayList<String>();
+        groups.forEach(group -> all.add("rule group \"" + group.key() + "\""));
+        receivers.forEach(receiver -> all.add("receiver \"" + receiver.name() + "\""));
+        intervals.forEach(interval -> all.add("time interval \"" + interval + "\""));
+        return all;
+    }
+}

@@ -1,0 +1,13 @@
+package tocsin.server.teams;
+
+import tocsin.labels.Scope;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/// A document that is not in force.
+///
+/// @param reason one line for each error
+/// @param lastValidRuns whether an earlier version is in force
+public record Rejection(
+        String id, Optional<Scope> owner, String reason, Instant since, boolean lastValidRuns) {}

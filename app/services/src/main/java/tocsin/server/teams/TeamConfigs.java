@@ -1,0 +1,241 @@
+package tocsin.server.teams;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.config.AlertmanagerFile;
+import tocsin.config.RoutingFragment;
+import tocsin.config.Scopes;
+import tocsin.labels.Scope;
+import tocsin.metering.internal.RequestMemory;
+import tocsin.rules.ExpressionSyntax;
+import tocsin.rules.RuleGroupSpec;
+
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// Decides which version of each team document is in force. An invalid one leaves its last valid
+/// version running, and affects no other document. Only what has changed is parsed again.
+public final class TeamConfigs {
+    private static final Logger LOG = LoggerFactory.getLogger(TeamConfigs.class);
+
+    private final ExpressionSyntax syntax;
+    private final InstantSource clock;
+    private final List<TeamSource> sources = new CopyOnWriteArrayList<>();
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /// The newest version of each document, valid or not.
+    private final Map<String, CompiledDocument> newest = new HashMap<>();
+
+    private final SortedMap<String, CompiledDocument> running = new TreeMap<>();
+    private final SortedMap<String, Rejection> rejections = new TreeMap<>();
+    private volatile Server server;
+    private Ledger ledger;
+    private volatile InForce inForce = new InForce(List.of(), List.of());
+    private volatile Runnable listener = () -> {};
+
+    /// The server's own configuration, without that of teams.
+    public record Server(AlertmanagerFile.Read routing, List<RuleGroupSpec> rules, Scopes scopes) {}
+
+    /// The documents that run and those that were rejected, each sorted by id.
+    public record InForce(List<CompiledDocument> documents, List<Rejection> rejections) {
+        /// The rule groups of all teams.
+        public List<RuleGroupSpec> groups() {
+            return documents.stream().flatMap(document -> document.groups().stream()).toList();
+        }
+
+        /// The routing of all teams.
+        public List<RoutingFragment> fragments() {
+            return documents.stream().flatMap(document -> document.routing().stream()).toList();
+        }
+
+        /// The routing of the teams in a scope.
+        public List<RoutingFragment> fragments(Scope scope) {
+            return documents.stream()
+                    .filter(each -> each.document().owner().filter(scope::includes).isPresent())
+                    .flatMap(document -> document.routing().stream())
+                    .toList();
+        }
+    }
+
+    /// Starts without sources.
+    public TeamConfigs(Server server, ExpressionSyntax syntax, InstantSource clock) {
+        this.server = server;
+        this.syntax = syntax;
+        this.clock = clock;
+        this.ledger = new Ledger(server.routing().pipeline(), server.rules());
+    }
+
+    /// Adds a source, which the next [#update] reads.
+    public void add(TeamSource source) {
+        sources.add(source);
+    }
+
+    /// Sets what [#changed] calls. It must not block.
+    public void onChange(Runnable schedule) {
+        listener = schedule;
+    }
+
+    /// Reports that a source has other documents. They are applied soon, on another thread.
+    public void changed() {
+        listener.run();
+    }
+
+    /// The result of the last [#update].
+    public InForce inForce() {
+        return inForce;
+    }
+
+    /// Parses a document, and changes nothing.
+    public CompiledDocument compile(TeamDocument document) {
+        return CompiledDocument.of(document, syntax, server.routing().fragments().orElseThrow());
+    }
+
+    /// Why a document could not be added, or replace the one with its id; empty if it could.
+    public Optional<String> check(CompiledDocument document) {
+        lock.lock();
+        try (var _ = RequestMemory.uncharged()) {
+            update();
+            return objection(document, true);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Replaces the server's configuration, on which routes depend, and updates.
+    public InForce use(Server other) {
+        lock.lock();
+        try {
+            server = other;
+            ledger = new Ledger(other.routing().pipeline(), other.rules());
+            newest.clear();
+            running.values().removeIf(document -> ledger.conflict(document).isPresent());
+            running.values().forEach(ledger::add);
+            return update();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Reads all sources.
+    public InForce update() {
+        lock.lock();
+        try {
+            var present = new HashSet<String>();
+            var changed = new ArrayList<Runnable>();
+            for (TeamSource source : sources) {
+                List<TeamDocument> documents = source.documents();
+                Optional<LastValidFiles> files = source.lastValidFolder().map(LastValidFiles::new);
+                files.ifPresent(kept -> kept.retain(documents));
+                for (TeamDocument document : documents) {
+                    if (present.add(document.id()) && !isRunning(document)) {
+                        files.ifPresent(kept -> restore(document, kept));
+                        changed.add(() -> offer(document, files));
+                    }
+                }
+            }
+            // What is deleted or restored counts for the limits before anything new does.
+            retain(present);
+            changed.forEach(Runnable::run);
+            inForce = new InForce(List.copyOf(running.values()), List.copyOf(rejections.values()));
+            return inForce;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean isRunning(TeamDocument document) {
+        CompiledDocument known = newest.get(document.id());
+        return known != null
+                && known.document().equals(document)
+                && !rejections.containsKey(document.id());
+    }
+
+    private void retain(Set<String> present) {
+        newest.keySet().retainAll(present);
+        rejections.keySet().retainAll(present);
+        running.values().stream()
+                .filter(each -> !present.contains(each.document().id()))
+                .forEach(ledger::remove);
+        running.keySet().retainAll(present);
+    }
+
+    private void restore(TeamDocument document, LastValidFiles files) {
+        if (!newest.containsKey(document.id()) && !running.containsKey(document.id())) {
+            files.read(document)
+                    .map(this::compile)
+                    .filter(old -> objection(old, false).isEmpty())
+                    .ifPresent(this::run);
+        }
+    }
+
+    private void offer(TeamDocument document, Optional<LastValidFiles> files) {
+        CompiledDocument known = newest.get(document.id());
+        CompiledDocument compiled =
+                known != null && known.document().equals(document) ? known : compile(document);
+        newest.put(document.id(), compiled);
+        String reason = objection(compiled, files.isPresent()).orElse(null);
+        if (reason == null) {
+            CompiledDocument previous = run(compiled);
+            rejections.remove(document.id());
+            if (previous == null || !previous.document().equals(document)) {
+                files.ifPresent(kept -> kept.write(document));
+            }
+        } else {
+            reject(document, reason);
+        }
+    }
+
+    private Optional<String> objection(CompiledDocument document, boolean limited) {
+        if (!document.isValid()) {
+            return Optional.of(document.errors());
+        }
+        Optional<CompiledDocument> previous =
+                Optional.ofNullable(running.get(document.document().id()));
+        return ledger.conflict(document)
+                .or(() ->
+                        limited
+                                ? ledger.excess(document, previous, server.scopes())
+                                : Optional.empty());
+    }
+
+    private @Nullable CompiledDocument run(CompiledDocument document) {
+        CompiledDocument previous = running.put(document.document().id(), document);
+        if (previous != null) {
+            ledger.remove(previous);
+        }
+        ledger.add(document);
+        return previous;
+    }
+
+    private void reject(TeamDocument document, String reason) {
+        Rejection before = rejections.get(document.id());
+        boolean lastValidRuns = running.containsKey(document.id());
+        rejections.put(
+                document.id(),
+                new Rejection(
+                        document.id(),
+                        document.owner(),
+                        reason,
+                        before == null ? clock.instant() : before.since(),
+                        lastValidRuns));
+        if (before == null || !before.reason().equals(reason)) {
+            LOG.atError()
+                    .addKeyValue("document", document.id())
+                    .addKeyValue("lastValidVersionRuns", lastValidRuns)
+                    .addKeyValue("err", reason)
+                    .log("A team's configuration was rejected");
+        }
+    }
+}

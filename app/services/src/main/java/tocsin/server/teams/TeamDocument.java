@@ -1,0 +1,68 @@
+package tocsin.server.teams;
+
+import tocsin.labels.Scope;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// One piece of a team's configuration. It is accepted or rejected whole, and by itself.
+///
+/// @param id unique, and the name in messages
+/// @param name the `file` of its rule groups, or the prefix of its receivers and time intervals
+/// @param owner the one team whose limits apply and who sees its errors; empty for none
+/// @param confined whether it reads and routes only what is in the owner's scope
+/// @param templates by name, for [Kind#ALERTMANAGER]
+/// @param error why its source could not produce the text; empty if it could
+public record TeamDocument(
+        String id,
+        Kind kind,
+        String name,
+        Optional<Scope> owner,
+        boolean confined,
+        String text,
+        Map<String, String> templates,
+        String error) {
+    /// The format of the text.
+    public enum Kind {
+        /// A rule file.
+        RULE_FILE,
+        /// One rule group, without the `groups` list.
+        RULE_GROUP,
+        /// `route`, `receivers`, `inhibit_rules` and time intervals, which inherit from the
+        /// server's configuration.
+        ROUTES,
+        /// A whole `alertmanager.yml`. Without a scope, it replaces the server's routing.
+        ALERTMANAGER
+    }
+
+    /// Copies the templates.
+    public TeamDocument {
+        templates = Map.copyOf(templates);
+    }
+
+    /// A text without templates, confined to its owner if it has one.
+    public static TeamDocument of(
+            String id, Kind kind, String name, Optional<Scope> owner, String text) {
+        return new TeamDocument(id, kind, name, owner, true, text, Map.of(), "");
+    }
+
+    /// What it may read and route; empty for everything.
+    public Optional<Scope> scope() {
+        return owner.filter(_ -> confined);
+    }
+
+    /// The size of the text and the templates.
+    public long bytes() {
+        return Stream.concat(Stream.of(text), templates.values().stream())
+                .mapToLong(each -> each.getBytes(StandardCharsets.UTF_8).length)
+                .sum();
+    }
+
+    /// Leaves out the text, which can hold secrets.
+    @Override
+    public String toString() {
+        return id;
+    }
+}

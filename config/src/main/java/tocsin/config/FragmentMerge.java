@@ -1,0 +1,88 @@
+package tocsin.config;
+
+import tocsin.integration.RouteLabelWords;
+import tocsin.labels.Labels;
+import tocsin.notify.RouteLabels;
+import tocsin.pipeline.PipelineConfig;
+import tocsin.routing.Route;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+
+/// Merges the routing of teams into the server's.
+final class FragmentMerge {
+    /// A standalone fragment ends the search for routes, so the others come first.
+    private static final Comparator<RoutingFragment.Source> ORDER =
+            Comparator.comparing(RoutingFragment.Source::standalone)
+                    .thenComparing(
+                            source -> source.prefix().replaceFirst("/$", ""), Labels.BYTE_ORDER);
+
+    private FragmentMerge() {}
+
+    static AlertmanagerFile.Read merge(
+            AlertmanagerFile.Read file, List<RoutingFragment> fragments) {
+        Optional<RoutingFragment> replacement =
+                fragments.stream().filter(FragmentMerge::replaces).findFirst();
+        PipelineConfig base =
+                replacement.map(own -> alone(own, file.pipeline())).orElse(file.pipeline());
+        List<RoutingFragment> teams =
+                fragments.stream()
+                        .filter(fragment -> !replaces(fragment))
+                        .sorted(Comparator.comparing(RoutingFragment::source, ORDER))
+                        .toList();
+        return new AlertmanagerFile.Read(
+                merge(base, teams),
+                replacement.map(RoutingFragment::printed).orElse(file.printed()),
+                file.warnings(),
+                replacement.isPresent() ? replacement.get().wording() : file.wording(),
+                file.templates(),
+                file.tracing(),
+                file.eventOutputs(),
+                file.sources(),
+                file.fragments());
+    }
+
+    private static boolean replaces(RoutingFragment fragment) {
+        return fragment.source().standalone() && fragment.source().scope().isEmpty();
+    }
+
+    private static PipelineConfig alone(RoutingFragment own, PipelineConfig file) {
+        return new PipelineConfig(
+                Route.tree(own.route().orElseThrow()),
+                own.receivers(),
+                own.inhibitRules(),
+                own.timeIntervals(),
+                own.resolveTimeout().orElseThrow(),
+                new RouteLabelWords(own.wording()),
+                file.outbox());
+    }
+
+    private static PipelineConfig merge(PipelineConfig base, List<RoutingFragment> teams) {
+        var receivers = new ArrayList<>(base.receivers());
+        var inhibitions = new ArrayList<>(base.inhibitRules());
+        var intervals = new HashMap<>(base.timeIntervals());
+        var labels = new HashMap<String, RouteLabels>();
+        for (RoutingFragment team : teams) {
+            receivers.addAll(team.receivers());
+            inhibitions.addAll(team.inhibitRules());
+            intervals.putAll(team.timeIntervals());
+            team.receivers()
+                    .forEach(receiver ->
+                            labels.put(receiver.name(), new RouteLabelWords(team.wording())));
+        }
+        return new PipelineConfig(
+                base.route()
+                        .withFirst(teams.stream().flatMap(team -> team.route().stream()).toList()),
+                receivers,
+                inhibitions,
+                intervals,
+                base.resolveTimeout(),
+                (values, about) ->
+                        labels.getOrDefault(about.receiver(), base.routeLabels())
+                                .render(values, about),
+                base.outbox());
+    }
+}

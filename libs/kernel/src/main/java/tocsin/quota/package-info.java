@@ -1,0 +1,5 @@
+/// What each team may use.
+@NullMarked
+package tocsin.quota;
+
+import org.jspecify.annotations.NullMarked;
