@@ -1,13 +1,12 @@
 package tocsin.server.http;
 
-import jakarta.ws.rs.core.HttpHeaders;
-
 import org.jspecify.annotations.Nullable;
 
 import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
 
 import java.util.List;
+import java.util.Optional;
 
 /// The authenticated user of a request.
 ///
@@ -48,13 +47,13 @@ public record Caller(String name, List<Grant> grants, Method method) {
         return RequestScope.caller();
     }
 
-    /// The caller of the current request.
-    public static Caller of(HttpHeaders headers) {
-        return current();
-    }
-
     /// The highest role that the caller has in any scope.
     public Role role() {
         return Grant.highestRole(grants).orElseThrow();
+    }
+
+    /// Where the caller has a role; empty if nowhere.
+    public Optional<Grant> grant(Role role) {
+        return Grant.combined(grants, role);
     }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
 
 /// The liveness, readiness and reload endpoints.
 @Path("/-")
+@Scoped(Scoping.SHARED)
 public final class ControlPages {
     private final Reloading reloading;
     private final HealthCheckRegistry readiness;
@@ -85,6 +86,7 @@ public final class ControlPages {
     @POST
     @Path("reload")
     @RequiresRole(Role.ADMIN)
+    @Scoped(Scoping.REFUSED)
     public Response reload() {
         try (var _ = RequestMemory.uncharged()) {
             reloading.reload();

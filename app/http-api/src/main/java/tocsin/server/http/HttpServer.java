@@ -34,8 +34,8 @@ public final class HttpServer implements AutoCloseable {
 
     /// Starts a server without TLS or authentication.
     ///
-    /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, and Jetty
-    ///   wrappers around all requests
+    /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, the
+    ///   [OlderMembers], and Jetty wrappers around all requests
     /// @throws Exception if an address cannot be bound
     public static HttpServer start(
             HttpSettings settings, Collection<Object> resources, PrometheusRegistry metrics)
@@ -45,8 +45,8 @@ public final class HttpServer implements AutoCloseable {
 
     /// Starts a server.
     ///
-    /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, and Jetty
-    ///   wrappers around all requests
+    /// @param resources JAX-RS resources, filters and providers, [FastPathHandler]s, the
+    ///   [OlderMembers], and Jetty wrappers around all requests
     /// @throws Exception if an address cannot be bound
     public static HttpServer start(
             HttpSettings settings,
@@ -85,16 +85,21 @@ public final class HttpServer implements AutoCloseable {
         jersey.register(new BodyLimits());
         var wrappers = new ArrayList<Handler.Wrapper>();
         var handlers = new ArrayList<FastPathHandler>();
+        OlderMembers olderMembers = OlderMembers.NONE;
         for (Object resource : resources) {
             if (resource instanceof FastPathHandler handler) {
                 handlers.add(handler);
+            } else if (resource instanceof OlderMembers members) {
+                olderMembers = members;
             } else if (resource instanceof Handler.Wrapper wrapper) {
                 wrappers.add(wrapper);
             } else {
                 jersey.register(resource);
             }
         }
-        var router = new FastPathRouter(settings.prefix(), handlers, roles, deadlines, bodies);
+        var router =
+                new FastPathRouter(
+                        settings.prefix(), handlers, roles, olderMembers, deadlines, bodies);
         Server jetty = new JettyFactory(settings, security, router, metrics).build(environment);
         wrappers.forEach(jetty::insertHandler);
         jetty.start();

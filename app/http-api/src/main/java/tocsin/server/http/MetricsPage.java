@@ -20,6 +20,7 @@ import java.util.zip.GZIPOutputStream;
 
 /// `/metrics`, in text format 0.0.4 or OpenMetrics.
 @Path("/metrics")
+@Scoped(Scoping.REFUSED)
 public final class MetricsPage {
     private final ExpositionFormatWriter text = PrometheusTextFormatWriter.create();
     private final ExpositionFormatWriter openMetrics = OpenMetricsTextFormatWriter.create();

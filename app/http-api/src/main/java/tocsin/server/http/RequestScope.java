@@ -7,6 +7,7 @@ import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
 import tocsin.labels.Scope;
 
+import java.util.Objects;
 import java.util.Optional;
 
 /// What the request on the current thread may read and change.
@@ -21,16 +22,58 @@ public final class RequestScope {
 
     private final Caller caller;
     private final Optional<Scope> tenant;
+    private final OlderMembers olderMembers;
     private @Nullable Grant granted;
 
-    private RequestScope(Request request) {
-        caller = Caller.of(request.getAttribute(Caller.ATTRIBUTE));
-        tenant = Optional.ofNullable((Scope) request.getAttribute(TENANT));
+    private RequestScope(Caller caller, Optional<Scope> tenant, OlderMembers olderMembers) {
+        this.caller = caller;
+        this.tenant = tenant;
+        this.olderMembers = olderMembers;
     }
 
-    static <T> T serve(Request request, ScopedValue.CallableOp<T, Exception> handler)
+    static <T> T serve(
+            Request request,
+            OlderMembers olderMembers,
+            ScopedValue.CallableOp<T, Exception> handler)
             throws Exception {
-        return ScopedValue.where(CURRENT, new RequestScope(request)).call(handler);
+        var scope =
+                new RequestScope(
+                        Caller.of(request.getAttribute(Caller.ATTRIBUTE)),
+                        Optional.ofNullable((Scope) request.getAttribute(TENANT)),
+                        olderMembers);
+        return ScopedValue.where(CURRENT, scope).call(handler);
+    }
+
+    /// Runs work for which [#current] is the given scope, on any thread. It checks no rights: pass
+    /// the scope of the request or receiver that the work is done for.
+    public static <T, X extends Throwable> T within(
+            Optional<Scope> scope, ScopedValue.CallableOp<T, X> work) throws X {
+        var fixed =
+                new RequestScope(
+                        CURRENT.isBound() ? caller() : Caller.ANONYMOUS,
+                        Optional.empty(),
+                        OlderMembers.NONE);
+        fixed.granted = new Grant(Role.VIEWER, scope);
+        return ScopedValue.where(CURRENT, fixed).call(work);
+    }
+
+    /// Narrows the current request to a part of its scope, or refuses it if that is not a part.
+    public static void narrow(Scope part) {
+        RequestScope request = CURRENT.get();
+        Grant held = Objects.requireNonNull(request.granted);
+        var narrowed = new Grant(held.role(), Optional.of(part));
+        if (!held.includes(narrowed)) {
+            throw new RoleException(request.caller, held, "this needs it for " + part);
+        }
+        request.granted = narrowed;
+    }
+
+    /// The exception that responds with 403 because something is outside the caller's scope.
+    ///
+    /// @param problem continues "user "ann" has the role editor for namespace="shop", and"
+    public static RuntimeException refusal(String problem) {
+        RequestScope request = CURRENT.get();
+        return new RoleException(request.caller, Objects.requireNonNull(request.granted), problem);
     }
 
     static Caller caller() {
@@ -66,6 +109,9 @@ public final class RequestScope {
         }
         if (scoping == Scoping.REFUSED && used.scope().isPresent()) {
             throw new RoleException(caller, used, "this concerns all teams");
+        }
+        if (scoping == Scoping.CONFINED && used.scope().isPresent() && needed != Role.SENDER) {
+            olderMembers.requireNone();
         }
         return used;
     }

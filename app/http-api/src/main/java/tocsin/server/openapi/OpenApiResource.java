@@ -10,10 +10,14 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
+
 import java.util.function.Supplier;
 
 /// Serves the description. It is assembled on the first request, to keep start-up short.
 @Path("/api/openapi.json")
+@Scoped(Scoping.SHARED)
 public final class OpenApiResource {
     private final Supplier<byte[]> json;
 

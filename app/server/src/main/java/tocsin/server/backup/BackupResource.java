@@ -14,6 +14,8 @@ import tocsin.config.web.Role;
 import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,6 +24,7 @@ import java.util.function.Supplier;
 
 /// `/api/tocsin/v1/backup`: streams an archive, one at a time.
 @Path("/api/tocsin/v1/backup")
+@Scoped(Scoping.REFUSED)
 @RequiresRole(Role.ADMIN)
 public final class BackupResource {
     private static final Logger LOG = LoggerFactory.getLogger(BackupResource.class);

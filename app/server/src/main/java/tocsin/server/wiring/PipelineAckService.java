@@ -54,6 +54,11 @@ public final class PipelineAckService implements AckService {
         return Optional.of(new Acknowledged(alert, ack));
     }
 
+    @Override
+    public Optional<Alert> firing(Fingerprint id) throws InterruptedException {
+        return PipelineAlerting.answer(part.loop().ask(() -> firing(part.pipeline(), id)));
+    }
+
     private Optional<Alert> firing(AlertPipeline pipeline, Fingerprint id) {
         return pipeline.views()
                 .alert(id)

@@ -25,6 +25,7 @@ import tocsin.outbox.Place;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.Views;
+import tocsin.server.api.scopes.TeamRouting;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.template.TemplateData;
 
@@ -49,10 +50,12 @@ public final class PipelineOutboxService implements OutboxService {
     private static final int MAX_PAST = 500;
 
     private final PipelinePart part;
+    private final TeamRouting teams;
     private final String externalUrl;
 
     /// Wraps a pipeline.
-    public PipelineOutboxService(PipelinePart part, String externalUrl) {
+    public PipelineOutboxService(PipelinePart part, TeamRouting teams, String externalUrl) {
+        this.teams = teams;
         this.part = part;
         this.externalUrl = externalUrl;
     }
@@ -181,7 +184,10 @@ public final class PipelineOutboxService implements OutboxService {
         if (about.isEmpty()) {
             return Optional.empty();
         }
-        Words words = part.config().wording().about(about.get());
+        Words words =
+                teams.wording(about.get().receiver())
+                        .orElse(part.config().wording())
+                        .about(about.get());
         return Optional.of(html ? words.html(template) : words.text(template));
     }
 

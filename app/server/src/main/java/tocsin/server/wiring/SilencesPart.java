@@ -2,6 +2,7 @@ package tocsin.server.wiring;
 
 import tocsin.loop.EventLoop;
 import tocsin.pipeline.SilenceAutomation;
+import tocsin.server.api.silences.LoopSilenceService;
 import tocsin.server.api.silences.SilenceService;
 import tocsin.silence.SilenceSettings;
 
@@ -36,6 +37,7 @@ record SilencesPart(EventLoop loop, SilenceAutomation automation) {
     }
 
     SilenceService service() {
-        return new SilenceService(loop, automation.recurring(), automation::settings, Instant::now);
+        return new LoopSilenceService(
+                loop, automation.recurring(), automation::settings, Instant::now);
     }
 }

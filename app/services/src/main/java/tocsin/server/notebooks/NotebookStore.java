@@ -2,6 +2,7 @@ package tocsin.server.notebooks;
 
 import com.google.common.hash.Hashing;
 
+import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.loop.internal.SerialWrites;
 import tocsin.replica.ReplicatedMap;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -23,6 +25,10 @@ import java.util.concurrent.CompletionStage;
 /// that members accept concurrently are all kept, until a later write replaces them.
 public final class NotebookStore {
     public static final int MAX_NOTEBOOKS = 500;
+
+    /// Keeps one team from using up [#MAX_NOTEBOOKS].
+    public static final int MAX_PER_SCOPE = 100;
+
     public static final int MAX_CELLS = 100;
     public static final int MAX_BYTES = 64 << 10;
     private static final int MAX_TITLE = 200;
@@ -42,8 +48,13 @@ public final class NotebookStore {
 
     /// The state of a notebook.
     ///
+    /// @param id the text of its [NotebookKey]
     /// @param revisions newest first: none if it does not exist, several after concurrent saves
     public record Stored(String id, List<Revision> revisions) {
+        public NotebookKey key() {
+            return NotebookKey.parse(id);
+        }
+
         /// Identifies this state; empty if the notebook does not exist.
         public String version() {
             return revisions.isEmpty()
@@ -68,6 +79,19 @@ public final class NotebookStore {
         return loop.ask(() -> stored(id));
     }
 
+    /// The keys with an ID, also of notebooks that were deleted recently.
+    public CompletableFuture<List<NotebookKey>> keys(String id) {
+        return loop.ask(() -> {
+            var keys = new TreeSet<String>();
+            map.forEach((key, _) -> keys.add(key));
+            return keys.stream()
+                    .filter(key -> key.startsWith(id))
+                    .map(NotebookKey::parse)
+                    .filter(key -> key.id().equals(id))
+                    .toList();
+        });
+    }
+
     public CompletableFuture<List<Stored>> list() {
         return loop.ask(this::existing);
     }
@@ -88,8 +112,7 @@ public final class NotebookStore {
         if (!current.version().equals(baseVersion)) {
             return CompletableFuture.completedFuture(new Outcome.Conflict(current));
         }
-        Optional<String> violation =
-                notebook.flatMap(each -> violation(each, current.revisions().isEmpty()));
+        Optional<String> violation = notebook.flatMap(each -> violation(each, current));
         if (violation.isPresent()) {
             return CompletableFuture.completedFuture(new Outcome.Rejected(violation.get()));
         }
@@ -113,7 +136,7 @@ public final class NotebookStore {
         return clock;
     }
 
-    private Optional<String> violation(Notebook notebook, boolean isNew) {
+    private Optional<String> violation(Notebook notebook, Stored current) {
         if (notebook.title().isBlank() || notebook.title().length() > MAX_TITLE) {
             return Optional.of("The title must have 1 to " + MAX_TITLE + " characters.");
         }
@@ -123,6 +146,16 @@ public final class NotebookStore {
         if (NotebookSchema.size(notebook) > MAX_BYTES) {
             return Optional.of(
                     "A notebook can hold at most " + (MAX_BYTES >> 10) + " KiB of text.");
+        }
+        boolean isNew = current.revisions().isEmpty();
+        Optional<Scope> scope = current.key().scope();
+        if (isNew
+                && scope.isPresent()
+                && existing().stream().filter(each -> each.key().scope().equals(scope)).count()
+                        >= MAX_PER_SCOPE) {
+            return Optional.of(
+                    "The limit of %d notebooks for %s is reached. Delete one first."
+                            .formatted(MAX_PER_SCOPE, scope.get()));
         }
         return isNew && existing().size() >= MAX_NOTEBOOKS
                 ? Optional.of(

@@ -29,7 +29,7 @@ public final class AlertPostHandler implements FastPathHandler {
                     PATH,
                     Set.of("POST"),
                     Role.SENDER,
-                    Scoping.REFUSED,
+                    Scoping.CONFINED,
                     new Conventions(),
                     /* priority= */ true);
 
@@ -84,7 +84,7 @@ public final class AlertPostHandler implements FastPathHandler {
                     AlertPosts.read(
                             body,
                             alerting::now,
-                            alerting.resolveTimeout(),
+                            alerting.admission(),
                             names,
                             bounds,
                             pool,

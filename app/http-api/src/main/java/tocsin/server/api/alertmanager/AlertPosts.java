@@ -8,7 +8,6 @@ import tocsin.labels.Quoting;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
@@ -26,7 +25,7 @@ final class AlertPosts {
     private static final Pattern SCHEME = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]*:");
 
     private final Instant now;
-    private final Instant defaultEnd;
+    private final Alerting.Admission admission;
     private final Predicate<String> names;
     private final AlertBounds bounds;
     private final AlertPool pool;
@@ -35,14 +34,14 @@ final class AlertPosts {
 
     private AlertPosts(
             Instant now,
-            Duration resolveTimeout,
+            Alerting.Admission admission,
             Predicate<String> names,
             AlertBounds bounds,
             AlertPool pool,
             Rejections.Listener listener) {
         this.rejections = new Rejections(listener);
         this.now = now;
-        this.defaultEnd = now.plus(resolveTimeout);
+        this.admission = admission;
         this.names = names;
         this.bounds = bounds;
         this.pool = pool;
@@ -59,7 +58,7 @@ final class AlertPosts {
     static Posted read(
             InputStream body,
             InstantSource clock,
-            Duration resolveTimeout,
+            Alerting.Admission admission,
             Predicate<String> names,
             AlertBounds bounds,
             AlertPool pool,
@@ -69,7 +68,7 @@ final class AlertPosts {
         try (var reader = new BodyReader("alerts", body)) {
             read = reader.all(new Decoder(reader)::posts);
         }
-        var posts = new AlertPosts(clock.instant(), resolveTimeout, names, bounds, pool, listener);
+        var posts = new AlertPosts(clock.instant(), admission, names, bounds, pool, listener);
         for (int i = 0; i < read.size(); i++) {
             posts.accept(i, read.get(i));
         }
@@ -77,10 +76,22 @@ final class AlertPosts {
     }
 
     private void accept(int index, Post post) {
+        Labels posted = labels(post.labels);
+        Labels labels;
+        try {
+            labels = posted.isEmpty() ? posted : admission.labels().apply(posted);
+        } catch (IllegalArgumentException e) {
+            rejections.invalid(
+                    posted,
+                    "alert %d %s: %s".formatted(index, Excerpts.labels(posted), e.getMessage()));
+            return;
+        }
         Optional<OffsetDateTime> start = post.startsAt.isPresent() ? post.startsAt : post.endsAt;
         Instant startsAt = start.isPresent() ? start.get().toInstant() : now;
-        Instant endsAt = post.endsAt.isPresent() ? post.endsAt.get().toInstant() : defaultEnd;
-        Labels labels = labels(post.labels);
+        Instant endsAt =
+                post.endsAt.isPresent()
+                        ? post.endsAt.get().toInstant()
+                        : now.plus(admission.resolveTimeout().apply(labels));
         if (endsAt.isBefore(startsAt)) {
             rejections.invalid(labels, "start time must be before end time");
             return;

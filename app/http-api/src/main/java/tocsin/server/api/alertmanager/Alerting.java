@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// The pipeline operations that the API needs. Methods that throw InterruptedException wait for the
 /// pipeline's loop. Results are immutable.
@@ -19,6 +21,12 @@ public interface Alerting {
 
     /// The lifetime of an alert that is posted without an end time.
     Duration resolveTimeout();
+
+    /// How the alerts of the current request are admitted.
+    default Admission admission() {
+        Duration timeout = resolveTimeout();
+        return new Admission(UnaryOperator.identity(), _ -> timeout);
+    }
 
     /// Stores alerts. Returns once they are on disk, and a peer has confirmed them or none did in
     /// time.
@@ -56,6 +64,13 @@ public interface Alerting {
 
     /// The configuration as Alertmanager prints it, with secrets redacted.
     String configuration();
+
+    /// What applies to each posted alert.
+    ///
+    /// @param labels returns the labels to store, or throws IllegalArgumentException with the
+    ///   reason for refusing the alert
+    /// @param resolveTimeout the lifetime of an alert with these labels and no end time
+    record Admission(UnaryOperator<Labels> labels, Function<Labels, Duration> resolveTimeout) {}
 
     /// The status of an alert.
     ///

@@ -7,11 +7,14 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.labels.Matcher;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.util.function.Function;
 
 /// `GET /api/v2/alerts`. [AlertPostHandler] serves `POST`.
 @Path("/api/v2/alerts")
+@Scoped(Scoping.CONFINED)
 public final class AlertsResource {
     private final Alerting alerting;
     private final Function<String, Matcher> matchers;

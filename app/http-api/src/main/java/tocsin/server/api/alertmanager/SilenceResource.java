@@ -4,17 +4,18 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.labels.Quoting;
 import tocsin.server.http.Caller;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.util.regex.Pattern;
 
 /// `GET` and `DELETE /api/v2/silence/{id}`.
 @Path("/api/v2/silence/{id}")
+@Scoped(Scoping.CONFINED)
 public final class SilenceResource {
     private static final Pattern UUID =
             Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
@@ -36,9 +37,8 @@ public final class SilenceResource {
 
     /// Expires a silence.
     @DELETE
-    public Response delete(@PathParam("id") String id, @Context HttpHeaders headers)
-            throws InterruptedException {
-        return alerting.expireSilence(checked(id), Caller.of(headers).name())
+    public Response delete(@PathParam("id") String id) throws InterruptedException {
+        return alerting.expireSilence(checked(id), Caller.current().name())
                 ? Response.ok().build()
                 : unknown();
     }

@@ -4,7 +4,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
@@ -12,6 +11,8 @@ import tocsin.labels.Matcher;
 import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
 import tocsin.server.http.Caller;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
 
 /// `GET` and `POST /api/v2/silences`.
 @Path("/api/v2/silences")
+@Scoped(Scoping.CONFINED)
 public final class SilencesResource {
     private final Alerting alerting;
     private final Function<String, Matcher> matchers;
@@ -78,10 +80,9 @@ public final class SilencesResource {
 
     /// Creates or updates a silence.
     @POST
-    public Response post(InputStream body, @Context HttpHeaders headers)
-            throws IOException, InterruptedException {
+    public Response post(InputStream body) throws IOException, InterruptedException {
         var posted = SilencePosts.read(body, alerting.now(), names);
-        return switch (alerting.putSilence(SilenceAuthors.fromApi(posted, Caller.of(headers)))) {
+        return switch (alerting.putSilence(SilenceAuthors.fromApi(posted, Caller.current()))) {
             case SilenceAnswer.Stored(String id) ->
                     ViewWriter.answer(writer -> {
                         writer.json().writeStartObject();

@@ -10,6 +10,8 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.labels.Matcher;
 import tocsin.server.api.alertmanager.Alerting.ReceiverView;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.function.Supplier;
 
 /// `GET /api/v2/status` and `GET /api/v2/receivers`.
 @Path("/api/v2")
+@Scoped(Scoping.CONFINED)
 public final class StatusResource {
     private final Alerting alerting;
     private final Supplier<ClusterStatus> cluster;

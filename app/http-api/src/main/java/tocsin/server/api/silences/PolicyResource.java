@@ -6,6 +6,8 @@ import jakarta.ws.rs.core.Response;
 
 import tocsin.duration.DurationText;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.silence.SilencePolicy;
 import tocsin.silence.SilenceSettings;
 
@@ -13,6 +15,7 @@ import java.time.Duration;
 
 /// `/api/tocsin/v1/silence-policy`: this member's policy and notices.
 @Path("/api/tocsin/v1/silence-policy")
+@Scoped(Scoping.SHARED)
 public final class PolicyResource {
     private final SilenceService service;
 

@@ -11,8 +11,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.config.ScheduleSyntax;
@@ -21,6 +19,8 @@ import tocsin.labels.MatcherText;
 import tocsin.labels.Quoting;
 import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.silence.RecurringEntry;
 import tocsin.silence.RecurringSilence;
 
@@ -33,6 +33,7 @@ import java.util.function.Function;
 
 /// `/api/tocsin/v1/recurring-silences`.
 @Path("/api/tocsin/v1/recurring-silences")
+@Scoped(Scoping.CONFINED)
 public final class RecurringResource {
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -66,12 +67,13 @@ public final class RecurringResource {
     }
 
     @POST
-    public Response save(String body, @Context HttpHeaders headers) throws InterruptedException {
+    public Response save(String body) throws InterruptedException {
         try {
             JsonNode posted = JSON.readTree(body);
-            RecurringSilence silence = read(posted, Caller.of(headers).name());
+            RecurringSilence silence = read(posted, Caller.current().name());
             return respond(
-                    silence.name(), service.save(silence, posted.path("replace").asBoolean()));
+                    service.storedName(silence),
+                    service.save(silence, posted.path("replace").asBoolean()));
         } catch (JsonProcessingException e) {
             throw JsonAnswer.refused(400, "invalid JSON: " + e.getOriginalMessage());
         } catch (IllegalArgumentException e) {
@@ -81,9 +83,8 @@ public final class RecurringResource {
 
     @DELETE
     @Path("{name}")
-    public Response delete(@PathParam("name") String name, @Context HttpHeaders headers)
-            throws InterruptedException {
-        return respond(name, service.delete(name, Caller.of(headers).name()));
+    public Response delete(@PathParam("name") String name) throws InterruptedException {
+        return respond(name, service.delete(name, Caller.current().name()));
     }
 
     private static Response respond(String name, Optional<SilenceService.Rejection> rejection) {

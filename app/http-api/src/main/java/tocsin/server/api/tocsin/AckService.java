@@ -21,6 +21,9 @@ public interface AckService {
     /// The acknowledged alerts, oldest first.
     List<Acknowledged> acknowledged() throws InterruptedException;
 
+    /// The alert with a fingerprint, if it is firing.
+    Optional<Alert> firing(Fingerprint alert) throws InterruptedException;
+
     /// Acknowledges an alert, and waits until the write is durable. Empty if the alert is not
     /// firing.
     Optional<Acknowledged> acknowledge(Fingerprint alert, Word word) throws InterruptedException;

@@ -12,8 +12,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
 import org.jspecify.annotations.Nullable;
@@ -29,6 +27,8 @@ import tocsin.server.api.tocsin.AckService.Acknowledged;
 import tocsin.server.api.tocsin.AckService.Word;
 import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -38,6 +38,7 @@ import java.util.function.Function;
 
 /// Lists, creates and removes acknowledgements.
 @Path("/api/tocsin/v1/acks")
+@Scoped(Scoping.CONFINED)
 public final class AcksResource {
     /// A responder cannot have checked more alerts than this.
     private static final int MAX_ALERTS = 1_000;
@@ -67,12 +68,11 @@ public final class AcksResource {
 
     /// Acknowledges alerts: one by its fingerprint, or all that fire and match.
     @POST
-    public Response acknowledge(String body, @Context HttpHeaders headers)
-            throws InterruptedException {
+    public Response acknowledge(String body) throws InterruptedException {
         JsonNode request = json(body);
         var word =
                 new Word(
-                        author(request.path("createdBy").asText(""), headers),
+                        author(request.path("createdBy").asText("")),
                         text(request, "comment"),
                         length(text(request, "duration")));
         var found = new ArrayList<Acknowledged>();
@@ -107,8 +107,8 @@ public final class AcksResource {
     }
 
     /// The authenticated user overrides the name in the request.
-    private static String author(String given, HttpHeaders headers) {
-        String user = Caller.of(headers).name();
+    private static String author(String given) {
+        String user = Caller.current().name();
         String author = user.isEmpty() ? given.strip() : user;
         if (author.isEmpty() || author.length() > MAX_TEXT_LENGTH) {
             throw JsonAnswer.refused(400, "createdBy: expected the responder's name");
@@ -172,11 +172,9 @@ public final class AcksResource {
     @DELETE
     @Path("{fingerprint}")
     public Response unacknowledge(
-            @PathParam("fingerprint") String text,
-            @QueryParam("by") @Nullable String by,
-            @Context HttpHeaders headers)
+            @PathParam("fingerprint") String text, @QueryParam("by") @Nullable String by)
             throws InterruptedException {
-        if (!acks.unacknowledge(fingerprint(text), author(by == null ? "" : by, headers))) {
+        if (!acks.unacknowledge(fingerprint(text), author(by == null ? "" : by))) {
             throw JsonAnswer.refused(404, "no acknowledgement found for alert " + text);
         }
         return answer(List.of());

@@ -11,6 +11,8 @@ import jakarta.ws.rs.core.Response;
 import tocsin.mesh.MeshView;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.SampleCoverage;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -22,6 +24,7 @@ import java.util.function.Supplier;
 /// `GET /api/tocsin/v1/cluster`: each member's clock skew and configuration, and each replicated
 /// map's digest and replication lag.
 @Path("/api/tocsin/v1/cluster")
+@Scoped(Scoping.REFUSED)
 public final class ClusterResource {
     private static final JsonFactory JSON = new JsonFactory();
 

@@ -12,7 +12,13 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
+import tocsin.labels.Labels;
+import tocsin.labels.LabelsBuilder;
+import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
+import tocsin.server.http.RequestScope;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,11 +27,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /// The built-in receiver: a webhook that keeps the newest notifications in memory, for trying
 /// things out without a service to send to. Point `webhook_configs` at it.
 @Path("/api/tocsin/v1/inbox")
+@Scoped(Scoping.CONFINED)
 public final class Inbox {
     /// Older notifications are discarded.
     private static final int MAX_NOTIFICATIONS = 100;
@@ -46,7 +54,19 @@ public final class Inbox {
     ///
     /// @param status `firing` or `resolved`
     /// @param title the names and number of its alerts
-    public record Entry(Instant at, String receiver, String status, String title, String body) {}
+    /// @param alerts the labels of its alerts
+    public record Entry(
+            Instant at,
+            String receiver,
+            String status,
+            String title,
+            String body,
+            List<Labels> alerts) {
+        private boolean isIn(Optional<Scope> scope) {
+            return scope.map(own -> !alerts.isEmpty() && alerts.stream().allMatch(own::contains))
+                    .orElse(true);
+        }
+    }
 
     /// Receives a notification.
     @POST
@@ -62,6 +82,9 @@ public final class Inbox {
         } catch (JsonProcessingException e) {
             return refusal(Response.Status.BAD_REQUEST, "expected a JSON webhook payload");
         }
+        if (!notification.isIn(RequestScope.current())) {
+            throw RequestScope.refusal("the notification needs alerts, all within that scope");
+        }
         loop.execute(() -> keep(notification));
         return Response.ok().build();
     }
@@ -72,7 +95,11 @@ public final class Inbox {
 
     private Entry parse(JsonNode message) {
         var names = new ArrayList<String>();
+        var alerts = new ArrayList<Labels>();
         for (JsonNode alert : message.path("alerts")) {
+            var labels = new LabelsBuilder();
+            alert.path("labels").forEachEntry((name, value) -> labels.set(name, value.asText()));
+            alerts.add(labels.build());
             names.add(alert.path("labels").path("alertname").asText("(no alertname)"));
         }
         String title = String.join(", ", names.stream().distinct().limit(5).toList());
@@ -81,7 +108,8 @@ public final class Inbox {
                 message.path("receiver").asText(""),
                 message.path("status").asText(""),
                 names.size() > 1 ? title + " (" + names.size() + " alerts)" : title,
-                message.toPrettyString());
+                message.toPrettyString(),
+                alerts);
     }
 
     private void keep(Entry notification) {
@@ -91,10 +119,13 @@ public final class Inbox {
         notifications.addFirst(notification);
     }
 
-    /// The notifications, newest first.
+    /// The notifications whose alerts are all in the current scope, newest first.
     public List<Entry> notifications() {
+        Optional<Scope> scope = RequestScope.current();
         try {
-            return loop.ask(() -> List.copyOf(notifications)).join();
+            return loop.ask(() -> List.copyOf(notifications)).join().stream()
+                    .filter(each -> each.isIn(scope))
+                    .toList();
         } catch (CompletionException e) {
             throw new IllegalStateException("reading the inbox failed", e);
         }

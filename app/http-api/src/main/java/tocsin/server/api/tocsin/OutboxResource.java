@@ -12,12 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.util.List;
 import java.util.function.Predicate;
 
 /// Lists, retries and discards the cluster's undelivered notifications.
 @Path("/api/tocsin/v1/outbox")
+@Scoped(Scoping.CONFINED)
 public final class OutboxResource {
     private final OutboxService outbox;
 

@@ -35,6 +35,11 @@ public interface OutboxService {
     /// receiver.
     Optional<List<Tested>> test(String receiver) throws InterruptedException;
 
+    /// Whether [#test] may be used for a receiver that [#receivers] lists.
+    default boolean isTestable(String receiver) {
+        return true;
+    }
+
     /// The result of a test notification.
     record Tested(Place place, Delivery delivery, Duration took) {}
 

@@ -20,6 +20,8 @@ import tocsin.integration.WordingException;
 import tocsin.server.api.tocsin.OutboxService.Tested;
 import tocsin.server.api.tocsin.ReceiverHealth.Line;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.template.TemplateData.Facts;
 
 import java.io.IOException;
@@ -29,6 +31,7 @@ import java.util.Optional;
 
 /// Receiver health, test notifications and template previews.
 @Path("/api/tocsin/v1")
+@Scoped(Scoping.CONFINED)
 public final class ReceiversResource {
     private final OutboxService outbox;
 

@@ -10,6 +10,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.shadow.GroupNotification;
 import tocsin.server.shadow.Observation;
 import tocsin.server.shadow.ReportQuery;
@@ -23,6 +25,7 @@ import java.util.Optional;
 
 /// `/api/tocsin/v1/shadow`: the report, and the webhook for Alertmanager's copies.
 @Path("/api/tocsin/v1/shadow")
+@Scoped(Scoping.REFUSED)
 public final class ShadowResource {
     private final Optional<ShadowMode> shadow;
 

@@ -58,7 +58,7 @@ final class AlertPostsTest {
         return AlertPosts.read(
                 new ByteArrayInputStream(body),
                 () -> NOW,
-                TIMEOUT,
+                new Alerting.Admission(labels -> labels, _ -> TIMEOUT),
                 LabelNames::isUtf8,
                 bounds,
                 pool,

@@ -30,7 +30,7 @@ class NameModesTest {
         return AlertPosts.read(
                 body(text),
                 () -> NOW,
-                Duration.ofMinutes(5),
+                new Alerting.Admission(labels -> labels, _ -> Duration.ofMinutes(5)),
                 parser::accepts,
                 AlertBounds.NONE,
                 AlertPool.small(),

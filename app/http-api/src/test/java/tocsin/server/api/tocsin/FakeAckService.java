@@ -26,10 +26,13 @@ public final class FakeAckService implements AckService {
     }
 
     @Override
+    public Optional<Alert> firing(Fingerprint id) {
+        return alerting.alerts.stream().filter(each -> each.fingerprint().equals(id)).findFirst();
+    }
+
+    @Override
     public Optional<Acknowledged> acknowledge(Fingerprint id, Word word) {
-        Optional<Alert> alert =
-                alerting.alerts.stream().filter(each -> each.fingerprint().equals(id)).findFirst();
-        alert.ifPresent(found -> known.put(id, new Acknowledged(found, ack(found, word))));
+        firing(id).ifPresent(found -> known.put(id, new Acknowledged(found, ack(found, word))));
         return Optional.ofNullable(known.get(id));
     }
 

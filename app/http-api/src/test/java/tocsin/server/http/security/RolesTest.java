@@ -10,8 +10,6 @@ import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,8 +57,8 @@ class RolesTest {
     @Path("/api/tocsin/v1/thing")
     public static final class Thing {
         @GET
-        public String see(@Context HttpHeaders headers) {
-            Caller caller = Caller.of(headers);
+        public String see() {
+            Caller caller = Caller.current();
             return caller.name() + " " + caller.role().word();
         }
 

@@ -6,8 +6,6 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 
 import tocsin.http.Destinations;
 import tocsin.http.Network;
@@ -39,14 +37,14 @@ public final class SecuredServer implements AutoCloseable {
     @jakarta.ws.rs.Path("/whoami")
     public static final class WhoAmI {
         @GET
-        public String get(@Context HttpHeaders headers) {
-            Caller caller = Caller.of(headers);
+        public String get() {
+            Caller caller = Caller.current();
             return caller.name() + " " + caller.role().word();
         }
 
         @POST
-        public String post(@Context HttpHeaders headers) {
-            return get(headers);
+        public String post() {
+            return get();
         }
     }
 
@@ -103,7 +101,7 @@ public final class SecuredServer implements AutoCloseable {
 
     /// The caller's name and role, or the text of the error.
     String whoAmI(String... headers) throws Exception {
-        return send("GET", "/whoami", headers).body().strip();
+        return send("GET", "/whoami").body().strip();
     }
 
     static String location(HttpResponse<String> response) {

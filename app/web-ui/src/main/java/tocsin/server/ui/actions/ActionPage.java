@@ -12,16 +12,23 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
+import tocsin.config.web.Grant;
+import tocsin.config.web.Role;
 import tocsin.duration.DurationText;
 import tocsin.integration.AlertReference;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.server.http.Caller;
+import tocsin.server.http.RequestScope;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.alerts.Snapshots;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Message;
 import tocsin.server.ui.page.Rendering;
+import tocsin.server.ui.page.TeamNarrowing;
 
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -30,6 +37,8 @@ import java.util.Optional;
 /// The confirmation page behind the links in a mail. Mail scanners open links, so only its form
 /// changes anything.
 @Path("/actions/{action: acknowledge|silence}")
+@Scoped(Scoping.CONFINED)
+@TeamNarrowing.Exempt
 public final class ActionPage {
     private static final String SILENCE = "silence";
     private static final int MAX_TEXT = 4_096;
@@ -76,14 +85,14 @@ public final class ActionPage {
             var request =
                     new MessageActions.Request(
                             alerts.get(),
-                            fields.author(headers),
+                            fields.author(),
                             fields.get("comment"),
                             DurationText.parse(fields.get("duration")));
             validate(request, action);
             MessageActions.Result result =
                     action.equals(SILENCE)
-                            ? actions.silence(request)
-                            : actions.acknowledge(request);
+                            ? actions().silence(request)
+                            : actions().acknowledge(request);
             return message(
                     result.summary(),
                     "This lasts until " + result.until().truncatedTo(ChronoUnit.SECONDS) + ".",
@@ -93,7 +102,7 @@ public final class ActionPage {
             return form(
                     action,
                     new Input(
-                            fields.author(headers),
+                            fields.author(),
                             fields.get("comment"),
                             fields.get("duration"),
                             String.valueOf(e.getMessage())),
@@ -102,6 +111,16 @@ public final class ActionPage {
         } finally {
             snapshots.invalidate();
         }
+    }
+
+    /// The form lists the alerts that confirming it would change, so it too has the scope in which
+    /// the user may edit.
+    private MessageActions actions() {
+        return actions.within(
+                Caller.current()
+                        .grant(Role.EDITOR)
+                        .map(Grant::scope)
+                        .orElseGet(RequestScope::current));
     }
 
     private static void validate(MessageActions.Request request, String action) {
@@ -126,9 +145,9 @@ public final class ActionPage {
         if (selector.isEmpty()) {
             return invalidLink(uri);
         }
-        List<Labels> alerts = actions.firing(selector.get());
+        List<Labels> alerts = actions().firing(selector.get());
         if (alerts.isEmpty()) {
-            return message("Nothing to " + action, MessageActions.NOT_FIRING, uri, headers);
+            return message("Nothing to " + action, actions().notFiring(), uri, headers);
         }
         List<Row> rows =
                 alerts.stream()
@@ -140,11 +159,14 @@ public final class ActionPage {
         String title =
                 (model.silences() ? "Silence " : "Acknowledge ")
                         + MessageActions.count(alerts.size());
-        return render.answer(
-                input.problem().isEmpty() ? 200 : 422,
-                Rendering.Page.still("action", title, "Alerts", model),
-                uri,
-                headers);
+        return RequestScope.within(
+                actions().scope(),
+                () ->
+                        render.answer(
+                                input.problem().isEmpty() ? 200 : 422,
+                                Rendering.Page.still("action", title, "Alerts", model),
+                                uri,
+                                headers));
     }
 
     private static Optional<AlertReference> selector(UriInfo uri) {

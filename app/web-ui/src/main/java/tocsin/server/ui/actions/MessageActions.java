@@ -4,11 +4,13 @@ import tocsin.alert.Alert;
 import tocsin.integration.AlertReference;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
 import tocsin.server.api.tocsin.AckService;
+import tocsin.server.http.RequestScope;
 import tocsin.server.ui.silences.SilencePlan;
 
 import java.time.Duration;
@@ -24,14 +26,31 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// Acknowledges or silences the alerts of a message. Its methods return when the change is durable.
-public record MessageActions(Alerting alerting, AckService acks, Supplier<Route> routes) {
-    static final String NOT_FIRING = "The alerts of this message are no longer firing.";
+///
+/// @param scope what it acts on; empty for everything
+public record MessageActions(
+        Alerting alerting, AckService acks, Supplier<Route> routes, Optional<Scope> scope) {
 
     /// Concurrent writes share disk syncs and replication round trips.
     private static final int CONCURRENCY = 200;
 
     /// A request that is repeated within this time updates its silences instead of adding more.
     private static final Duration REPEAT_WINDOW = Duration.ofMinutes(5);
+
+    /// Actions that are not confined yet.
+    public MessageActions(Alerting alerting, AckService acks, Supplier<Route> routes) {
+        this(alerting, acks, routes, Optional.empty());
+    }
+
+    MessageActions within(Optional<Scope> other) {
+        return new MessageActions(alerting, acks, routes, other);
+    }
+
+    /// For the user, if no alert is left to act on.
+    String notFiring() {
+        return scope.map(own -> "No alert of this message is firing in the scope " + own + ".")
+                .orElse("The alerts of this message are no longer firing.");
+    }
 
     record Request(AlertReference alerts, String author, String comment, Duration duration) {}
 
@@ -49,7 +68,7 @@ public record MessageActions(Alerting alerting, AckService acks, Supplier<Route>
 
     /// The selected alerts that still fire.
     List<Labels> firing(AlertReference selector) throws InterruptedException {
-        Route root = routes.get();
+        Route root = RequestScope.within(Optional.empty(), routes::get);
         return find(labels -> selector.matches(labels, root))
                 .filter(alert -> selector.coversStart(alert.startsAt()))
                 .map(Alert::labels)
@@ -58,7 +77,8 @@ public record MessageActions(Alerting alerting, AckService acks, Supplier<Route>
     }
 
     private Stream<Alert> find(Predicate<Labels> wanted) throws InterruptedException {
-        return alerting.alerts(AlertFilter.of(wanted)).rest().stream()
+        return RequestScope.within(scope, () -> alerting.alerts(AlertFilter.of(wanted)).rest())
+                .stream()
                 .map(Alerting.AlertView::alert);
     }
 
@@ -72,14 +92,14 @@ public record MessageActions(Alerting alerting, AckService acks, Supplier<Route>
                         .flatMap(Optional::stream)
                         .toList();
         if (done.isEmpty()) {
-            throw new RejectedException(NOT_FIRING);
+            throw new RejectedException(notFiring());
         }
         return new Result(count(done.size()) + " acknowledged", done.getFirst().by().until());
     }
 
     private Optional<AckService.Acknowledged> acknowledgeOne(Labels alert, AckService.Word ack) {
         try {
-            return acks.acknowledge(alert.fingerprint(), ack);
+            return RequestScope.within(scope, () -> acks.acknowledge(alert.fingerprint(), ack));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.empty();
@@ -90,7 +110,7 @@ public record MessageActions(Alerting alerting, AckService acks, Supplier<Route>
         List<Labels> alerts = firing(request.alerts());
         List<List<Matcher>> plan = plan(alerts);
         List<Alerting.SilenceView> recent =
-                alerting.silences().stream()
+                RequestScope.within(scope, alerting::silences).stream()
                         .filter(silence -> isRepeatedBy(silence, request))
                         .toList();
         Instant now = alerting.now();
@@ -116,7 +136,8 @@ public record MessageActions(Alerting alerting, AckService acks, Supplier<Route>
                             request.author(),
                             request.comment(),
                             Map.of());
-            if (alerting.putSilence(silence) instanceof SilenceAnswer.Invalid(String reason)) {
+            if (RequestScope.within(scope, () -> alerting.putSilence(silence))
+                    instanceof SilenceAnswer.Invalid(String reason)) {
                 throw new RejectedException(
                         (stored == 0
                                         ? "Nothing was silenced: "
@@ -132,7 +153,7 @@ public record MessageActions(Alerting alerting, AckService acks, Supplier<Route>
     private List<List<Matcher>> plan(List<Labels> alerts)
             throws RejectedException, InterruptedException {
         if (alerts.isEmpty()) {
-            throw new RejectedException(NOT_FIRING);
+            throw new RejectedException(notFiring());
         }
         Set<String> names =
                 alerts.stream()

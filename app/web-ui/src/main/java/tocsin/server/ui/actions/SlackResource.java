@@ -19,10 +19,14 @@ import org.slf4j.LoggerFactory;
 import tocsin.config.web.Role;
 import tocsin.http.Secret;
 import tocsin.incident.Acknowledgements;
+import tocsin.labels.Scope;
 import tocsin.notify.Delivery;
 import tocsin.notify.Receiver;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
+import tocsin.server.ui.page.TeamNarrowing;
 import tocsin.slack.SlackButtons;
 import tocsin.slack.SlackClick;
 import tocsin.slack.SlackResponder;
@@ -46,6 +50,8 @@ import java.util.stream.Stream;
 
 /// The request URL of a Slack app. Slack's signature replaces the usual authentication.
 @Path("/api/tocsin/v1/slack/actions")
+@Scoped(Scoping.CONFINED)
+@TeamNarrowing.Exempt
 public final class SlackResource {
     private static final Logger LOG = LoggerFactory.getLogger(SlackResource.class);
     private static final int MAX_BODY_BYTES = 4 << 20;
@@ -55,19 +61,24 @@ public final class SlackResource {
     private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
     private final Supplier<List<Receiver>> receivers;
+    private final Supplier<Map<String, Optional<Scope>>> receiverScopes;
     private final MessageActions actions;
     private final boolean shadow;
     private final Semaphore pending = new Semaphore(MAX_PENDING);
     private final Counter requests;
     private final Counter failedResponses;
 
+    /// @param receiverScopes what the buttons of each receiver may act on. A team knows its signing
+    ///   secret, so it can send any click for its own receivers
     /// @param shadow whether the member is in shadow mode, in which it must send nothing
     public SlackResource(
             Supplier<List<Receiver>> receivers,
+            Supplier<Map<String, Optional<Scope>>> receiverScopes,
             MessageActions actions,
             boolean shadow,
             PrometheusRegistry registry) {
         this.receivers = receivers;
+        this.receiverScopes = receiverScopes;
         this.actions = actions;
         this.shadow = shadow;
         requests =
@@ -204,7 +215,14 @@ public final class SlackResource {
 
     private MessageActions.Result apply(SlackClick click, @Nullable SlackButtons buttons)
             throws MessageActions.RejectedException, InterruptedException {
-        if (buttons == null || buttons.action(click).isEmpty()) {
+        Map<String, Optional<Scope>> scopes = receiverScopes.get();
+        String receiver =
+                receivers.get().stream()
+                        .filter(each -> SlackButtons.of(List.of(each)).containsKey(click.blockId()))
+                        .map(Receiver::name)
+                        .findFirst()
+                        .orElse("");
+        if (buttons == null || !scopes.containsKey(receiver) || buttons.action(click).isEmpty()) {
             throw new MessageActions.RejectedException("This button is no longer configured.");
         }
         if (!buttons.allows(click)) {
@@ -215,11 +233,12 @@ public final class SlackResource {
                 duration ->
                         new MessageActions.Request(
                                 click.alerts(), click.author(), buttons.comment(), duration);
+        MessageActions confined = actions.within(Objects.requireNonNull(scopes.get(receiver)));
         return switch (buttons.action(click).orElseThrow()) {
             case SlackButtons.Action.Acknowledge() ->
-                    actions.acknowledge(request.apply(Acknowledgements.STANDARD));
+                    confined.acknowledge(request.apply(Acknowledgements.STANDARD));
             case SlackButtons.Action.Silence(Duration duration) ->
-                    actions.silence(request.apply(duration));
+                    confined.silence(request.apply(duration));
         };
     }
 

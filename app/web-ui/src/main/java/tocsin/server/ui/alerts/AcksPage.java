@@ -5,7 +5,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
@@ -14,18 +13,24 @@ import jakarta.ws.rs.core.UriInfo;
 import tocsin.duration.DurationText;
 import tocsin.incident.Acknowledgements;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Scope;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.AckService.Word;
+import tocsin.server.http.RequestScope;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Rendering;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Gatherers;
 
 /// The forms that acknowledge and unacknowledge alerts. The fingerprint `selected` stands for the
 /// alerts selected in the list.
 @Path("/alerts/{fingerprint}/acknowledgement")
+@Scoped(Scoping.CONFINED)
 public final class AcksPage {
     private static final String SELECTED = "selected";
     private static final int MAX_ALERTS = 20_000;
@@ -54,11 +59,10 @@ public final class AcksPage {
     public Response acknowledge(
             @PathParam("fingerprint") String target,
             MultivaluedMap<String, String> body,
-            @Context UriInfo uri,
-            @Context HttpHeaders headers)
+            @Context UriInfo uri)
             throws InterruptedException {
         var form = new Fields(body);
-        String author = form.author(headers);
+        String author = form.author();
         if (author.isEmpty()) {
             return render.error(
                     422,
@@ -91,11 +95,10 @@ public final class AcksPage {
     public Response unacknowledge(
             @PathParam("fingerprint") String target,
             MultivaluedMap<String, String> body,
-            @Context UriInfo uri,
-            @Context HttpHeaders headers)
+            @Context UriInfo uri)
             throws InterruptedException {
         var form = new Fields(body);
-        String author = form.author(headers);
+        String author = form.author();
         return change(
                 target,
                 form,
@@ -124,12 +127,13 @@ public final class AcksPage {
                     "Select at most %d alerts at a time, or silence them.".formatted(MAX_ALERTS),
                     uri);
         }
+        Optional<Scope> scope = RequestScope.current();
         try {
             List<Boolean> found =
                     alerts.stream()
                             .gather(
                                     Gatherers.mapConcurrent(
-                                            CONCURRENCY, alert -> apply(change, alert)))
+                                            CONCURRENCY, alert -> apply(change, alert, scope)))
                             .toList();
             return found.contains(true)
                     ? Rendering.redirect(uri, bulk ? view.href() : "alerts/" + target)
@@ -144,9 +148,9 @@ public final class AcksPage {
         }
     }
 
-    private static boolean apply(Change change, Fingerprint alert) {
+    private static boolean apply(Change change, Fingerprint alert, Optional<Scope> scope) {
         try {
-            return change.apply(alert);
+            return RequestScope.within(scope, () -> change.apply(alert));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -9,6 +9,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.alert.Alert;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Rendering;
@@ -22,6 +24,7 @@ import java.util.Set;
 /// `/alerts/{fingerprint}`: one alert, with its rule's graph and the explanation of its
 /// notifications.
 @Path("/alerts/{fingerprint}")
+@Scoped(Scoping.CONFINED)
 public final class AlertPage {
     private final Snapshots snapshots;
     private final AlertRules rules;

@@ -7,6 +7,8 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
 import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Counter;
@@ -26,6 +28,7 @@ import java.util.stream.Collectors;
 
 /// `/` and `/alerts`: the alert list.
 @Path("/")
+@Scoped(Scoping.CONFINED)
 public final class AlertsPage {
     private static final int GROUPS_PER_PAGE = 50;
     private static final int ALERTS_PER_PAGE = 100;

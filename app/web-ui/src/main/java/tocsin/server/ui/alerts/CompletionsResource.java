@@ -14,12 +14,15 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.labels.Labels;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Fields;
 
 import java.util.List;
 
 /// `/alerts/completions`: label names and values of the current alerts, for completing matchers.
 @Path("/alerts/completions")
+@Scoped(Scoping.CONFINED)
 public final class CompletionsResource {
     private static final int MAX_COMPLETIONS = 10;
 

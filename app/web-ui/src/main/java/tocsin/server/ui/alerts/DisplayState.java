@@ -33,6 +33,11 @@ public enum DisplayState {
         if (!status.mutedBy().isEmpty()) {
             return MUTED;
         }
-        return status.state().equals("unprocessed") ? WAITING : FIRING;
+        return switch (status.state()) {
+            case "unprocessed" -> WAITING;
+            // The cause is outside the user's scope.
+            case "suppressed" -> INHIBITED;
+            default -> FIRING;
+        };
     }
 }

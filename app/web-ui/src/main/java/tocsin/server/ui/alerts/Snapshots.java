@@ -6,10 +6,13 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Scope;
 import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.GroupView;
 import tocsin.server.api.tocsin.AckService;
+import tocsin.server.http.RequestScope;
+import tocsin.server.ui.page.PerScope;
 import tocsin.server.ui.page.SilenceNames;
 
 import java.time.Duration;
@@ -17,13 +20,16 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /// Caches the alerts, so that the load on the pipeline does not grow with the number of open pages.
 ///
 /// A large snapshot takes long enough to delay typing in the filter. It is kept longer and replaced
-/// in the background.
+/// in the background. Each scope has its own snapshot.
 public final class Snapshots {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
@@ -33,57 +39,96 @@ public final class Snapshots {
 
     private final Alerting alerting;
     private final AckService acks;
-    private final Semaphore loading = new Semaphore(1);
-    private volatile @Nullable Snapshot latest;
+    private final AtomicLong changes = new AtomicLong();
+    private final PerScope<Slot> slots = new PerScope<>(Slot::new);
 
     public Snapshots(Alerting alerting, AckService acks) {
         this.alerting = alerting;
         this.acks = acks;
     }
 
+    /// The alerts in the scope of the current request.
     public Snapshot latest() throws InterruptedException {
-        Snapshot cached = usable();
-        if (cached != null) {
-            if (isOlder(cached, LARGE_REFRESH_AGE) && loading.tryAcquire()) {
-                Thread.ofVirtual().name("alert-snapshot").start(this::loadAndRelease);
-            }
-            return cached;
-        }
-        loading.acquire();
-        try {
-            cached = usable();
-            return cached == null ? load() : cached;
-        } finally {
-            loading.release();
-        }
+        return slots.of(RequestScope.current()).latest();
+    }
+
+    /// The values that a label has in the alerts of the current scope.
+    public Set<String> labelValues(String label) throws InterruptedException {
+        return latest().alerts().stream()
+                .flatMap(alert -> alert.labels().find(label).stream())
+                .collect(Collectors.toSet());
     }
 
     /// Makes the next page show a change that the user has just made.
     public void invalidate() {
-        loading.acquireUninterruptibly();
-        latest = null;
-        loading.release();
+        changes.incrementAndGet();
     }
 
-    private @Nullable Snapshot usable() {
-        Snapshot cached = latest;
-        return cached == null
-                        || isOlder(cached, cached.alerts().size() > LARGE ? LARGE_MAX_AGE : MAX_AGE)
-                ? null
-                : cached;
+    /// @param changes the number of invalidations before it was read
+    private record Loaded(Snapshot snapshot, long changes) {}
+
+    private final class Slot {
+        private final Semaphore loading = new Semaphore(1);
+        private volatile @Nullable Loaded latest;
+
+        Snapshot latest() throws InterruptedException {
+            Snapshot cached = usable();
+            if (cached != null) {
+                if (isOlder(cached, LARGE_REFRESH_AGE) && loading.tryAcquire()) {
+                    Optional<Scope> scope = RequestScope.current();
+                    Thread.ofVirtual().name("alert-snapshot").start(() -> loadAndRelease(scope));
+                }
+                return cached;
+            }
+            loading.acquire();
+            try {
+                cached = usable();
+                return cached == null ? load() : cached;
+            } finally {
+                loading.release();
+            }
+        }
+
+        private @Nullable Snapshot usable() {
+            Loaded loaded = latest;
+            if (loaded == null || loaded.changes() != changes.get()) {
+                return null;
+            }
+            Snapshot cached = loaded.snapshot();
+            return isOlder(cached, cached.alerts().size() > LARGE ? LARGE_MAX_AGE : MAX_AGE)
+                    ? null
+                    : cached;
+        }
+
+        private Snapshot load() throws InterruptedException {
+            long before = changes.get();
+            Snapshot snapshot = read();
+            latest = new Loaded(snapshot, before);
+            return snapshot;
+        }
+
+        private void loadAndRelease(Optional<Scope> scope) {
+            try {
+                RequestScope.within(scope, this::load);
+            } catch (InterruptedException | RuntimeException e) {
+                LOG.atDebug()
+                        .addKeyValue("err", e)
+                        .log("Refreshing the console's alert list failed");
+            } finally {
+                loading.release();
+            }
+        }
     }
 
     private boolean isOlder(Snapshot snapshot, Duration age) {
         return Duration.between(snapshot.at(), alerting.now()).abs().compareTo(age) >= 0;
     }
 
-    private Snapshot load() throws InterruptedException {
+    private Snapshot read() throws InterruptedException {
         Map<Fingerprint, Acknowledgement> byAlert = new HashMap<>();
         acks.acknowledged().forEach(each -> byAlert.put(each.alert().fingerprint(), each.by()));
         List<GroupView> groups = alerting.groups(AlertFilter.ALL).rest();
-        Snapshot loaded = Snapshot.of(alerting.now(), groups, byAlert, silenceNames(groups));
-        latest = loaded;
-        return loaded;
+        return Snapshot.of(alerting.now(), groups, byAlert, silenceNames(groups));
     }
 
     private Map<String, String> silenceNames(List<GroupView> groups) throws InterruptedException {
@@ -92,15 +137,5 @@ public final class Snapshots {
             group.alerts().forEach(alert -> ids.addAll(alert.status().silencedBy()));
         }
         return SilenceNames.of(ids, alerting);
-    }
-
-    private void loadAndRelease() {
-        try {
-            load();
-        } catch (InterruptedException | RuntimeException e) {
-            LOG.atDebug().addKeyValue("err", e).log("Refreshing the console's alert list failed");
-        } finally {
-            loading.release();
-        }
     }
 }

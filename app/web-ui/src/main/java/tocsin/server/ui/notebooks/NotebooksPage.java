@@ -14,8 +14,11 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.alert.Alert;
 import tocsin.config.web.Role;
+import tocsin.labels.Scope;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.notebooks.Notebook;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.notebooks.NotebookStore.Outcome;
@@ -40,6 +43,7 @@ import java.util.function.Supplier;
 
 /// `/notebooks`. A form that cannot be saved comes back with everything that was typed.
 @Path("/notebooks")
+@Scoped(Scoping.CONFINED)
 public final class NotebooksPage {
     private static final String SECTION = "Notebooks";
     private static final String ID = "{id: [0-9a-f-]{36}}";
@@ -47,14 +51,14 @@ public final class NotebooksPage {
     /// A form with more cells is refused without being rendered again.
     private static final int MAX_FORM_CELLS = 10 * NotebookStore.MAX_CELLS;
 
-    private final NotebookStore store;
+    private final ScopedNotebooks store;
     private final Snapshots snapshots;
     private final AlertRules rules;
     private final Supplier<Instant> clock;
     private final Rendering render;
 
     public NotebooksPage(
-            NotebookStore store,
+            ScopedNotebooks store,
             Snapshots snapshots,
             AlertRules rules,
             Supplier<Instant> clock,
@@ -66,21 +70,22 @@ public final class NotebooksPage {
         this.render = render;
     }
 
-    record Row(String id, Saved saved, boolean conflict) {}
+    record Row(String id, String owner, Saved saved, boolean conflict) {}
 
     record ListModel(List<Row> notebooks, boolean nothing, int count, int limit) {}
 
     @GET
     public Response list(@Context UriInfo uri, @Context HttpHeaders headers) {
         List<Row> rows =
-                store.list().join().stream()
+                store.list().stream()
                         .sorted(
                                 Comparator.comparing((Stored each) ->
                                                 each.revisions().getFirst().savedAt())
                                         .reversed())
                         .map(each ->
                                 new Row(
-                                        each.id(),
+                                        each.key().id(),
+                                        each.key().scope().map(Scope::toString).orElse(""),
                                         revisions(each).getFirst(),
                                         each.revisions().size() > 1))
                         .toList();
@@ -89,8 +94,7 @@ public final class NotebooksPage {
                         "notebooks",
                         SECTION,
                         SECTION,
-                        new ListModel(
-                                rows, rows.isEmpty(), rows.size(), NotebookStore.MAX_NOTEBOOKS)),
+                        new ListModel(rows, rows.isEmpty(), rows.size(), store.limit())),
                 uri,
                 headers);
     }
@@ -123,7 +127,7 @@ public final class NotebooksPage {
     @Path(ID)
     public Response show(
             @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers) {
-        Stored stored = store.get(id).join();
+        Stored stored = store.get(id);
         List<Saved> revisions = revisions(stored);
         if (revisions.isEmpty()) {
             return render.error(
@@ -169,7 +173,7 @@ public final class NotebooksPage {
                     "A notebook can have at most " + NotebookStore.MAX_CELLS + " cells.",
                     uri);
         }
-        return switch (validateAndSave(id, version, draft, Caller.of(headers).name())) {
+        return switch (validateAndSave(id, version, draft, Caller.current().name())) {
             case Outcome.Written() -> Rendering.redirect(uri, "notebooks/" + id);
             case Outcome.Rejected(String reason) ->
                     render.answer(
@@ -195,23 +199,16 @@ public final class NotebooksPage {
         } catch (IllegalArgumentException e) {
             return new Outcome.Rejected("Invalid " + e.getMessage());
         }
-        return store.write(id, version, Optional.of(draft), author).join();
+        return store.write(id, version, Optional.of(draft), author);
     }
 
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     @Path(ID + "/delete")
     public Response delete(
-            @PathParam("id") String id,
-            MultivaluedMap<String, String> body,
-            @Context UriInfo uri,
-            @Context HttpHeaders headers) {
+            @PathParam("id") String id, MultivaluedMap<String, String> body, @Context UriInfo uri) {
         return switch (store.write(
-                        id,
-                        new Fields(body).get("version"),
-                        Optional.empty(),
-                        Caller.of(headers).name())
-                .join()) {
+                id, new Fields(body).get("version"), Optional.empty(), Caller.current().name())) {
             case Outcome.Written() -> Rendering.redirect(uri, "notebooks");
             case Outcome.Rejected(String reason) ->
                     render.error(503, SECTION, "Not deleted", reason, uri);

@@ -10,6 +10,8 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.openapi.ApiDescription;
 import tocsin.server.openapi.Operation;
 import tocsin.server.ui.page.Rendering;
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
 
 /// Lists every route with its parameters, body and responses.
 @Path("/api/docs")
+@Scoped(Scoping.SHARED)
 public final class ApiPage {
     private final Supplier<List<Section>> sections = Suppliers.memoize(ApiPage::loadSections);
     private final Rendering render;

@@ -12,6 +12,9 @@ import jakarta.ws.rs.core.Response;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
@@ -25,6 +28,7 @@ import java.util.regex.Pattern;
 /// Serves stylesheets, scripts and images from the class path. A URL that carries the content's
 /// hash is cached indefinitely; any other is revalidated.
 @Path("/assets")
+@Scoped(Scoping.SHARED)
 public final class Assets {
     private static final String FOLDER = "/tocsin/server/ui/assets/";
     private static final Pattern NAME = Pattern.compile("[a-z][a-z-]*\\.(css|js|svg)");

@@ -3,6 +3,8 @@ package tocsin.server.ui.page;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.server.http.RequestScope;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -17,15 +19,16 @@ public final class Banner {
     private static final Logger LOG = LoggerFactory.getLogger(Banner.class);
     private static final Duration MAX_AGE = Duration.ofSeconds(2);
 
-    private final List<Check> checks;
     private final Supplier<Instant> clock;
-    private final ReentrantLock refreshing = new ReentrantLock();
-    private Instant refreshedAt = Instant.EPOCH;
-    private volatile List<Notice> notices = List.of();
+    private final PerScope<Cached> withServer;
+    private final PerScope<Cached> withoutServer;
 
     public Banner(List<Check> checks, Supplier<Instant> clock) {
-        this.checks = List.copyOf(checks);
         this.clock = clock;
+        List<Check> all = List.copyOf(checks);
+        List<Check> confined = all.stream().filter(Confined.class::isInstance).toList();
+        withServer = new PerScope<>(() -> new Cached(all));
+        withoutServer = new PerScope<>(() -> new Cached(confined));
     }
 
     /// One item of the banner.
@@ -55,27 +58,52 @@ public final class Banner {
         Optional<Notice> run() throws InterruptedException;
     }
 
-    /// Critical notices come first. Returns the previous notices while another request is
-    /// refreshing them.
-    List<Notice> notices() {
-        if (refreshing.tryLock()) {
-            try {
-                if (Duration.between(refreshedAt, clock.get()).abs().compareTo(MAX_AGE) >= 0) {
-                    notices =
-                            checks.stream()
-                                    .flatMap(check -> run(check).stream())
-                                    .distinct()
-                                    .sorted(
-                                            Comparator.comparing(
-                                                    notice -> !notice.level().equals("critical")))
-                                    .toList();
-                    refreshedAt = clock.get();
-                }
-            } finally {
-                refreshing.unlock();
-            }
+    /// A check that reads only what is in the current scope. Users with a scope see no other.
+    public record Confined(Check check) implements Check {
+        @Override
+        public Optional<Notice> run() throws InterruptedException {
+            return check.run();
         }
-        return notices;
+    }
+
+    /// The notices for the current request: critical ones first, then in the order of the checks.
+    ///
+    /// @param unconfined whether the user may see everything, even if the page shows one team
+    List<Notice> notices(boolean unconfined) {
+        return (unconfined ? withServer : withoutServer).of(RequestScope.current()).notices();
+    }
+
+    private final class Cached {
+        private final List<Check> checks;
+        private final ReentrantLock refreshing = new ReentrantLock();
+        private Instant refreshedAt = Instant.EPOCH;
+        private volatile List<Notice> notices = List.of();
+
+        Cached(List<Check> checks) {
+            this.checks = checks;
+        }
+
+        /// Returns the previous notices while another request is refreshing them.
+        List<Notice> notices() {
+            if (refreshing.tryLock()) {
+                try {
+                    if (Duration.between(refreshedAt, clock.get()).abs().compareTo(MAX_AGE) >= 0) {
+                        notices =
+                                checks.stream()
+                                        .flatMap(check -> run(check).stream())
+                                        .distinct()
+                                        .sorted(
+                                                Comparator.comparing(notice ->
+                                                        !notice.level().equals("critical")))
+                                        .toList();
+                        refreshedAt = clock.get();
+                    }
+                } finally {
+                    refreshing.unlock();
+                }
+            }
+            return notices;
+        }
     }
 
     private static Optional<Notice> run(Check check) {

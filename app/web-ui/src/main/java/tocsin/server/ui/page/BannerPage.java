@@ -7,12 +7,15 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Rendering.Page;
 
 import java.util.Map;
 
 /// `/banner`: every open page polls this, which also detects a lost connection.
 @Path("/banner")
+@Scoped(Scoping.CONFINED)
 public final class BannerPage {
     private final Rendering render;
 

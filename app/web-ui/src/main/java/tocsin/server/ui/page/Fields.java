@@ -1,6 +1,5 @@
 package tocsin.server.ui.page;
 
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.UriInfo;
 
@@ -29,8 +28,8 @@ public record Fields(MultivaluedMap<String, String> values) {
     }
 
     /// The logged-in user, or the `createdBy` field if there is no authentication.
-    public String author(HttpHeaders headers) {
-        String user = Caller.of(headers).name();
+    public String author() {
+        String user = Caller.current().name();
         return user.isEmpty() ? get("createdBy") : user;
     }
 

@@ -7,9 +7,12 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
+import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
+import tocsin.labels.Scope;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.server.http.Caller;
+import tocsin.server.http.RequestScope;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -18,6 +21,8 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
@@ -40,13 +45,18 @@ public final class Rendering {
     private final DefaultMustacheFactory templates = new Escaping();
     private final Assets assets;
     private final Banner banner;
+    private final TeamPicker picker;
 
     /// Renders pages with an empty banner.
     public Rendering(Assets assets) {
-        this(assets, new Banner(List.of(), () -> Instant.EPOCH));
+        this(
+                assets,
+                new Banner(List.of(), () -> Instant.EPOCH),
+                new TeamPicker(Optional::empty, _ -> Set.of()));
     }
 
-    public Rendering(Assets assets, Banner banner) {
+    public Rendering(Assets assets, Banner banner, TeamPicker picker) {
+        this.picker = picker;
         this.banner = banner;
         this.assets = assets;
         templates.setRecursionLimit(8);
@@ -95,6 +105,7 @@ public final class Rendering {
     /// @param root the relative path to `/`, which works behind any proxy
     /// @param asset turns `{{#asset}}NAME{{/asset}}` into the asset's URL
     /// @param user empty without authentication
+    /// @param rights the role in the scope of this page, which decides the buttons that it offers
     /// @param refreshSeconds the polling interval of the live part; 0 for none
     record Frame(
             String title,
@@ -105,8 +116,21 @@ public final class Rendering {
             boolean hasEditor,
             String user,
             String role,
+            String rights,
             boolean hasSession,
+            Team scoping,
             int refreshSeconds) {}
+
+    /// What the header shows about scopes.
+    ///
+    /// @param scope that of the page, as a matcher; empty if it shows everything
+    /// @param confined whether the user may view only some teams
+    /// @param section where the picker returns to
+    record Team(
+            String scope, boolean confined, String section, Callable<Optional<Picker>> picker) {}
+
+    /// The teams to pick from.
+    record Picker(List<TeamPicker.Option> options) {}
 
     /// A page to render.
     ///
@@ -129,7 +153,7 @@ public final class Rendering {
     /// Responds with the page, or with its live part if the request asks for that.
     public Response answer(Page page, UriInfo uri, HttpHeaders headers) {
         boolean live = "1".equals(headers.getHeaderString(LIVE));
-        Frame frame = frame(page, uri, Caller.of(headers), banner::notices);
+        Frame frame = frame(page, uri, headers);
         byte[] body = render(page.template() + (live ? "-live" : ""), frame, page);
         var tag = new EntityTag(hash(body));
         String known = headers.getHeaderString(HttpHeaders.IF_NONE_MATCH);
@@ -141,12 +165,12 @@ public final class Rendering {
 
     /// Responds with an error status, for example with a form that failed validation.
     public Response answer(int status, Page page, UriInfo uri, HttpHeaders headers) {
-        return respond(status, page, frame(page, uri, Caller.of(headers), banner::notices));
+        return respond(status, page, frame(page, uri, headers));
     }
 
     /// Responds without the user and the banner, so it is safe for unauthenticated requests.
     public Response answer(int status, Page page, UriInfo uri) {
-        return respond(status, page, frame(page, uri, ANONYMOUS, List::of));
+        return respond(status, page, frame(page, uri, ANONYMOUS, List::of, Optional::empty));
     }
 
     /// Responds with a page that shows only an error message.
@@ -185,19 +209,51 @@ public final class Rendering {
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
+    private Frame frame(Page page, UriInfo uri, HttpHeaders headers) {
+        return frame(
+                page,
+                uri,
+                Caller.current(),
+                () -> banner.notices(TeamPicker.viewable().isEmpty()),
+                () ->
+                        Optional.of(picker.options(picker.narrowing(headers.getCookies())))
+                                .filter(options -> !options.isEmpty())
+                                .map(Picker::new));
+    }
+
+    /// Someone who views more teams than they may edit is offered changes once they pick their own.
+    private static Role rights(Caller caller) {
+        var needed = new Grant(Role.EDITOR, RequestScope.current());
+        return caller.grant(Role.EDITOR).filter(held -> held.includes(needed)).isPresent()
+                ? caller.role()
+                : Role.VIEWER;
+    }
+
     private Frame frame(
-            Page page, UriInfo uri, Caller caller, Callable<List<Banner.Notice>> notices) {
+            Page page,
+            UriInfo uri,
+            Caller caller,
+            Callable<List<Banner.Notice>> notices,
+            Callable<Optional<Picker>> teams) {
+        boolean confined = TeamPicker.viewable().isPresent();
+        Navigation navigation = Navigation.of(page.section());
         String root = root(uri);
         return new Frame(
                 page.title(),
                 root,
-                Navigation.of(page.section()),
+                confined ? navigation.confined() : navigation,
                 () -> new Banner.Notices(notices.call()),
                 name -> root + assets.link(name),
                 assets.has("editor.js"),
                 caller.name(),
                 caller.role().word(),
+                rights(caller).word(),
                 caller.method() == Caller.Method.SESSION,
+                new Team(
+                        RequestScope.current().map(Scope::toString).orElse(""),
+                        confined,
+                        page.section(),
+                        teams),
                 page.refreshSeconds());
     }
 

@@ -17,6 +17,8 @@ import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.silences.SilenceService.Rejection;
 import tocsin.server.http.Caller;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.alerts.AlertFinder;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.page.Ago;
@@ -33,6 +35,7 @@ import java.util.Optional;
 
 /// `/recurring-silences`: the list, and the form that creates and edits them.
 @Path("/recurring-silences")
+@Scoped(Scoping.CONFINED)
 public final class RecurringPage {
     private static final String SECTION = "Silences";
     private static final String EXAMPLE =
@@ -138,7 +141,7 @@ public final class RecurringPage {
                         fields.get("name"),
                         fields.get("filter"),
                         schedule,
-                        fields.author(headers),
+                        fields.author(),
                         fields.get("comment"),
                         fields.get("replace").equals("true"));
         RecurringSilence silence;
@@ -164,10 +167,9 @@ public final class RecurringPage {
 
     @POST
     @Path("{name}/delete")
-    public Response delete(
-            @PathParam("name") String name, @Context UriInfo uri, @Context HttpHeaders headers)
+    public Response delete(@PathParam("name") String name, @Context UriInfo uri)
             throws InterruptedException {
-        return service.delete(name, Caller.of(headers).name())
+        return service.delete(name, Caller.current().name())
                 .map(rejection ->
                         render.error(
                                 rejection.status(),

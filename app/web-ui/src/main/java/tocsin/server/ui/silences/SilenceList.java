@@ -3,6 +3,8 @@ package tocsin.server.ui.silences;
 import tocsin.labels.Matcher;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
 import tocsin.server.api.alertmanager.SilenceAuthors;
+import tocsin.server.api.scopes.ScopeMatchers;
+import tocsin.server.http.RequestScope;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.ListedAlert;
 import tocsin.server.ui.alerts.Snapshot;
@@ -45,6 +47,7 @@ record SilenceList(
     ///
     /// @param affects how many alerts it mutes now
     /// @param open whether it has not expired
+    /// @param readOnly whether it also applies outside the scope of the page
     record Row(
             String id,
             String state,
@@ -59,6 +62,7 @@ record SilenceList(
             Ago updated,
             String affects,
             boolean open,
+            boolean readOnly,
             String alertsHref) {
         static Row of(SilenceView silence, Map<String, Integer> muted, Instant now) {
             return new Row(
@@ -75,6 +79,7 @@ record SilenceList(
                     Ago.of(silence.updatedAt(), now),
                     Phrases.count(muted.getOrDefault(silence.id(), 0), "alert"),
                     !silence.isExpired(),
+                    isReadOnly(silence),
                     Link.to("").with("filter", AlertQuery.text(silence.matchers())).toString());
         }
     }
@@ -120,6 +125,12 @@ record SilenceList(
                 "silences",
                 Phrases.count(page.paging().total(), state + " silence"),
                 Link.to("").with("state", state).with("search", search).toString());
+    }
+
+    static boolean isReadOnly(SilenceView silence) {
+        return RequestScope.current()
+                .filter(scope -> !ScopeMatchers.areOwn(scope, silence.matchers()))
+                .isPresent();
     }
 
     /// How many alerts each silence mutes.

@@ -20,6 +20,8 @@ import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.alerts.AlertFinder;
 import tocsin.server.ui.alerts.AlertListing;
 import tocsin.server.ui.alerts.AlertQuery;
@@ -40,6 +42,7 @@ import java.util.function.Supplier;
 
 /// `/silences`: the list, and the forms that create, edit, extend and expire silences.
 @Path("/silences")
+@Scoped(Scoping.CONFINED)
 public final class SilencesPage {
     private static final String SECTION = "Silences";
 
@@ -120,6 +123,14 @@ public final class SilencesPage {
         Optional<SilenceView> silence = alerting.silence(id);
         if (silence.isEmpty()) {
             return notFound(id, uri);
+        }
+        if (SilenceList.isReadOnly(silence.get())) {
+            return render.error(
+                    403,
+                    SECTION,
+                    "This silence is read-only",
+                    "It also applies outside the scope that you are viewing.",
+                    uri);
         }
         boolean previewed = uri.getQueryParameters().containsKey("filter");
         return render.answer(
@@ -228,10 +239,7 @@ public final class SilencesPage {
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     @Path("{id}/extend")
     public Response extend(
-            @PathParam("id") String id,
-            MultivaluedMap<String, String> body,
-            @Context UriInfo uri,
-            @Context HttpHeaders headers)
+            @PathParam("id") String id, MultivaluedMap<String, String> body, @Context UriInfo uri)
             throws InterruptedException {
         Optional<SilenceView> silence = alerting.silence(id);
         if (silence.isEmpty()) {
@@ -244,7 +252,7 @@ public final class SilencesPage {
             return render.error(
                     422, SECTION, "Invalid duration", String.valueOf(e.getMessage()), uri);
         }
-        SilenceAnswer answer = editor.extend(silence.get(), by, Caller.of(headers));
+        SilenceAnswer answer = editor.extend(silence.get(), by, Caller.current());
         if (!(answer instanceof SilenceAnswer.Stored(String stored))) {
             return render.error(
                     422,
@@ -269,23 +277,22 @@ public final class SilencesPage {
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     @Path("{id}/expire")
-    public Response expire(
-            @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers)
+    public Response expire(@PathParam("id") String id, @Context UriInfo uri)
             throws InterruptedException {
-        return editor.expire(id, Caller.of(headers)) ? backTo(id, uri) : notFound(id, uri);
+        return editor.expire(id, Caller.current()) ? backTo(id, uri) : notFound(id, uri);
     }
 
     private Response save(
             Fields fields, Optional<SilenceView> edited, UriInfo uri, HttpHeaders headers)
             throws InterruptedException {
         // An edit by a logged-in user keeps the author, and records the user in an annotation.
-        boolean loggedIn = !Caller.of(headers).name().isEmpty();
+        boolean loggedIn = !Caller.current().name().isEmpty();
         String author =
                 edited.filter(each -> loggedIn && !each.isExpired())
                         .map(SilenceView::createdBy)
-                        .orElseGet(() -> fields.author(headers));
+                        .orElseGet(() -> fields.author());
         SilenceForm submitted = SilenceForm.of(fields).withAuthor(author);
-        return switch (editor.save(submitted, edited, Caller.of(headers))) {
+        return switch (editor.save(submitted, edited, Caller.current())) {
             case Outcome.Saved(var ids) ->
                     Rendering.redirect(
                             uri, ids.size() == 1 ? "silences/" + ids.getFirst() : "silences");

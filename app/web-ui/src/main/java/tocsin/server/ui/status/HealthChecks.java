@@ -21,8 +21,8 @@ public record HealthChecks(
         Supplier<ClusterOverview> cluster) {
     public List<Banner.Check> all() {
         return List.of(
-                this::failingReceivers,
-                this::failingRules,
+                new Banner.Confined(this::failingReceivers),
+                new Banner.Confined(this::failingRules),
                 this::failedReload,
                 this::invalidRuleFiles,
                 this::inconsistentCluster,

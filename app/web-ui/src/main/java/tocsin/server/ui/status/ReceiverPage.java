@@ -21,6 +21,8 @@ import tocsin.outbox.Letters;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.OutboxService.Tested;
 import tocsin.server.api.tocsin.ReceiverHealth;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Message;
 import tocsin.server.ui.page.Rendering;
@@ -32,6 +34,7 @@ import java.util.List;
 
 /// `/receiver?name=…`: a receiver's health and outbox, test notifications and template previews.
 @Path("/receiver")
+@Scoped(Scoping.CONFINED)
 public final class ReceiverPage {
     private static final int MAX_ENTRIES = 100;
 
@@ -74,6 +77,7 @@ public final class ReceiverPage {
             boolean hasOutbox,
             List<TestResult> results,
             boolean tested,
+            boolean testable,
             TemplatePreview preview) {}
 
     @GET
@@ -171,6 +175,7 @@ public final class ReceiverPage {
                         !rows.isEmpty(),
                         results,
                         !results.isEmpty(),
+                        outbox.isTestable(name),
                         preview(form));
         return render.answer(
                 Page.still("receiver", "Receiver " + name, "Receivers", model), uri, headers);

@@ -14,6 +14,8 @@ import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
@@ -28,6 +30,7 @@ import java.util.stream.Collectors;
 
 /// `/routes`: the routing tree, and the receivers that a set of labels reaches.
 @Path("/routes")
+@Scoped(Scoping.CONFINED)
 public final class RoutesPage {
     private final Supplier<Route> root;
     private final Function<String, List<Matcher>> matchers;

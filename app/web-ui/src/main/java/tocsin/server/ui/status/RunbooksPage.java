@@ -18,6 +18,8 @@ import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
@@ -30,6 +32,7 @@ import java.util.function.Supplier;
 /// The runbooks that the shipped alerts on Tocsin itself link to. The text is generated from the
 /// manual by `RunbooksReferenceTest`.
 @Path("/runbooks")
+@Scoped(Scoping.SHARED)
 public final class RunbooksPage {
     private final Supplier<String> html = Suppliers.memoize(RunbooksPage::load);
     private final Rendering render;

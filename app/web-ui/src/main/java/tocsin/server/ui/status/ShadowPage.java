@@ -9,6 +9,8 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.duration.DurationText;
 import tocsin.server.api.alertmanager.Alerting;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.shadow.Observation;
 import tocsin.server.shadow.ReportQuery;
 import tocsin.server.shadow.ShadowMode;
@@ -32,6 +34,7 @@ import java.util.stream.Collectors;
 
 /// `/shadow`: how Tocsin's notifications compare with Alertmanager's.
 @Path("/shadow")
+@Scoped(Scoping.REFUSED)
 public final class ShadowPage {
     private static final String SECTION = "Shadow report";
     private static final int MAX_ROWS = 300;

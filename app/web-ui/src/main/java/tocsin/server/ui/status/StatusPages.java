@@ -9,11 +9,16 @@ import jakarta.ws.rs.core.UriInfo;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.config.web.Grant;
+import tocsin.config.web.Role;
 import tocsin.integration.Degradation;
 import tocsin.outbox.Health;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.ReceiverHealth;
+import tocsin.server.http.Caller;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
 import tocsin.server.ui.alerts.Snapshots;
 import tocsin.server.ui.page.Ago;
@@ -30,7 +35,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// `/cluster`, `/receivers` and `/status`.
-@Path("/{page: cluster|members|receivers|status}")
+@Path("/")
+@Scoped(Scoping.CONFINED)
 public final class StatusPages {
     private static final int MAX_RECEIVED = 50;
 
@@ -95,16 +101,25 @@ public final class StatusPages {
             String configuration) {}
 
     @GET
-    public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
+    @Path("receivers")
+    public Response receivers(@Context UriInfo uri, @Context HttpHeaders headers)
             throws InterruptedException {
-        Page page =
-                switch (uri.getPathParameters().getFirst("page")) {
-                    case "receivers" ->
-                            new Page("receivers", "Receivers", "Receivers", 5, receivers());
-                    case "status" -> Page.still("status", "Status", "Status", status());
-                    default -> new Page("cluster", "Cluster", "Cluster", 5, cluster.get());
-                };
-        return render.answer(page, uri, headers);
+        return render.answer(
+                new Page("receivers", "Receivers", "Receivers", 5, receivers()), uri, headers);
+    }
+
+    @GET
+    @Path("status")
+    public Response status(@Context UriInfo uri, @Context HttpHeaders headers) {
+        return render.answer(Page.still("status", "Status", "Status", status()), uri, headers);
+    }
+
+    @GET
+    @Path("{page: cluster|members}")
+    @Scoped(Scoping.REFUSED)
+    public Response cluster(@Context UriInfo uri, @Context HttpHeaders headers) {
+        return render.answer(
+                new Page("cluster", "Cluster", "Cluster", 5, cluster.get()), uri, headers);
     }
 
     private Receivers receivers() throws InterruptedException {
@@ -170,11 +185,13 @@ public final class StatusPages {
         var versions = new ArrayList<Fact>();
         build.versions().forEach((name, value) -> versions.add(new Fact(name, value)));
         Instant now = alerting.now();
+        // The server's problems can name any team's metrics.
+        boolean unconfined = Caller.current().grant(Role.VIEWER).flatMap(Grant::scope).isEmpty();
         return new Status(
                 Ago.of(build.started(), now),
                 versions,
-                build.refused().get().map(at -> Ago.of(at, now)),
-                build.overload().get(),
+                build.refused().get().filter(_ -> unconfined).map(at -> Ago.of(at, now)),
+                unconfined ? build.overload().get() : List.of(),
                 alerting.configuration());
     }
 }
