@@ -17,6 +17,21 @@ paths:
       responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
   /banner:
     get: {summary: Health warnings, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /scope:
+    post:
+      summary: Pick the team that the console shows
+      x-role: viewer
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              properties:
+                team: {type: string, description: "`all`, `own`, or `team.` and the team's name in hexadecimal"}
+                section: {type: string, description: The menu entry to return to}
+            example: {team: all, section: Silences}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
   /cluster:
     get: {summary: Cluster, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
   /members:

@@ -248,6 +248,11 @@ public final class ConfigPart {
         return merged;
     }
 
+    /// The receivers of `alertmanager.yml`, without those of teams.
+    public List<Receiver> serverReceivers() {
+        return Objects.requireNonNull(files).routing().pipeline().receivers();
+    }
+
     /// The configuration of teams. It exists once a configuration has been accepted.
     public TeamConfigs teams() {
         return Objects.requireNonNull(teams);

@@ -2,6 +2,7 @@ package tocsin.server.wiring;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import tocsin.config.Scopes;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.memory.MemoryUse;
@@ -10,6 +11,7 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
 import tocsin.server.api.alertmanager.AlertBounds;
 import tocsin.server.api.alertmanager.AlertPostHandler;
+import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.AlertsResource;
 import tocsin.server.api.alertmanager.ApiMetrics;
 import tocsin.server.api.alertmanager.Conventions;
@@ -36,8 +38,14 @@ import tocsin.server.api.prometheus.RulesResource;
 import tocsin.server.api.prometheus.SeriesResource;
 import tocsin.server.api.prometheus.TargetsResource;
 import tocsin.server.api.prometheus.WriteResource;
+import tocsin.server.api.scopes.ScopedAcks;
+import tocsin.server.api.scopes.ScopedAlerting;
+import tocsin.server.api.scopes.ScopedOutbox;
+import tocsin.server.api.scopes.ScopedSilences;
+import tocsin.server.api.scopes.TeamRouting;
 import tocsin.server.api.silences.PolicyResource;
 import tocsin.server.api.silences.RecurringResource;
+import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.AcksResource;
 import tocsin.server.api.tocsin.ClusterResource;
 import tocsin.server.api.tocsin.EvaluationsResource;
@@ -61,6 +69,7 @@ import tocsin.server.flags.Options;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.Errors;
 import tocsin.server.http.MetricsPage;
+import tocsin.server.http.OlderMembers;
 import tocsin.server.metrics.RunbooksMetric;
 import tocsin.server.openapi.OpenApiResource;
 import tocsin.server.reload.ConfigPart;
@@ -69,6 +78,7 @@ import tocsin.server.storages.Forwarding;
 import tocsin.server.ui.UserInterface;
 import tocsin.server.ui.actions.MessageActions;
 import tocsin.server.ui.actions.SlackResource;
+import tocsin.server.ui.page.TeamPicker;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.Received;
@@ -79,6 +89,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /// All HTTP resources of a member: the Alertmanager, Prometheus and Tocsin APIs, and the web UI.
@@ -124,10 +135,13 @@ record HttpRoutes(
         var inbox = new Inbox(pipeline.loop());
         List<Object> pages = new ArrayList<>();
         pages.add(new Errors(List.of(conventions, promConventions)));
+        pages.add(new OlderMembers(mesh::peersWithoutScopes));
         pages.add(conventions);
         pages.add(promConventions);
         pages.addAll(alertmanagerApi());
-        OutboxService outbox = new PipelineOutboxService(pipeline, externalUrl);
+        OutboxService outbox =
+                new ScopedOutbox(
+                        new PipelineOutboxService(pipeline, routing(), externalUrl), routing());
         pages.add(new OutboxResource(outbox));
         pages.add(new ReceiversResource(outbox));
         Forwarding forwarding = storages.forwarding();
@@ -170,8 +184,21 @@ record HttpRoutes(
         return pages;
     }
 
+    private TeamRouting routing() {
+        return new TeamRouting(
+                () -> pipeline.config().pipeline().route(), () -> config.teams().inForce());
+    }
+
+    private Alerting alerting() {
+        return new ScopedAlerting(new PipelineAlerting(pipeline), routing());
+    }
+
+    private AckService acks() {
+        return new ScopedAcks(new PipelineAckService(pipeline));
+    }
+
     private List<Object> alertmanagerApi() {
-        var alerting = new PipelineAlerting(pipeline);
+        Alerting alerting = alerting();
         ExplainService explain = explainService();
         var parser = new MatcherParser(settings.matchers(), "api");
         Function<String, Matcher> matchers = parser::one;
@@ -188,9 +215,9 @@ record HttpRoutes(
         pages.add(new GroupsResource(alerting, matchers));
         pages.add(new SilencesResource(alerting, matchers, parser::accepts));
         pages.add(new SilenceResource(alerting));
-        pages.add(new RecurringResource(silences.service(), matchers));
+        pages.add(new RecurringResource(new ScopedSilences(silences.service()), matchers));
         pages.add(new PolicyResource(silences.service()));
-        pages.add(new AcksResource(new PipelineAckService(pipeline), alerting, matchers));
+        pages.add(new AcksResource(acks(), alerting, matchers));
         pages.add(new ExplainResource(explain, matchers));
         pages.add(new NoiseResource(explain.source(), matchers));
         pages.add(new HistoryResource(explain.source(), matchers));
@@ -199,13 +226,10 @@ record HttpRoutes(
     }
 
     private SlackResource slackActions() {
-        var actions =
-                new MessageActions(
-                        new PipelineAlerting(pipeline),
-                        new PipelineAckService(pipeline),
-                        () -> pipeline.config().pipeline().route());
+        var actions = new MessageActions(alerting(), acks(), routing().root());
         return new SlackResource(
                 () -> pipeline.config().pipeline().receivers(),
+                () -> routing().receiverScopes(config.serverReceivers()),
                 actions,
                 pipeline.shadow().isPresent(),
                 registry);
@@ -285,7 +309,7 @@ record HttpRoutes(
         versions.put("Prometheus API", Version.PROMETHEUS);
         versions.put("Java", System.getProperty("java.version"));
         return new UserInterface.Ports(
-                new PipelineAlerting(pipeline),
+                alerting(),
                 pipeline.shadow(),
                 mesh::view,
                 () -> PeerProgress.of(mesh.inDetail()),
@@ -293,16 +317,30 @@ record HttpRoutes(
                 new ReplayPage.Replaying(replays, making),
                 storages.consoleQueries(),
                 explainService(),
-                new PipelineAckService(pipeline),
-                () -> pipeline.config().pipeline().route(),
+                acks(),
+                routing()::visibleRoot,
                 () -> inbox.notifications().stream().map(HttpRoutes::received).toList(),
                 outbox,
                 new MatcherParser(settings.matchers(), "ui")::list,
                 new Build(
                         settings.process().started(), versions, config::refused, memory::problems),
-                silences.service(),
+                new ScopedSilences(silences.service()),
                 console.notebooks(),
+                this::teamNames,
                 console.checks());
+    }
+
+    private Optional<TeamPicker.Teams> teamNames() {
+        Scopes scopes = config.own().scopes();
+        var names = new TreeSet<>(scopes.teams().keySet());
+        config.teams()
+                .inForce()
+                .documents()
+                .forEach(each ->
+                        each.document().owner().ifPresent(owner -> names.addAll(owner.values())));
+        return names.isEmpty() && scopes.equals(Scopes.DEFAULT)
+                ? Optional.empty()
+                : Optional.of(new TeamPicker.Teams(scopes.label(), names));
     }
 
     private static Received received(Inbox.Entry entry) {

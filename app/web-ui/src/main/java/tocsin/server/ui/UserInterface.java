@@ -29,11 +29,15 @@ import tocsin.server.ui.explain.WhyPage;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.notebooks.NotebooksPage;
+import tocsin.server.ui.notebooks.ScopedNotebooks;
 import tocsin.server.ui.openapi.ApiPage;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.BannerPage;
 import tocsin.server.ui.page.Rendering;
+import tocsin.server.ui.page.TeamChoicePage;
+import tocsin.server.ui.page.TeamNarrowing;
+import tocsin.server.ui.page.TeamPicker;
 import tocsin.server.ui.page.TypedMatchers;
 import tocsin.server.ui.rules.EvaluationsPage;
 import tocsin.server.ui.rules.ReplayPage;
@@ -65,6 +69,7 @@ public final class UserInterface {
     ///
     /// @param received the notifications of the built-in receiver, newest first
     /// @param matchers parses a list of matchers, or throws IllegalArgumentException
+    /// @param teamNames empty if the configuration has no teams
     /// @param checks further conditions to show in the banner
     public record Ports(
             Alerting alerting,
@@ -83,12 +88,8 @@ public final class UserInterface {
             Build build,
             SilenceService silences,
             NotebookStore notebooks,
+            Supplier<Optional<TeamPicker.Teams>> teamNames,
             List<Banner.Check> checks) {}
-
-    /// Creates the pages.
-    public static List<Object> pages(Ports ports) {
-        return pages(ports, Optional.empty());
-    }
 
     /// Creates the pages, with that of shadow mode for rules.
     public static List<Object> pages(Ports ports, Optional<RuleShadow> shadowRules) {
@@ -103,13 +104,16 @@ public final class UserInterface {
         checks.addAll(ports.checks());
         checks.addAll(0, ShadowPage.checks(ports.shadow()));
         checks.addAll(ShadowRulesPage.checks(shadowRules));
-        var render = new Rendering(assets, new Banner(checks, ports.alerting()::now));
         var snapshots = new Snapshots(ports.alerting(), ports.acks());
+        var picker = new TeamPicker(ports.teamNames(), snapshots::labelValues);
+        var render = new Rendering(assets, new Banner(checks, ports.alerting()::now), picker);
         var finder = new AlertFinder(snapshots, matchers, ports.outbox());
         var alertRules = new AlertRules(ports.rules(), ports.queries());
         return List.of(
                 assets,
                 new BannerPage(render),
+                new TeamNarrowing(picker),
+                new TeamChoicePage(picker, render),
                 new ApiPage(render),
                 new RunbooksPage(render),
                 new ShadowPage(ports.shadow(), ports.alerting(), render),
@@ -125,7 +129,11 @@ public final class UserInterface {
                 new RecurringPage(ports.silences(), ports.alerting(), finder, render),
                 new SilencesPage(ports.alerting(), ports.silences()::settings, finder, render),
                 new NotebooksPage(
-                        ports.notebooks(), snapshots, alertRules, ports.alerting()::now, render),
+                        new ScopedNotebooks(ports.notebooks()),
+                        snapshots,
+                        alertRules,
+                        ports.alerting()::now,
+                        render),
                 new RulesPage(ports.rules(), ports.queries(), ports.alerting()::now, render),
                 new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
                 new ReplayPage(ports.replaying(), ports.alerting()::now, render),

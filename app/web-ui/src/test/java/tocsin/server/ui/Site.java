@@ -9,6 +9,7 @@ import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
 import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.alertmanager.FakeAlerting;
+import tocsin.server.api.silences.LoopSilenceService;
 import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.FakeAckService;
 import tocsin.server.api.tocsin.FakeOutboxService;
@@ -121,7 +122,9 @@ public final class Site implements AutoCloseable {
                                                 new NotebookStore(
                                                         new HomeReplication("a"), loop, "a"))
                                         .join(),
-                                List.of())));
+                                Optional::empty,
+                                List.of()),
+                        Optional.empty()));
         server = serving(pages);
     }
 
@@ -136,7 +139,8 @@ public final class Site implements AutoCloseable {
         var recurring =
                 new RecurringSilences(
                         maps, loop, silences, (_, _) -> CompletableFuture.completedFuture(null));
-        return new SilenceService(loop, recurring, () -> SilenceSettings.DEFAULT, alerting::now);
+        return new LoopSilenceService(
+                loop, recurring, () -> SilenceSettings.DEFAULT, alerting::now);
     }
 
     /// Serves the given pages under `/bell`.

@@ -1,6 +1,8 @@
 package tocsin.server.ui.page;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The menu, as one page shows it. A page selects its entry by name.
 ///
@@ -45,5 +47,30 @@ record Navigation(List<Item> direct, List<Group> groups) {
 
     private static Group group(String heading, Item... items) {
         return new Group(heading, List.of(items));
+    }
+
+    /// The path of the selected entry, or of the first page.
+    String currentPath() {
+        return Stream.concat(
+                        direct.stream(), groups.stream().flatMap(each -> each.items().stream()))
+                .filter(Item::current)
+                .map(Item::path)
+                .findFirst()
+                .orElse("");
+    }
+
+    /// Without the pages that refuse users who have a scope.
+    Navigation confined() {
+        Set<String> refused = Set.of("cluster", "shadow", "shadow/rules");
+        return new Navigation(
+                direct,
+                groups.stream()
+                        .map(each ->
+                                new Group(
+                                        each.heading(),
+                                        each.items().stream()
+                                                .filter(item -> !refused.contains(item.path()))
+                                                .toList()))
+                        .toList());
     }
 }
