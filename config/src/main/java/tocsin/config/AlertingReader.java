@@ -79,7 +79,8 @@ final class AlertingReader {
                         http.amongOthers(fields),
                         discoveries(fields, relabel.isEmpty()),
                         relabel,
-                        RelabelReader.read(fields, "alert_relabel_configs"));
+                        RelabelReader.read(fields, "alert_relabel_configs"),
+                        fields.bool("multi_tenant").orElse(false));
         fields.done("alertmanagers");
         return set;
     }

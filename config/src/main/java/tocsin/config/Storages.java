@@ -30,7 +30,14 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
     /// A remote storage.
     ///
     /// @param write where rule results are sent; if empty, they go to the embedded store
-    public record Storage(String name, Source source, Optional<Write> write) {}
+    /// @param multiTenant whether it keeps teams apart by the header `X-Scope-OrgID`, and not by a
+    ///   label
+    public record Storage(String name, Source source, Optional<Write> write, boolean multiTenant) {
+        /// A storage without tenants.
+        public Storage(String name, Source source, Optional<Write> write) {
+            this(name, source, write, false);
+        }
+    }
 
     /// Where samples come from.
     public sealed interface Source {

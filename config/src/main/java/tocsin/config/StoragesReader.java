@@ -116,10 +116,14 @@ final class StoragesReader {
                     "name", "storage \"" + name + "\": expected one of query, read and folder");
         }
         Optional<Write> write = fields.fields("write").map(this::write);
+        boolean multiTenant = fields.bool("multi_tenant").orElse(false);
+        if (multiTenant && sources.stream().anyMatch(Source.Folder.class::isInstance)) {
+            fields.problem("multi_tenant", "a folder has no tenants; use it with query or read");
+        }
         fields.done("storages");
         return sources.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Storage(name, sources.getFirst(), write));
+                : Optional.of(new Storage(name, sources.getFirst(), write, multiTenant));
     }
 
     private Source query(Fields fields) {

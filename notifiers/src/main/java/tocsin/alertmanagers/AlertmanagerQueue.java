@@ -3,6 +3,7 @@ package tocsin.alertmanagers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 
 import java.io.IOException;
@@ -10,14 +11,21 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
-/// Queues alerts for one Alertmanager, with one request in flight. Rules resend active alerts, so
-/// failed requests are not retried and a full queue drops its oldest alerts. Confined to the event
-/// loop.
+/// Queues alerts for one Alertmanager, with one request in flight for each tenant. Rules resend
+/// active alerts, so failed requests are not retried. A full queue drops the oldest alerts of the
+/// tenant that has most. Confined to the event loop.
 final class AlertmanagerQueue {
     private static final Logger LOG = LoggerFactory.getLogger(AlertmanagerQueue.class);
     private static final double NANOS = 1e9;
@@ -25,8 +33,9 @@ final class AlertmanagerQueue {
     private final Address address;
     private final Dependencies dependencies;
     private final Runnable whenIdle;
-    private final ArrayDeque<SentAlert> waiting = new ArrayDeque<>();
-    private boolean sending;
+    private final Map<Optional<Scope>, ArrayDeque<SentAlert>> waiting = new HashMap<>();
+    private final Set<Optional<Scope>> sending = new HashSet<>();
+    private int length;
 
     /// The target Alertmanager.
     ///
@@ -56,16 +65,15 @@ final class AlertmanagerQueue {
         return address;
     }
 
-    void add(List<SentAlert> alerts) {
-        int capacity = dependencies.limits().queueCapacity();
-        List<SentAlert> newest =
-                alerts.subList(Math.max(0, alerts.size() - capacity), alerts.size());
-        int over = Math.max(0, waiting.size() + newest.size() - capacity);
-        for (int i = 0; i < over; i++) {
-            waiting.removeFirst();
+    void add(Optional<Scope> tenant, List<SentAlert> alerts) {
+        waiting.computeIfAbsent(tenant, _ -> new ArrayDeque<>()).addAll(alerts);
+        length += alerts.size();
+        int lost = Math.max(0, length - dependencies.limits().queueCapacity());
+        for (int i = 0; i < lost; i++) {
+            Collections.max(waiting.values(), Comparator.comparingInt(ArrayDeque::size))
+                    .removeFirst();
         }
-        waiting.addAll(newest);
-        int lost = over + alerts.size() - newest.size();
+        length -= lost;
         if (lost > 0) {
             dependencies.metrics().dropped().inc(lost);
             LOG.atWarn()
@@ -74,40 +82,47 @@ final class AlertmanagerQueue {
                     .log("Alert notification queue full, dropping alerts");
             report("its queue is full");
         }
-        send();
+        send(tenant);
     }
 
     boolean isIdle() {
-        return !sending && waiting.isEmpty();
+        return sending.isEmpty() && length == 0;
     }
 
     /// Drops all queued alerts.
     void drop() {
-        dependencies.metrics().dropped().inc(waiting.size());
+        dependencies.metrics().dropped().inc(length);
         waiting.clear();
+        length = 0;
         dependencies.metrics().length().set(0);
     }
 
-    private void send() {
-        dependencies.metrics().length().set(waiting.size());
+    private void send(Optional<Scope> tenant) {
+        dependencies.metrics().length().set(length);
         if (isIdle()) {
             whenIdle.run();
         }
-        if (sending || waiting.isEmpty()) {
+        if (sending.contains(tenant)) {
+            return;
+        }
+        ArrayDeque<SentAlert> own = waiting.get(tenant);
+        if (own == null || own.isEmpty()) {
+            waiting.remove(tenant);
             return;
         }
         var batch = new ArrayList<SentAlert>();
-        while (!waiting.isEmpty() && batch.size() < dependencies.limits().batchSize()) {
-            batch.add(waiting.removeFirst());
+        while (!own.isEmpty() && batch.size() < dependencies.limits().batchSize()) {
+            batch.add(own.removeFirst());
         }
-        dependencies.metrics().length().set(waiting.size());
-        sending = true;
+        length -= batch.size();
+        dependencies.metrics().length().set(length);
+        sending.add(tenant);
         dependencies
                 .io()
                 .execute(() -> {
-                    Outcome outcome = attempt(batch);
+                    Outcome outcome = attempt(tenant, batch);
                     try {
-                        dependencies.loop().execute(() -> sent(batch.size(), outcome));
+                        dependencies.loop().execute(() -> sent(tenant, batch.size(), outcome));
                     } catch (RejectedExecutionException e) {
                         LOG.atDebug()
                                 .addKeyValue("err", e)
@@ -116,12 +131,16 @@ final class AlertmanagerQueue {
                 });
     }
 
-    private Outcome attempt(List<SentAlert> batch) {
+    private Outcome attempt(Optional<Scope> tenant, List<SentAlert> batch) {
         long start = dependencies.loop().monotonicNanos();
         String failure;
         try {
+            byte[] body = SentAlert.body(batch);
             int status =
-                    address.post().send(address.url(), SentAlert.body(batch), address.timeout());
+                    tenant.isPresent()
+                            ? address.post()
+                                    .sendFor(tenant.get(), address.url(), body, address.timeout())
+                            : address.post().send(address.url(), body, address.timeout());
             failure = status / 100 == 2 ? "" : "bad response status " + status;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -132,8 +151,8 @@ final class AlertmanagerQueue {
         return new Outcome(failure, (dependencies.loop().monotonicNanos() - start) / NANOS);
     }
 
-    private void sent(int alerts, Outcome outcome) {
-        sending = false;
+    private void sent(Optional<Scope> tenant, int alerts, Outcome outcome) {
+        sending.remove(tenant);
         dependencies.metrics().took(outcome.seconds());
         if (outcome.failure().isEmpty()) {
             dependencies.metrics().sent().inc(alerts);
@@ -147,7 +166,7 @@ final class AlertmanagerQueue {
                     .log("Error sending alerts");
             report(outcome.failure());
         }
-        send();
+        send(tenant);
     }
 
     private void report(String cause) {

@@ -11,12 +11,25 @@ import java.util.List;
 ///
 /// @param relabel `relabel_configs`, applied to targets
 /// @param alertRelabel `alert_relabel_configs`, applied to alerts
+/// @param multiTenant whether an alert's team is sent in the header `X-Scope-OrgID`, and not as a
+///   label
 public record AlertmanagerSet(
         Endpoint endpoint,
         HttpSettings http,
         List<Discovery> discoveries,
         List<RelabelRule> relabel,
-        List<RelabelRule> alertRelabel) {
+        List<RelabelRule> alertRelabel,
+        boolean multiTenant) {
+    /// A set without tenants.
+    public AlertmanagerSet(
+            Endpoint endpoint,
+            HttpSettings http,
+            List<Discovery> discoveries,
+            List<RelabelRule> relabel,
+            List<RelabelRule> alertRelabel) {
+        this(endpoint, http, discoveries, relabel, alertRelabel, false);
+    }
+
     /// Copies the lists.
     public AlertmanagerSet {
         discoveries = List.copyOf(discoveries);

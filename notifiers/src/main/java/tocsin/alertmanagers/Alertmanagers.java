@@ -4,12 +4,17 @@ import tocsin.alert.Alert;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.relabel.RelabelRule;
+import tocsin.tenant.internal.TenantHeader;
 import tocsin.url.WebUrl;
 
+import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,6 +35,7 @@ public final class Alertmanagers {
     private List<RelabelRule> relabel = List.of();
     private List<LiveSet> sets = List.of();
     private final List<LiveSet> leaving = new ArrayList<>();
+    private volatile String tenantLabel = "tenant";
     private boolean stopping;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
@@ -59,8 +65,27 @@ public final class Alertmanagers {
             var sender = new HttpSender(set.http(), network);
             return new Ready(
                     set,
-                    (url, body, timeout) ->
-                            sender.send(HttpSender.Request.json(url, body, timeout)).status(),
+                    new AlertPost() {
+                        @Override
+                        public int send(URI url, byte[] body, Duration timeout)
+                                throws IOException, InterruptedException {
+                            return sender.send(HttpSender.Request.json(url, body, timeout))
+                                    .status();
+                        }
+
+                        @Override
+                        public int sendFor(Scope tenant, URI url, byte[] body, Duration timeout)
+                                throws IOException, InterruptedException {
+                            return sender.send(
+                                            new HttpSender.Request(
+                                                    "POST",
+                                                    url,
+                                                    body,
+                                                    TenantHeader.addTo(HttpSender.json(), tenant),
+                                                    timeout))
+                                    .status();
+                        }
+                    },
                     set.discoveries().stream().map(each -> Finders.of(each, network)).toList());
         }
     }
@@ -89,6 +114,11 @@ public final class Alertmanagers {
     /// Sets a listener for the reasons that alerts were not sent. It is called on the event loop.
     public void onFailure(Consumer<String> listener) {
         failures = listener;
+    }
+
+    /// Sets the label that names an alert's tenant in multi-tenant sets. Thread-safe.
+    public void useTenantLabel(String label) {
+        tenantLabel = Scope.checkLabel(label);
     }
 
     /// Applies a configuration. Unchanged sets keep their queues. Thread-safe.
@@ -187,8 +217,25 @@ public final class Alertmanagers {
             if (sets.stream().allMatch(set -> set.active().isEmpty())) {
                 failures.accept("alerts were not sent, because no external Alertmanager was found");
             }
-            sets.forEach(set -> set.send(relabelled(alerts, set.ready().set().alertRelabel())));
+            sets.forEach(set -> send(set, relabelled(alerts, set.ready().set().alertRelabel())));
         }
+    }
+
+    /// The tenant is the one that the rule's alert names, whatever relabelling made of it.
+    private void send(LiveSet set, List<SentAlert> alerts) {
+        if (!set.ready().set().multiTenant()) {
+            set.send(Optional.empty(), alerts);
+            return;
+        }
+        String label = tenantLabel;
+        var byTenant = new LinkedHashMap<Optional<Scope>, List<SentAlert>>();
+        for (SentAlert each : alerts) {
+            byTenant.computeIfAbsent(
+                            each.alert().labels().find(label).map(team -> Scope.of(label, team)),
+                            _ -> new ArrayList<>())
+                    .add(new SentAlert(each.labels().without(List.of(label)), each.alert()));
+        }
+        byTenant.forEach(set::send);
     }
 
     /// An alert's labels with the missing external labels added.

@@ -4,6 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.alertmanagers.Discovery.TargetGroup;
+import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.url.WebUrl;
 
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -139,9 +141,9 @@ final class LiveSet {
         changed.run();
     }
 
-    void send(List<SentAlert> alerts) {
+    void send(Optional<Scope> tenant, List<SentAlert> alerts) {
         if (!alerts.isEmpty()) {
-            List.copyOf(queues.values()).forEach(queue -> queue.add(alerts));
+            List.copyOf(queues.values()).forEach(queue -> queue.add(tenant, alerts));
         }
     }
 

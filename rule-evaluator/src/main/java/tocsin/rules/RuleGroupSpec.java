@@ -72,6 +72,11 @@ public record RuleGroupSpec(
         };
     }
 
+    /// Whether someone with this scope may see the group. One without a scope belongs to no team.
+    public boolean isWithin(Optional<Scope> reader) {
+        return reader.isEmpty() || scope.filter(reader.get()::includes).isPresent();
+    }
+
     /// The group's key: `file;name`.
     public String key() {
         return file + ";" + name;

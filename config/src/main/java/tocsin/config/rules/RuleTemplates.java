@@ -16,6 +16,7 @@ import tocsin.promql.eval.Result;
 import tocsin.promql.histogram.HistogramText;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.rules.ExpressionSyntax;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.TemplateExpander;
 
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public final class RuleTemplates implements TemplateExpander {
     private final String externalUrl;
     private final Supplier<Labels> externalLabels;
     private final Functions functions;
-    private final Map<Parsed, TemplateSet> kept = new ConcurrentHashMap<>();
+    private final Map<Parsed, TemplateSet> kept;
 
     /// Creates templates whose `query` function uses this engine.
     public RuleTemplates(Engine engine, String externalUrl, Labels externalLabels) {
@@ -59,6 +60,26 @@ public final class RuleTemplates implements TemplateExpander {
         this.externalUrl = externalUrl;
         this.externalLabels = externalLabels;
         this.functions = Functions.BUILT_IN.with(RuleFunctions.all(externalUrl));
+        this.kept = new ConcurrentHashMap<>();
+    }
+
+    private RuleTemplates(RuleTemplates all, TemplateQueries queries) {
+        this.queries = queries;
+        this.externalUrl = all.externalUrl;
+        this.externalLabels = all.externalLabels;
+        this.functions = all.functions;
+        this.kept = all.kept;
+    }
+
+    /// In a group with a scope, `query` is confined, and the team's name is never a template.
+    @Override
+    public TemplateExpander templatesOf(RuleGroupSpec group) {
+        if (group.scope().isEmpty()) {
+            return this;
+        }
+        List<String> teams = group.scope().get().values();
+        var confined = new RuleTemplates(this, queries.queriesOf(group));
+        return (text, data) -> teams.contains(text) ? text : confined.expand(text, data);
     }
 
     /// Extends a syntax check for expressions to templates.

@@ -9,6 +9,7 @@ import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.notify.Delivery;
+import tocsin.tenant.internal.TenantHeader;
 import tocsin.url.WebUrl;
 
 import java.io.IOException;
@@ -355,6 +356,11 @@ public final class HttpSender {
             }
         }
         for (Map.Entry<String, List<Secret>> header : settings.headers().entrySet()) {
+            // A configured tenant is the default for requests that name none.
+            if (header.getKey().equalsIgnoreCase(TenantHeader.NAME)
+                    && request.headers().containsKey(TenantHeader.NAME)) {
+                continue;
+            }
             for (Secret value : header.getValue()) {
                 fields.add(header(header.getKey(), value.reveal()));
             }

@@ -11,8 +11,10 @@ import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.internal.group.PushedExpression;
+import tocsin.rules.internal.group.ScopedExpressions;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +48,17 @@ public final class EmbeddedStoreExpressions implements Expressions {
     @Override
     public Expressions together(Together group) {
         return new EmbeddedStoreExpressions(engine, plain.sharedBy(group), tolerance);
+    }
+
+    @Override
+    public Expressions expressionsOf(RuleGroupSpec group) {
+        return group.scope()
+                .<Expressions>map(scope ->
+                        new ScopedExpressions(
+                                this,
+                                scope,
+                                new EmbeddedStoreExpressions(engine.forRulesOf(scope), tolerance)))
+                .orElse(this);
     }
 
     @Override

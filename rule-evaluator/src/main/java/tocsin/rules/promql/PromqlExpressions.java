@@ -15,7 +15,9 @@ import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink;
+import tocsin.rules.internal.group.ScopedExpressions;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +41,15 @@ public final class PromqlExpressions implements Expressions {
     @Override
     public Expressions together(Together group) {
         return sharedBy(group);
+    }
+
+    @Override
+    public Expressions expressionsOf(RuleGroupSpec group) {
+        return group.scope()
+                .<Expressions>map(scope ->
+                        new ScopedExpressions(
+                                this, scope, new PromqlExpressions(engine.forRulesOf(scope))))
+                .orElse(this);
     }
 
     PromqlExpressions sharedBy(Together group) {

@@ -12,6 +12,7 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
 import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.group.UnlabelledSink;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.memory.Overlay;
 import tocsin.rules.replay.internal.RemoteSource;
@@ -89,6 +90,13 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
         return storages.getOrDefault(historyOf.apply(group), fallback);
     }
 
+    /// Whether the group's storage is its team's alone, and so needs no matcher.
+    private boolean isTenant(RuleGroupSpec group) {
+        return group.scope().isPresent()
+                && historyOf.apply(group) instanceof RemoteSource remote
+                && remote.isTenant();
+    }
+
     void dropResultsBefore(long millis) {
         storages.values().forEach(storage -> storage.results().dropBefore(millis));
     }
@@ -100,7 +108,8 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
 
     @Override
     public Expressions expressionsOf(RuleGroupSpec group) {
-        return of(group).expressions();
+        Expressions all = of(group).expressions();
+        return isTenant(group) ? all : all.expressionsOf(group);
     }
 
     @Override
@@ -110,7 +119,10 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
 
     @Override
     public SampleSink sinkOf(RuleGroupSpec group) {
-        return of(group).results();
+        SampleSink results = of(group).results();
+        return isTenant(group)
+                ? new UnlabelledSink(results, group.scope().orElseThrow().label())
+                : results;
     }
 
     @Override
@@ -120,6 +132,7 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
 
     @Override
     public TemplateExpander templatesOf(RuleGroupSpec group) {
-        return of(group).templates();
+        TemplateExpander all = of(group).templates();
+        return isTenant(group) ? all : all.templatesOf(group);
     }
 }

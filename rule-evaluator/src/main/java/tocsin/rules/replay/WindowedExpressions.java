@@ -12,6 +12,7 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.promql.PromqlExpressions;
 import tocsin.rules.replay.internal.QuerySource;
@@ -63,15 +64,29 @@ public final class WindowedExpressions implements Expressions {
     }
 
     @Override
+    public Expressions expressionsOf(RuleGroupSpec group) {
+        return group.scope()
+                .<Expressions>map(scope ->
+                        new WindowedExpressions(
+                                engine.forRulesOf(scope), history, written, endMillis, windows))
+                .orElse(this);
+    }
+
+    @Override
     public Expression compile(String text) {
         Expression local = single.compile(text);
         if (!local.selectors().stream().allMatch(this::isHistory)) {
             return local;
         }
+        // The canonical text has the matcher of the group's scope.
         Expression plain =
-                history instanceof QuerySource server ? server.expressions().compile(text) : local;
+                history instanceof QuerySource server
+                        ? server.expressions().compile(local.canonical())
+                        : local;
         // `@ start()` and `@ end()` depend on the query's range.
-        return plain.canonical().contains("@ ") ? plain : new Windowed(plain, rangeQuery(text));
+        return plain.canonical().contains("@ ")
+                ? plain
+                : new Windowed(plain, rangeQuery(text, local.canonical()));
     }
 
     /// Whether a selector can match none of the metrics that the replay writes.
@@ -82,9 +97,9 @@ public final class WindowedExpressions implements Expressions {
                 .noneMatch(name -> byName.stream().allMatch(each -> each.matches(name)));
     }
 
-    private RangeQuery rangeQuery(String text) {
+    private RangeQuery rangeQuery(String text, String canonical) {
         if (history instanceof QuerySource server) {
-            return (from, to, step) -> server.range(text, from, to, step);
+            return (from, to, step) -> server.range(canonical, from, to, step);
         }
         if (history instanceof RemoteSource) {
             // A prepared query would keep the samples of its last range.

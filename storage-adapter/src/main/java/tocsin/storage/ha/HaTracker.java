@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.reason.Reason;
 import tocsin.replica.ReplicatedMap;
@@ -19,9 +20,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// Elects one replica of each Prometheus pair, and shares the result with the other members.
 /// Thread-safe.
@@ -88,19 +91,24 @@ public final class HaTracker {
 
     /// Returns the filter for one request whose samples all count as current.
     public ReplicaFilter filter() {
-        return filter(loop.now().toEpochMilli());
+        return filter(loop.now().toEpochMilli(), Optional.empty());
     }
 
     /// Returns the filter for one request, whose reader must pass each sample to
     /// [ReplicaFilter#reconsider]. It also detects a replica that lags, and counts dropped samples.
     public ReplicaFilter timedFilter() {
-        return filter(Elections.UNKNOWN);
+        return timedFilter(Optional.empty());
     }
 
-    private ReplicaFilter filter(long assumedTimestamp) {
+    /// Like [#timedFilter()], for a sender that may have a scope. Each team has its own elections.
+    public ReplicaFilter timedFilter(Optional<Scope> sender) {
+        return filter(Elections.UNKNOWN, sender);
+    }
+
+    private ReplicaFilter filter(long assumedTimestamp, Optional<Scope> sender) {
         return settings.replicaLabel().isEmpty()
                 ? new UnconfiguredFilter()
-                : new ElectingFilter(assumedTimestamp);
+                : new ElectingFilter(assumedTimestamp, sender.map(Scope::label).orElse(null));
     }
 
     private void warnOfThirdReplica(String pair, String elected, String standby) {
@@ -182,8 +190,17 @@ public final class HaTracker {
 
         private boolean declined;
 
-        ElectingFilter(long assumedTimestamp) {
+        /// The label of the sender's scope; null if it has none.
+        private final @Nullable String teamLabel;
+
+        ElectingFilter(long assumedTimestamp, @Nullable String teamLabel) {
             this.assumedTimestamp = assumedTimestamp;
+            this.teamLabel = teamLabel;
+        }
+
+        private Sender sender(UnaryOperator<String> labelValue) {
+            return Sender.of(
+                    settings, teamLabel == null ? "" : labelValue.apply(teamLabel), labelValue);
         }
 
         @Override
@@ -208,6 +225,9 @@ public final class HaTracker {
                 throws RefusedSeriesException {
             var key = new ArrayList<String>();
             key.add(replica);
+            if (teamLabel != null) {
+                key.add(labels.value(teamLabel));
+            }
             settings.clusterLabels().forEach(name -> key.add(labels.value(name)));
             Decision decision = decisions.get(key);
             boolean firstUp =
@@ -226,7 +246,7 @@ public final class HaTracker {
         }
 
         private Sender observe(SeriesLabels labels) throws RefusedSeriesException {
-            Sender sender = Sender.of(settings, labels::value);
+            Sender sender = sender(labels::value);
             if (sender.pair().length() + sender.replica().length() > MAX_LABEL_CHARACTERS) {
                 throw new RefusedSeriesException(
                         Reason.SERIES_LIMIT,
@@ -271,7 +291,7 @@ public final class HaTracker {
 
         @Override
         public void declinedStaleMarker(Labels series, long timestamp) {
-            Sender sender = Sender.of(settings, series::get);
+            Sender sender = sender(series::get);
             Labels stored = series.toBuilder().set(settings.replicaLabel(), "").build();
             List<Sender> origins = origins(sender);
             // With several possible senders, one pair's failover could end another pair's series.

@@ -2,6 +2,7 @@ package tocsin.storage.ha;
 
 import tocsin.labels.LabelsBuilder;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -9,17 +10,24 @@ import java.util.regex.Pattern;
 /// them.
 ///
 /// @param pair the cluster labels and the shard, formatted as a label set
-record Sender(String pair, String replica) {
+/// @param team empty for a sender without a scope. Teams may use the same names, and share nothing
+record Sender(String pair, String replica, String team) {
     /// The Prometheus Operator names a replica after its pod. All shards have the same other
     /// labels, and the pods of each shard but the first end in `-shard-<shard>-<ordinal>`.
     private static final Pattern SHARD_SUFFIX = Pattern.compile("-shard-(\\d+)-\\d+$");
 
-    static Sender of(HaSettings settings, UnaryOperator<String> labelValue) {
+    static Sender of(HaSettings settings, String team, UnaryOperator<String> labelValue) {
         String replica = labelValue.apply(settings.replicaLabel());
         var pair = new LabelsBuilder();
         pair.set("__shard__", shard(replica));
+        pair.set("__team__", team);
         settings.clusterLabels().forEach(name -> pair.set(name, labelValue.apply(name)));
-        return new Sender(pair.build().toString(), replica);
+        return new Sender(pair.build().toString(), replica, team);
+    }
+
+    /// The same for all senders that may be one process.
+    List<String> process() {
+        return List.of(team, replica);
     }
 
     /// Whether another replica's name puts it in the same shard.

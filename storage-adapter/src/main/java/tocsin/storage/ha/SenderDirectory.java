@@ -36,8 +36,8 @@ final class SenderDirectory {
 
     private final Map<String, Set<Sender>> byPair = new HashMap<>();
 
-    /// The senders of `up`, by replica name.
-    private final Map<String, Set<Sender>> scrapers = new HashMap<>();
+    /// The senders of `up`, by team and replica name.
+    private final Map<List<String>, Set<Sender>> scrapers = new HashMap<>();
 
     private static final class Entry {
         /// The other senders with this replica name that shared a request with this one.
@@ -69,7 +69,7 @@ final class SenderDirectory {
             entries.putLast(sender, entry);
             byPair.computeIfAbsent(sender.pair(), _ -> new HashSet<>()).add(sender);
             for (Sender other : sameRequest) {
-                if (other.replica().equals(sender.replica())) {
+                if (other.process().equals(sender.process())) {
                     link(sender, other);
                     link(other, sender);
                 }
@@ -85,7 +85,7 @@ final class SenderDirectory {
         lock.lock();
         try {
             if (entries.containsKey(sender)) {
-                scrapers.computeIfAbsent(sender.replica(), _ -> new HashSet<>()).add(sender);
+                scrapers.computeIfAbsent(sender.process(), _ -> new HashSet<>()).add(sender);
             }
         } finally {
             lock.unlock();
@@ -116,7 +116,7 @@ final class SenderDirectory {
         try {
             return sendsUp(sender)
                     ? List.of()
-                    : List.copyOf(scrapers.getOrDefault(sender.replica(), Set.of()));
+                    : List.copyOf(scrapers.getOrDefault(sender.process(), Set.of()));
         } finally {
             lock.unlock();
         }
@@ -137,7 +137,7 @@ final class SenderDirectory {
     }
 
     private boolean sendsUp(Sender sender) {
-        return scrapers.getOrDefault(sender.replica(), Set.of()).contains(sender);
+        return scrapers.getOrDefault(sender.process(), Set.of()).contains(sender);
     }
 
     private int replicas(Sender sender) {
@@ -176,10 +176,10 @@ final class SenderDirectory {
     private void removeOldest() {
         Sender oldest = entries.pollFirstEntry().getKey();
         remove(byPair, oldest.pair(), oldest);
-        remove(scrapers, oldest.replica(), oldest);
+        remove(scrapers, oldest.process(), oldest);
     }
 
-    private static void remove(Map<String, Set<Sender>> index, String key, Sender sender) {
+    private static <K> void remove(Map<K, Set<Sender>> index, K key, Sender sender) {
         index.computeIfPresent(
                 key, (_, senders) -> senders.remove(sender) && senders.isEmpty() ? null : senders);
     }

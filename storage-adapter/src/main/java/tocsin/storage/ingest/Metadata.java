@@ -2,6 +2,7 @@ package tocsin.storage.ingest;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
@@ -16,12 +17,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /// Metric metadata from senders. It keeps up to 100,000 metrics, five descriptions of each and
 /// about 64 MB, and drops the rest.
 public final class Metadata {
     private static final int MAX_METRICS = 100_000;
     private static final int MAX_DESCRIPTIONS = 5;
+    private static final int MAX_SCOPES = 10_000;
     private static final String OWNER = "metadata";
     private static final long MAX_TOTAL_BYTES = 64_000_000;
 
@@ -43,7 +46,11 @@ public final class Metadata {
                     "stateset");
 
     private final Map<String, Set<Description>> byMetric = new ConcurrentHashMap<>();
-    private final AtomicLong size = new AtomicLong();
+    private final Map<Scope, Metadata> byScope = new ConcurrentHashMap<>();
+
+    /// Shared with the stores of scopes.
+    private final AtomicLong size;
+
     private final MemoryPool memory;
 
     /// Creates a store without a memory budget.
@@ -53,7 +60,20 @@ public final class Metadata {
 
     /// Creates a store that also drops what exceeds a quarter of the budget for caches.
     public Metadata(MemoryBudget budget) {
-        memory = budget.pool(MemoryUse.CACHES);
+        this(budget.pool(MemoryUse.CACHES), new AtomicLong());
+    }
+
+    private Metadata(MemoryPool memory, AtomicLong size) {
+        this.memory = memory;
+        this.size = size;
+    }
+
+    /// The store for senders with this scope.
+    public Metadata of(Scope sender) {
+        if (byScope.size() >= MAX_SCOPES && !byScope.containsKey(sender)) {
+            return this;
+        }
+        return byScope.computeIfAbsent(sender, _ -> new Metadata(memory, size));
     }
 
     /// One description of a metric.
@@ -114,8 +134,28 @@ public final class Metadata {
 
     /// All descriptions, by metric.
     public Map<String, List<Description>> all() {
+        return merged(Stream.concat(Stream.of(this), byScope.values().stream()));
+    }
+
+    /// The descriptions from senders whose scope lies within this one, by metric.
+    public Map<String, List<Description>> all(Scope reader) {
+        return merged(
+                byScope.entrySet().stream()
+                        .filter(each -> reader.includes(each.getKey()))
+                        .map(Map.Entry::getValue));
+    }
+
+    private static Map<String, List<Description>> merged(Stream<Metadata> stores) {
         var all = new TreeMap<String, List<Description>>();
-        byMetric.forEach((metric, descriptions) -> all.put(metric, List.copyOf(descriptions)));
+        stores.forEach(store ->
+                store.byMetric.forEach((metric, descriptions) ->
+                        all.merge(
+                                metric,
+                                List.copyOf(descriptions),
+                                (one, other) ->
+                                        Stream.concat(one.stream(), other.stream())
+                                                .distinct()
+                                                .toList())));
         return all;
     }
 

@@ -3,6 +3,7 @@ package tocsin.storage.ingest;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.storage.ha.ReplicaFilter;
 import tocsin.storage.head.LabelHash;
 import tocsin.storage.head.LabelKey;
@@ -11,6 +12,7 @@ import tocsin.storage.head.SeriesLimits;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /// Labels as byte ranges of a request, reused for each series. They are decoded only for a new
 /// series, so the common case allocates nothing.
@@ -36,8 +38,34 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
     private long hash;
     private boolean duplicates;
 
+    /// The sender's scope; null if it has none.
+    private final @Nullable Scope scope;
+
+    /// Where the scope's label and first value follow the request in `bytes`.
+    private final int scopeNameAt;
+
+    private final int scopeValueAt;
+
     RawLabels(byte[] bytes) {
-        this.bytes = bytes;
+        this(bytes, Optional.empty());
+    }
+
+    /// With a scope, the request is copied, so that the scope's label is a byte range like the
+    /// others.
+    RawLabels(byte[] request, Optional<Scope> sender) {
+        scope = sender.orElse(null);
+        scopeNameAt = request.length;
+        if (scope == null) {
+            scopeValueAt = scopeNameAt;
+            bytes = request;
+        } else {
+            // The name is ASCII.
+            scopeValueAt = scopeNameAt + scope.label().length();
+            byte[] label =
+                    (scope.label() + scope.values().getFirst()).getBytes(StandardCharsets.UTF_8);
+            bytes = Arrays.copyOf(request, request.length + label.length);
+            System.arraycopy(label, 0, bytes, scopeNameAt, label.length);
+        }
     }
 
     void clear() {
@@ -87,8 +115,11 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
                 bytes, from, from + spans[4 * index + 1], bytes, name, name + length);
     }
 
-    /// Computes the hash after the last label.
+    /// Adds the scope's label if it is missing, and computes the hash. Follows the last label.
     void seal() {
+        if (scope != null && scope.values().size() == 1 && value(scope.label()).isEmpty()) {
+            add(scopeNameAt, scopeValueAt - scopeNameAt, scopeValueAt, bytes.length - scopeValueAt);
+        }
         long all = LabelHash.SEED;
         for (int i = 0; i < 4 * count; i += 2) {
             all = LabelHash.add(all, bytes, spans[i], spans[i + 1]);
@@ -101,7 +132,22 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
         if (duplicates) {
             return "invalid labels for series, labels " + this + ", duplicated label";
         }
-        return indexOfMetricName() >= 0 ? null : "invalid metric name or labels, got " + this;
+        if (indexOfMetricName() < 0) {
+            return "invalid metric name or labels, got " + this;
+        }
+        return scope == null ? null : problemWith(scope);
+    }
+
+    private @Nullable String problemWith(Scope sender) {
+        if (sender.values().contains(value(sender.label()))) {
+            return null;
+        }
+        try {
+            var _ = sender.admit(decoded());
+            return "too many labels for series " + this;
+        } catch (IllegalArgumentException e) {
+            return e.getMessage() + " for series " + this;
+        }
     }
 
     /// Requires labels without a [#problem].

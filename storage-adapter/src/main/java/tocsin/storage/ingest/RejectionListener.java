@@ -1,6 +1,7 @@
 package tocsin.storage.ingest;
 
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.reason.Reason;
 
 import java.util.function.Supplier;
@@ -21,4 +22,31 @@ public interface RejectionListener {
     /// Reports a series that was dropped because its sender is the standby of an HA pair. That is
     /// half of all series, so labels are decoded only on request.
     default void droppedFromStandby(Supplier<Labels> series) {}
+
+    /// A listener for a sender with a scope. It attributes each rejection to the sender's team,
+    /// whatever the labels say, so that no other team finds it in the history.
+    default RejectionListener of(Scope scope) {
+        RejectionListener all = this;
+        return new RejectionListener() {
+            @Override
+            public void rejected(Reason reason, Labels series, String message) {
+                all.rejected(
+                        reason,
+                        scope.contains(series)
+                                ? series
+                                : series.with(scope.label(), scope.values().getFirst()),
+                        message);
+            }
+
+            @Override
+            public void rejectedMetric(Reason reason, String metric, String message) {
+                rejected(reason, Labels.of(Labels.METRIC_NAME, metric), message);
+            }
+
+            @Override
+            public void droppedFromStandby(Supplier<Labels> series) {
+                all.droppedFromStandby(series);
+            }
+        };
+    }
 }

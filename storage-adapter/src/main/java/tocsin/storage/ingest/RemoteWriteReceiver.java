@@ -1,6 +1,7 @@
 package tocsin.storage.ingest;
 
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.reason.Reason;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.ha.HaTracker;
@@ -9,7 +10,8 @@ import tocsin.storage.local.LocalStore;
 
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// Stores decompressed remote write 1.0 and 2.0 requests.
 ///
@@ -21,8 +23,9 @@ public final class RemoteWriteReceiver {
     private final IngestMetrics metrics;
     private final Metadata metadata;
     private final boolean zerosAtStarts;
-    private final Supplier<ReplicaFilter> filters;
+    private final Function<Optional<Scope>, ReplicaFilter> filters;
     private final RejectionListener listener;
+    private final Optional<Scope> scope;
 
     /// Writes into a store.
     public RemoteWriteReceiver(
@@ -33,8 +36,9 @@ public final class RemoteWriteReceiver {
                 metrics,
                 metadata,
                 false,
-                () -> ReplicaFilter.NONE,
-                RejectionListener.NONE);
+                _ -> ReplicaFilter.NONE,
+                RejectionListener.NONE,
+                Optional.empty());
     }
 
     private RemoteWriteReceiver(
@@ -43,8 +47,10 @@ public final class RemoteWriteReceiver {
             IngestMetrics metrics,
             Metadata metadata,
             boolean zerosAtStarts,
-            Supplier<ReplicaFilter> filters,
-            RejectionListener listener) {
+            Function<Optional<Scope>, ReplicaFilter> filters,
+            RejectionListener listener,
+            Optional<Scope> scope) {
+        this.scope = scope;
         this.listener = listener;
         this.filters = filters;
         this.zerosAtStarts = zerosAtStarts;
@@ -57,29 +63,53 @@ public final class RemoteWriteReceiver {
     /// Returns a receiver that stores a zero at each counter's start time, for
     /// `created-timestamp-zero-ingestion`.
     public RemoteWriteReceiver withZerosAtStarts() {
-        return new RemoteWriteReceiver(store, clock, metrics, metadata, true, filters, listener);
+        return new RemoteWriteReceiver(
+                store, clock, metrics, metadata, true, filters, listener, scope);
     }
 
     /// Returns a receiver that deduplicates HA pairs.
     public RemoteWriteReceiver withHaTracker(HaTracker tracker) {
         return new RemoteWriteReceiver(
-                store, clock, metrics, metadata, zerosAtStarts, tracker::timedFilter, listener);
+                store,
+                clock,
+                metrics,
+                metadata,
+                zerosAtStarts,
+                tracker::timedFilter,
+                listener,
+                scope);
     }
 
     /// Returns a receiver that reports what it does not store.
     public RemoteWriteReceiver withListener(RejectionListener other) {
         return new RemoteWriteReceiver(
-                store, clock, metrics, metadata, zerosAtStarts, filters, other);
+                store, clock, metrics, metadata, zerosAtStarts, filters, other, scope);
+    }
+
+    /// Returns the receiver for a sender with a scope. It sets the scope's label, and rejects the
+    /// series of other teams. Call it after the other options.
+    public RemoteWriteReceiver confinedTo(Scope sender) {
+        return new RemoteWriteReceiver(
+                store,
+                clock,
+                metrics,
+                metadata.of(sender),
+                zerosAtStarts,
+                filters,
+                listener.of(sender),
+                Optional.of(sender));
     }
 
     /// Stores a `prometheus.WriteRequest`, and blocks until it is committed.
     public WriteOutcome writeV1(byte[] message) {
-        return write(appender -> new WriteRequestV1(message, metrics, metadata).into(appender));
+        return write(
+                appender -> new WriteRequestV1(message, metrics, metadata, scope).into(appender));
     }
 
     /// Stores an `io.prometheus.write.v2.Request`, and blocks until it is committed.
     public WriteOutcome writeV2(byte[] message) {
-        return write(appender -> new WriteRequestV2(message, metrics, metadata).into(appender));
+        return write(
+                appender -> new WriteRequestV2(message, metrics, metadata, scope).into(appender));
     }
 
     @FunctionalInterface
@@ -94,7 +124,7 @@ public final class RemoteWriteReceiver {
                         batch,
                         clock.instant().toEpochMilli(),
                         zerosAtStarts,
-                        filters.get(),
+                        filters.apply(scope),
                         listener);
         try {
             try {

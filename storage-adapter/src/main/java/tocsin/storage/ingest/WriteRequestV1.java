@@ -1,6 +1,7 @@
 package tocsin.storage.ingest;
 
 import tocsin.labels.LabelsBuilder;
+import tocsin.labels.Scope;
 import tocsin.reason.Reason;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
@@ -8,6 +9,7 @@ import tocsin.storage.codec.internal.SeriesProto;
 import tocsin.storage.head.Exemplars.Exemplar;
 
 import java.io.IOException;
+import java.util.Optional;
 
 /// A `prometheus.WriteRequest`.
 final class WriteRequestV1 {
@@ -16,9 +18,10 @@ final class WriteRequestV1 {
     private final IngestMetrics metrics;
     private final Metadata metadata;
 
-    WriteRequestV1(byte[] message, IngestMetrics metrics, Metadata metadata) {
+    WriteRequestV1(
+            byte[] message, IngestMetrics metrics, Metadata metadata, Optional<Scope> scope) {
         in = new ProtoIn(message);
-        labels = new RawLabels(message);
+        labels = new RawLabels(message, scope);
         this.metrics = metrics;
         this.metadata = metadata;
     }

@@ -3,6 +3,7 @@ package tocsin.storage.ingest;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.LabelsBuilder;
+import tocsin.labels.Scope;
 import tocsin.reason.Reason;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /// An `io.prometheus.write.v2.Request`: strings once, labels by reference.
 final class WriteRequestV2 {
@@ -27,10 +29,11 @@ final class WriteRequestV2 {
     private int refCount;
     private boolean refsBroken;
 
-    WriteRequestV2(byte[] message, IngestMetrics metrics, Metadata metadata) {
+    WriteRequestV2(
+            byte[] message, IngestMetrics metrics, Metadata metadata, Optional<Scope> scope) {
         this.message = message;
         in = new ProtoIn(message);
-        labels = new RawLabels(message);
+        labels = new RawLabels(message, scope);
         this.metrics = metrics;
         this.metadata = metadata;
     }

@@ -2,6 +2,7 @@ package tocsin.storage.otlp;
 
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
+import tocsin.labels.Scope;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
@@ -22,7 +23,8 @@ import java.util.Optional;
 ///
 /// | Message | Fields |
 /// |---|---|
-/// | request | 1: an OTLP request to convert; or 2: repeated lookup |
+/// | request | 1: an OTLP request to convert; or 2: repeated lookup; or 3: a scoped request |
+/// | scoped request | 1: an OTLP request to convert; 2: the label of its sender's scope; 3: repeated value |
 /// | lookup | 1: repeated label; 2: from |
 /// | response to 1 | 1: rejected points; one of 2: their reasons, 3: unreadable, 4: failed. Empty to decline |
 /// | response to 2 | 1: repeated total |
@@ -36,14 +38,22 @@ final class DeltaMessages {
     /// A request from a peer.
     sealed interface Request {
         /// Store this OTLP request.
-        record Convert(byte[] message) implements Request {}
+        record Convert(byte[] message, Optional<Scope> sender) implements Request {}
 
         /// Return these totals.
         record Read(List<Lookup> lookups) implements Request {}
     }
 
-    static byte[] convert(byte[] message) {
-        return new ProtoOut(message.length + 32).bytes(1, message).toBytes();
+    /// A member that does not know scopes skips a scoped request, and so declines it.
+    static byte[] convert(Request.Convert request) {
+        ProtoOut out = new ProtoOut(request.message().length + 32).bytes(1, request.message());
+        if (request.sender().isEmpty()) {
+            return out.toBytes();
+        }
+        Scope scope = request.sender().get();
+        out.text(2, scope.label());
+        scope.values().forEach(value -> out.text(3, value));
+        return new ProtoOut(out.size() + 32).message(3, out).toBytes();
     }
 
     static byte[] read(List<Lookup> lookups) {
@@ -59,13 +69,37 @@ final class DeltaMessages {
         while (in.next()) {
             switch (in.field()) {
                 case 1 -> {
-                    return new Request.Convert(in.raw());
+                    return new Request.Convert(in.raw(), Optional.empty());
                 }
                 case 2 -> lookups.add(lookup(in));
+                case 3 -> {
+                    return scoped(in);
+                }
                 default -> in.skip();
             }
         }
         return new Request.Read(lookups);
+    }
+
+    private static Request scoped(ProtoIn in) throws CorruptDataException {
+        byte[] message = {};
+        String label = "";
+        var values = new ArrayList<String>();
+        int outer = in.enter();
+        while (in.next()) {
+            switch (in.field()) {
+                case 1 -> message = in.raw();
+                case 2 -> label = in.text();
+                case 3 -> values.add(in.text());
+                default -> in.skip();
+            }
+        }
+        in.leave(outer);
+        try {
+            return new Request.Convert(message, Optional.of(new Scope(label, values)));
+        } catch (IllegalArgumentException e) {
+            throw new CorruptDataException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static Lookup lookup(ProtoIn in) throws CorruptDataException {

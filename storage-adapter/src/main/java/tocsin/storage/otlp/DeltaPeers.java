@@ -9,6 +9,7 @@ import tocsin.labels.Labels;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryLimitException;
 import tocsin.memory.MemoryPool;
+import tocsin.storage.otlp.DeltaMessages.Request.Convert;
 import tocsin.storage.otlp.StoredTotals.Lookup;
 
 import java.io.IOException;
@@ -66,10 +67,10 @@ final class DeltaPeers {
     }
 
     /// Has a request stored by the converting member; by `local` if that is this one.
-    OtlpOutcome route(byte[] message, Function<byte[], OtlpOutcome> local) {
+    OtlpOutcome route(Convert write, Function<Convert, OtlpOutcome> local) {
         for (String member : RendezvousHash.order(List.copyOf(channel.peers()), self, ORDER_KEY)) {
             Optional<OtlpOutcome> outcome =
-                    member.equals(self) ? convert(message, local) : forward(member, message);
+                    member.equals(self) ? convert(write, local) : forward(member, write);
             if (outcome.isPresent()) {
                 return outcome.get();
             }
@@ -79,18 +80,16 @@ final class DeltaPeers {
     }
 
     /// A member that has not found its peers would continue from outdated totals.
-    private Optional<OtlpOutcome> convert(byte[] message, Function<byte[], OtlpOutcome> local) {
-        return settled.getAsBoolean() ? Optional.of(local.apply(message)) : Optional.empty();
+    private Optional<OtlpOutcome> convert(Convert write, Function<Convert, OtlpOutcome> local) {
+        return settled.getAsBoolean() ? Optional.of(local.apply(write)) : Optional.empty();
     }
 
-    private Optional<OtlpOutcome> forward(String member, byte[] message) {
+    private Optional<OtlpOutcome> forward(String member, Convert write) {
         try (MemoryLease lease = memory.lease()) {
-            lease.grow(COPIES * message.length);
+            lease.grow(COPIES * write.message().length);
             metrics.forwarded();
             return DeltaMessages.outcome(
-                    await(
-                            channel.request(
-                                    member, DeltaMessages.convert(message), FORWARD_TIMEOUT)));
+                    await(channel.request(member, DeltaMessages.convert(write), FORWARD_TIMEOUT)));
         } catch (IOException e) {
             metrics.peerFailed("forward");
             return e.getCause() instanceof ConnectException
@@ -116,17 +115,17 @@ final class DeltaPeers {
     }
 
     /// Serves the requests of peers on `executor`, whose tasks may block.
-    void serve(Function<byte[], OtlpOutcome> local, StoredTotals stored, Executor executor) {
+    void serve(Function<Convert, OtlpOutcome> local, StoredTotals stored, Executor executor) {
         channel.serve(request ->
                 CompletableFuture.supplyAsync(() -> respond(request, local, stored), executor));
     }
 
     private byte[] respond(
-            byte[] request, Function<byte[], OtlpOutcome> local, StoredTotals stored) {
+            byte[] request, Function<Convert, OtlpOutcome> local, StoredTotals stored) {
         try {
             return switch (DeltaMessages.request(request)) {
-                case DeltaMessages.Request.Convert(byte[] message) ->
-                        convertForPeer(message, local)
+                case Convert write ->
+                        convertForPeer(write, local)
                                 .map(DeltaMessages::outcome)
                                 .orElseGet(() -> new byte[0]);
                 case DeltaMessages.Request.Read(List<Lookup> lookups) ->
@@ -138,10 +137,10 @@ final class DeltaPeers {
     }
 
     private Optional<OtlpOutcome> convertForPeer(
-            byte[] message, Function<byte[], OtlpOutcome> local) {
+            Convert write, Function<Convert, OtlpOutcome> local) {
         try (MemoryLease lease = memory.lease()) {
-            lease.grow(COPIES * message.length);
-            return convert(message, local);
+            lease.grow(COPIES * write.message().length);
+            return convert(write, local);
         } catch (MemoryLimitException e) {
             return Optional.of(new OtlpOutcome.Failed("member " + self + ": " + e.getMessage()));
         }

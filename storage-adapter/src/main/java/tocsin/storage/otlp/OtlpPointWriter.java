@@ -3,6 +3,7 @@ package tocsin.storage.otlp;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.promql.value.StaleMarker;
 import tocsin.reason.Reason;
 import tocsin.storage.chunk.IntHistogram;
@@ -31,6 +32,8 @@ final class OtlpPointWriter {
     private final long latest;
     private final boolean zerosAtStarts;
     private final RejectionListener listener;
+    private final Optional<Scope> sender;
+    private String outsideScope = "";
     private String problem = "";
 
     /// The stored labels of the batch's current series.
@@ -48,7 +51,9 @@ final class OtlpPointWriter {
             OtlpTranslation rules,
             long nowMillis,
             boolean zerosAtStarts,
-            RejectionListener listener) {
+            RejectionListener listener,
+            Optional<Scope> sender) {
+        this.sender = sender;
         this.listener = listener;
         this.zerosAtStarts = zerosAtStarts;
         this.replicas = replicas;
@@ -87,6 +92,9 @@ final class OtlpPointWriter {
         long start = OtlpPointReader.millis(basis.startNanos());
         zeroAt = zerosAtStarts && start < at && !basis.isEnd() ? start : 0;
         Map<String, String> labels = resource.labels(basis.attributes());
+        if (sender.isPresent()) {
+            admit(name, labels, sender.get());
+        }
         switch (point) {
             case OtlpPoint.Single single -> single(name, labels, at, single);
             case OtlpPoint.Histogram histogram when rules.customBuckets() ->
@@ -108,6 +116,25 @@ final class OtlpPointWriter {
             throw new RefusedPointException(null, problem);
         }
         return at;
+    }
+
+    /// Sets the scope's label.
+    private void admit(String name, Map<String, String> labels, Scope scope)
+            throws RefusedPointException {
+        try {
+            Labels named = Labels.of(scope.label(), labels.getOrDefault(scope.label(), ""));
+            labels.put(scope.label(), scope.admit(named).get(scope.label()));
+        } catch (IllegalArgumentException e) {
+            if (outsideScope.isEmpty()) {
+                outsideScope = e.getMessage() + " for metric " + name;
+            }
+            throw new RefusedPointException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Why the first point outside the sender's scope was rejected; empty if there was none.
+    String outsideScope() {
+        return outsideScope;
     }
 
     private void single(String name, Map<String, String> labels, long at, OtlpPoint.Single point)
@@ -277,8 +304,14 @@ final class OtlpPointWriter {
 
     /// Stores `target_info` for a time span. The series is generated here, so its errors are not
     /// reported to the client.
-    void targetInfo(Labels series, long from, long to, long interval, int limit)
-            throws IOException {
+    void targetInfo(Labels resource, long from, long to, long interval, int limit)
+            throws IOException, RefusedPointException {
+        Labels series;
+        try {
+            series = sender.map(scope -> scope.admit(resource)).orElse(resource);
+        } catch (IllegalArgumentException e) {
+            throw new RefusedPointException(String.valueOf(e.getMessage()));
+        }
         zeroAt = 0;
         long first = Math.max(from, to - interval * (limit - 1));
         for (long at = first; at < to; at += interval) {

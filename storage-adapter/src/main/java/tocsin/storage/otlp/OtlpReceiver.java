@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.cluster.PeerChannel;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
 import tocsin.reason.Reason;
 import tocsin.storage.codec.CorruptDataException;
@@ -21,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Stores decompressed OTLP requests. Valid points are stored, and rejected ones are reported.
@@ -42,7 +44,7 @@ public final class OtlpReceiver {
     /// @param deltas the lock for running totals; null if deltas are rejected
     /// @param peers null if this member converts on its own
     private record Features(
-            Supplier<ReplicaFilter> filters,
+            Function<Optional<Scope>, ReplicaFilter> filters,
             boolean zerosAtStarts,
             @Nullable Lock deltas,
             @Nullable DeltaPeers peers,
@@ -63,7 +65,7 @@ public final class OtlpReceiver {
                 rules,
                 metrics,
                 metadata,
-                new Features(() -> ReplicaFilter.NONE, false, null, null, RejectionListener.NONE));
+                new Features(_ -> ReplicaFilter.NONE, false, null, null, RejectionListener.NONE));
     }
 
     private OtlpReceiver(
@@ -158,10 +160,17 @@ public final class OtlpReceiver {
 
     /// Stores an `ExportMetricsServiceRequest`, and blocks until it is committed.
     public OtlpOutcome write(byte[] message) {
+        return write(message, Optional.empty());
+    }
+
+    /// Like [#write(byte[])], for a sender that may have a scope. Its label is set. Points of other
+    /// teams make the request [OtlpOutcome.Unreadable], after the others have been stored.
+    public OtlpOutcome write(byte[] message, Optional<Scope> sender) {
+        var request = new DeltaMessages.Request.Convert(message, sender);
         DeltaPeers peers = features.peers();
         return peers != null && OtlpRequestReader.hasDeltas(message)
-                ? peers.route(message, this::writeHere)
-                : writeHere(message);
+                ? peers.route(request, this::writeHere)
+                : writeHere(request);
     }
 
     private @Nullable DeltaBatch deltas(Batch batch) {
@@ -177,47 +186,60 @@ public final class OtlpReceiver {
                         features.zerosAtStarts());
     }
 
-    private OtlpOutcome writeHere(byte[] message) {
+    private OtlpOutcome writeHere(DeltaMessages.Request.Convert request) {
+        Optional<Scope> sender = request.sender();
+        RejectionListener listener =
+                sender.map(features.listener()::of).orElse(features.listener());
         OtlpTranslation now = rules.get();
         var batch = store.batch();
         var writer =
                 new OtlpPointWriter(
                         batch,
-                        features.filters().get(),
+                        features.filters().apply(sender),
                         now,
                         clock.millis(),
                         features.zerosAtStarts(),
-                        features.listener());
+                        listener,
+                        sender);
         DeltaBatch deltas = deltas(batch);
         var reader =
-                new OtlpRequestReader(message, now, writer, deltas, metadata, features.listener());
+                new OtlpRequestReader(
+                        request.message(),
+                        now,
+                        writer,
+                        deltas,
+                        sender.map(metadata::of).orElse(metadata),
+                        listener);
         String broken = "";
         try {
             try {
                 reader.read();
             } catch (CorruptDataException e) {
                 broken = String.valueOf(e.getMessage());
-                features.listener().rejected(Reason.WRITE_FAILED, Labels.EMPTY, broken);
+                listener.rejected(Reason.WRITE_FAILED, Labels.EMPTY, broken);
             }
             if (deltas != null) {
                 deltas.flush();
             }
             batch.commit();
         } catch (IOException e) {
-            return failed(String.valueOf(e.getMessage()));
+            return failed(String.valueOf(e.getMessage()), listener);
         }
         Optional<String> retry = batch.retryReason();
         if (retry.isPresent()) {
-            return failed(retry.get());
+            return failed(retry.get(), listener);
         }
         metrics.read(reader.stored(), reader.rejected());
+        if (broken.isEmpty()) {
+            broken = writer.outsideScope();
+        }
         return broken.isEmpty()
                 ? new OtlpOutcome.Read(reader.rejected(), String.join("\n", reader.reasons()))
                 : new OtlpOutcome.Unreadable(broken);
     }
 
-    private OtlpOutcome failed(String message) {
-        features.listener().rejected(Reason.WRITE_FAILED, Labels.EMPTY, message);
+    private static OtlpOutcome failed(String message, RejectionListener listener) {
+        listener.rejected(Reason.WRITE_FAILED, Labels.EMPTY, message);
         return new OtlpOutcome.Failed(message);
     }
 }

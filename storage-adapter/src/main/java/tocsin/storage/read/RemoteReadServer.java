@@ -3,6 +3,8 @@ package tocsin.storage.read;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
+import tocsin.promql.internal.ScopedSource;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
@@ -96,6 +98,19 @@ public final class RemoteReadServer {
         this.external = external;
         this.limits = limits;
         this.gate = new Semaphore(limits.concurrent(), true);
+    }
+
+    private RemoteReadServer(RemoteReadServer all, Scope scope) {
+        this.memory = all.memory;
+        this.source = ScopedSource.of(all.source, scope);
+        this.external = all.external;
+        this.limits = all.limits;
+        this.gate = all.gate;
+    }
+
+    /// A view that serves only the series in a scope, within the same limits.
+    public RemoteReadServer confinedTo(Scope scope) {
+        return new RemoteReadServer(this, scope);
     }
 
     /// Serves a decompressed request.

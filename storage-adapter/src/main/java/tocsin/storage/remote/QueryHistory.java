@@ -21,9 +21,16 @@ final class QueryHistory implements QuerySource {
     private static final long SERIES_BYTES = 400;
 
     private final RemoteExpressions server;
+    private final boolean tenant;
 
-    QueryHistory(RemoteExpressions server) {
+    QueryHistory(RemoteExpressions server, boolean tenant) {
         this.server = server;
+        this.tenant = tenant;
+    }
+
+    @Override
+    public boolean isTenant() {
+        return tenant;
     }
 
     @Override

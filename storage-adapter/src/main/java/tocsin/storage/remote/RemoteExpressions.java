@@ -4,6 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryLimitException;
@@ -11,13 +12,16 @@ import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Printer;
+import tocsin.promql.internal.ScopedSelectors;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
+import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.group.ScopedExpressions;
 import tocsin.rules.promql.Selectors;
 import tocsin.storage.remote.internal.RemoteErrors;
 
@@ -28,6 +32,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -58,7 +63,13 @@ public final class RemoteExpressions implements Expressions {
     private final ParserOptions syntax;
 
     /// The servers that reject [#NO_CACHE].
-    private final Set<URI> strictServers = ConcurrentHashMap.newKeySet();
+    private final Set<URI> strictServers;
+
+    /// Whether the servers keep teams apart by a header, and not by a label.
+    private final boolean multiTenant;
+
+    /// The scope whose matcher each selector gets.
+    private final Optional<Scope> selected;
 
     /// Expressions that the servers evaluate.
     public RemoteExpressions(QuerySettings settings, Transport transport, ParserOptions syntax) {
@@ -72,21 +83,60 @@ public final class RemoteExpressions implements Expressions {
         this.settings = settings;
         this.transport = transport;
         this.syntax = syntax;
+        this.strictServers = ConcurrentHashMap.newKeySet();
+        this.multiTenant = false;
+        this.selected = Optional.empty();
+    }
+
+    private RemoteExpressions(
+            RemoteExpressions other,
+            Transport transport,
+            boolean multiTenant,
+            Optional<Scope> selected) {
+        this.memory = other.memory;
+        this.settings = other.settings;
+        this.transport = transport;
+        this.syntax = other.syntax;
+        this.strictServers = other.strictServers;
+        this.multiTenant = multiTenant;
+        this.selected = selected;
+    }
+
+    /// Returns a copy whose groups name their scope in the header `X-Scope-OrgID`, and not in their
+    /// selectors.
+    public RemoteExpressions withTenants() {
+        return new RemoteExpressions(this, transport, true, selected);
+    }
+
+    @Override
+    public Expressions expressionsOf(RuleGroupSpec group) {
+        return group.scope()
+                .<Expressions>map(scope -> new ScopedExpressions(this, scope, confinedTo(scope)))
+                .orElse(this);
+    }
+
+    private RemoteExpressions confinedTo(Scope scope) {
+        return multiTenant
+                ? new RemoteExpressions(this, transport.forTenants(scope), true, Optional.empty())
+                : new RemoteExpressions(this, transport, false, Optional.of(scope));
     }
 
     @Override
     public Expression compile(String text) {
-        Expr expression = Parser.parse(text, syntax);
-        return new Remote(Printer.print(expression), Selectors.of(expression));
+        Expr written = Parser.parse(text, syntax);
+        return new Remote(
+                selected.map(scope -> ScopedSelectors.replace(written, scope)).orElse(written));
     }
 
     private final class Remote implements Expression {
+        private final Expr expression;
         private final String query;
         private final List<List<Matcher>> selectors;
 
-        Remote(String query, List<List<Matcher>> selectors) {
-            this.query = query;
-            this.selectors = selectors;
+        Remote(Expr expression) {
+            this.expression = expression;
+            this.query = Printer.print(expression);
+            this.selectors = Selectors.of(expression);
         }
 
         @Override
@@ -101,13 +151,24 @@ public final class RemoteExpressions implements Expressions {
 
         @Override
         public List<Sample> evaluate(long atMillis) throws EvaluationException {
+            try {
+                // Not while compiling, where it would fail the reload of all groups.
+                selected.ifPresent(scope -> ScopedSelectors.requireConfinable(expression, scope));
+            } catch (IllegalArgumentException e) {
+                throw new EvaluationException(String.valueOf(e.getMessage()), e);
+            }
             return request("query", form(query, "&time=" + seconds(atMillis)), false);
         }
     }
 
     /// The storage's samples, fetched with range selectors. They have no stale markers.
     public SeriesSource history() {
-        return new QueryHistory(this);
+        return new QueryHistory(this, false);
+    }
+
+    /// The samples of one tenant of a multi-tenant storage.
+    public SeriesSource historyOfTenant(Scope scope) {
+        return new QueryHistory(withTenants().confinedTo(scope), true);
     }
 
     /// Runs an instant query whose result is a matrix.

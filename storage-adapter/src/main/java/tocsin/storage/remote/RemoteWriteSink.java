@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,6 +51,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     private Sharding sharding;
     private final Set<String> described = new LinkedHashSet<>();
     private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
+    private Collection<RemoteWriteSink> sharers = List.of(this);
     private boolean closed;
     private long nextWarningNanos;
     private boolean warned;
@@ -115,6 +117,21 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
             metrics = allMetrics.of(other);
             sharding = new Sharding(other.minShards(), other.maxShards());
         });
+    }
+
+    /// Makes the queues of a storage's tenants share one capacity. Each may use what the others
+    /// leave free, and always an equal share, so together they hold at most twice the capacity.
+    ///
+    /// @param all a thread-safe view of the queues, including this one; they must have the same
+    ///   loop
+    public void shareCapacity(Collection<RemoteWriteSink> all) {
+        loop.execute(() -> sharers = all);
+    }
+
+    private long capacity() {
+        long others =
+                sharers.stream().mapToLong(each -> each.queue.pending()).sum() - queue.pending();
+        return Math.max(settings.mostPending() - others, settings.mostPending() / sharers.size());
     }
 
     @Override
@@ -199,14 +216,12 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
 
     private void enqueue(Epoch epoch, Part part, CompletableFuture<String> answer) {
         int samples = part.samples().size();
-        if (closed || queue.pending() + samples > settings.mostPending()) {
+        if (closed || queue.pending() + samples > capacity()) {
             metrics.dropped().inc(samples);
             answer.complete(
                     closed
                             ? "remote write is closed"
-                            : queue.pending()
-                                    + " samples wait to be sent, at most "
-                                    + settings.mostPending());
+                            : queue.pending() + " samples wait to be sent, at most " + capacity());
             return;
         }
         Queued queued = queue.expect(epoch, part.shard(), samples, part.newest(), part.message());

@@ -1,6 +1,8 @@
 package tocsin.storage.remote;
 
+import tocsin.labels.Scope;
 import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.tenant.internal.TenantHeader;
 import tocsin.url.WebUrl;
 
 import java.io.IOException;
@@ -17,6 +19,12 @@ public interface Transport {
     /// @throws IOException on a timeout or an oversized response
     Answer post(URI target, Map<String, String> headers, byte[] body, Duration timeout)
             throws IOException;
+
+    /// A transport that names the tenants of a scope in the header `X-Scope-OrgID`.
+    default Transport forTenants(Scope scope) {
+        return (target, headers, body, timeout) ->
+                post(target, TenantHeader.addTo(headers, scope), body, timeout);
+    }
 
     /// Compresses a message for remote write or remote read.
     static byte[] packed(byte[] message) {

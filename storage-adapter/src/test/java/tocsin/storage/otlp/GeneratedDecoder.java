@@ -59,7 +59,8 @@ final class GeneratedDecoder {
                         rules,
                         now,
                         /* zerosAtStarts= */ false,
-                        RejectionListener.NONE);
+                        RejectionListener.NONE,
+                        Optional.empty());
         var decoder = new GeneratedDecoder(rules, writer, metadata);
         for (var resource :
                 ExportMetricsServiceRequest.parseFrom(message).getResourceMetricsList()) {

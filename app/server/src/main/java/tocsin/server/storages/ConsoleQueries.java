@@ -2,6 +2,7 @@ package tocsin.server.storages;
 
 import tocsin.config.Storages;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.server.http.RequestScope;
 import tocsin.server.ui.graph.Queries;
 
 import java.util.List;
@@ -12,10 +13,10 @@ import java.util.stream.Stream;
 public final class ConsoleQueries implements Queries {
     private volatile Loaded loaded = new Loaded(Storages.NONE, Map.of());
 
-    private record Loaded(Storages config, Map<String, Queries.Storage> byName) {}
+    private record Loaded(Storages config, Map<String, ConfinableQueries> byName) {}
 
     /// Replaces the storages after a reload.
-    public void use(Storages config, Map<String, Queries.Storage> byName) {
+    public void use(Storages config, Map<String, ConfinableQueries> byName) {
         loaded = new Loaded(config, Map.copyOf(byName));
     }
 
@@ -34,10 +35,38 @@ public final class ConsoleQueries implements Queries {
         return loaded.config().of(group.file(), group.name());
     }
 
+    /// What a group's rules read.
+    public Queries.Storage readBy(RuleGroupSpec group) {
+        ConfinableQueries storage = storage(storageOf(group));
+        return group.scope().map(storage::forRulesOf).orElse(storage);
+    }
+
+    /// A view for requests, whose queries read only what is in the scope of the request.
+    public Queries forRequests() {
+        ConsoleQueries all = this;
+        return new Queries() {
+            @Override
+            public List<String> storages() {
+                return all.storages();
+            }
+
+            @Override
+            public String storageOf(RuleGroupSpec group) {
+                return all.storageOf(group);
+            }
+
+            @Override
+            public Queries.Storage storage(String name) {
+                ConfinableQueries storage = all.storage(name);
+                return RequestScope.current().map(storage::confinedTo).orElse(storage);
+            }
+        };
+    }
+
     @Override
-    public Queries.Storage storage(String name) {
+    public ConfinableQueries storage(String name) {
         Loaded current = loaded;
-        Queries.Storage storage =
+        ConfinableQueries storage =
                 current.byName().get(name.isEmpty() ? current.config().api() : name);
         if (storage == null) {
             throw new IllegalArgumentException("No storage named \"" + name + "\" is configured.");

@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.Result;
 import tocsin.promql.histogram.HistogramText;
@@ -20,7 +21,17 @@ import java.time.Instant;
 import java.util.List;
 
 /// Evaluates the console's queries in this process.
-public record EngineQueries(Engine engine) implements Queries.Storage {
+public record EngineQueries(Engine engine) implements ConfinableQueries {
+    @Override
+    public Queries.Storage confinedTo(Scope scope) {
+        return new EngineQueries(engine.confinedTo(scope));
+    }
+
+    @Override
+    public Queries.Storage forRulesOf(Scope scope) {
+        return new EngineQueries(engine.forRulesOf(scope));
+    }
+
     @Override
     public QueryResult instant(String query, Instant at) {
         return convert(engine.instant(query, at.toEpochMilli(), Engine.Wishes.none()));

@@ -1,5 +1,7 @@
 package tocsin.server.storages;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
@@ -9,15 +11,22 @@ import jakarta.ws.rs.core.Response;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.config.web.Role;
+import tocsin.labels.Scope;
+import tocsin.promql.parse.ParserOptions;
+import tocsin.server.http.RequestScope;
+import tocsin.server.http.Scoping;
 import tocsin.storage.remote.StorageUrls;
 import tocsin.storage.remote.Transport;
 import tocsin.storage.remote.internal.RemoteErrors;
+import tocsin.tenant.internal.TenantHeader;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +36,8 @@ import java.util.function.Supplier;
 
 /// Proxies queries and series requests to the remote storage that the API reads. Tries the next
 /// server when one is unreachable or fails.
+///
+/// A caller's scope becomes a matcher in each selector, or the tenant of a multi-tenant storage.
 @PreMatching
 public final class Forwarding implements ContainerRequestFilter {
     private static final String API = "api/v1/";
@@ -50,7 +61,13 @@ public final class Forwarding implements ContainerRequestFilter {
     /// The remote storage.
     ///
     /// @param servers equivalent servers, tried in order
-    public record Target(List<URI> servers, Duration timeout, Client transport) {
+    /// @param multiTenant whether they keep teams apart by a header
+    public record Target(
+            List<URI> servers,
+            Duration timeout,
+            Client transport,
+            boolean multiTenant,
+            ParserOptions syntax) {
         /// Copies the list.
         public Target {
             servers = List.copyOf(servers);
@@ -69,13 +86,29 @@ public final class Forwarding implements ContainerRequestFilter {
                         request.getMethod(),
                         uri.getPath(false),
                         uri.getRequestUri().getRawQuery(),
-                        request.getEntityStream())
+                        request.getEntityStream(),
+                        () -> {
+                            // No route has been matched, so nothing has checked the role yet.
+                            RequestScope.authorize(Role.VIEWER, Scoping.CONFINED);
+                            return RequestScope.current();
+                        })
                 .ifPresent(request::abortWith);
     }
 
     /// The remote response; empty, with `body` unread, if the request is to be served locally.
     public Optional<Response> forward(
             String method, String path, @Nullable String query, InputStream body)
+            throws IOException {
+        return forward(method, path, query, body, RequestScope::current);
+    }
+
+    /// @param caller gives the scope, if the request is forwarded
+    Optional<Response> forward(
+            String method,
+            String path,
+            @Nullable String query,
+            InputStream body,
+            Supplier<Optional<Scope>> caller)
             throws IOException {
         String plain = path.startsWith("/") ? path.substring(1) : path;
         boolean post = method.equals(HttpMethod.POST);
@@ -86,6 +119,7 @@ public final class Forwarding implements ContainerRequestFilter {
         if (to.isEmpty()) {
             return Optional.empty();
         }
+        Optional<Scope> scope = caller.get();
         byte[] form = post ? body.readNBytes(MAX_FORM + 1) : new byte[0];
         if (form.length > MAX_FORM) {
             return Optional.of(error(400, "bad_data", "http: request body too large"));
@@ -96,7 +130,10 @@ public final class Forwarding implements ContainerRequestFilter {
         }
         try {
 
-            return Optional.of(answer(to.get(), plain, query, post, form));
+            return Optional.of(
+                    scope.isPresent()
+                            ? confined(to.get(), plain, query, post, form, scope.get())
+                            : answer(to.get(), plain, query, post, form, Map.of()));
         } finally {
             slots.release();
         }
@@ -110,12 +147,55 @@ public final class Forwarding implements ContainerRequestFilter {
         return PATHS.contains(rest) || rest.matches("label/[^/]+/values");
     }
 
+    private static Response confined(
+            Target to,
+            String path,
+            @Nullable String query,
+            boolean post,
+            byte[] form,
+            Scope scope) {
+        try {
+            if (to.multiTenant()) {
+                return answer(to, path, query, post, form, TenantHeader.addTo(Map.of(), scope));
+            }
+            if (path.equals(API + "metadata")) {
+                // It has no labels, so no team's part of it is known.
+                return json(200, "{\"status\":\"success\",\"data\":{}}");
+            }
+            String parameters =
+                    ScopedParameters.confine(
+                            new String(form, StandardCharsets.UTF_8)
+                                    + "&"
+                                    + (query == null ? "" : query),
+                            path.startsWith(API + "query"),
+                            scope,
+                            to.syntax());
+            return post
+                    ? answer(
+                            to,
+                            path,
+                            null,
+                            true,
+                            parameters.getBytes(StandardCharsets.UTF_8),
+                            Map.of())
+                    : answer(to, path, parameters, false, form, Map.of());
+        } catch (IllegalArgumentException | IOException e) {
+            return error(400, "bad_data", String.valueOf(e.getMessage()));
+        }
+    }
+
     private static Response answer(
-            Target to, String path, @Nullable String query, boolean post, byte[] form) {
-        Map<String, String> headers =
+            Target to,
+            String path,
+            @Nullable String query,
+            boolean post,
+            byte[] form,
+            Map<String, String> tenant) {
+        var headers = new HashMap<>(tenant);
+        headers.putAll(
                 post
                         ? Map.of("Content-Type", "application/x-www-form-urlencoded")
-                        : Map.of("Accept", "application/json");
+                        : Map.of("Accept", "application/json"));
         var failures = new StringBuilder();
         Transport.@Nullable Answer lastError = null;
         for (URI server : to.servers()) {
@@ -160,12 +240,17 @@ public final class Forwarding implements ContainerRequestFilter {
     }
 
     private static Response error(int status, String type, String message) {
-        String json =
-                "{\"status\":\"error\",\"errorType\":\""
-                        + type
-                        + "\",\"error\":\""
-                        + message.replaceAll("[\\\\\"\\p{Cntrl}]", "?")
-                        + "\"}";
+        return json(
+                status,
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("status", "error")
+                        .put("errorType", type)
+                        .put("error", message)
+                        .toString());
+    }
+
+    private static Response json(int status, String json) {
         return Response.status(status)
                 .type(MediaType.APPLICATION_JSON_TYPE)
                 .entity(json.getBytes(StandardCharsets.UTF_8))

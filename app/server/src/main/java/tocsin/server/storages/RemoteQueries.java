@@ -6,7 +6,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
+import tocsin.promql.ast.Printer;
 import tocsin.promql.eval.QueryException;
+import tocsin.promql.internal.ScopedSelectors;
+import tocsin.promql.parse.Parser;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.graph.QueryResult;
 import tocsin.server.ui.graph.QueryResult.Point;
@@ -24,19 +28,57 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Sends the console's queries to a storage that has the Prometheus query API.
-public final class RemoteQueries implements Queries.Storage {
+public final class RemoteQueries implements ConfinableQueries {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /// The parsed response takes many times this much memory.
     private static final int MAX_RESPONSE_MIB = 8;
 
+    private final Forwarding.Target target;
     private final Forwarding forwarding;
+    private final Optional<Scope> scope;
+    private final UnaryOperator<String> rewrite;
 
     public RemoteQueries(Forwarding.Target target) {
-        this.forwarding = new Forwarding(() -> Optional.of(target));
+        this(
+                target,
+                new Forwarding(() -> Optional.of(target)),
+                Optional.empty(),
+                UnaryOperator.identity());
+    }
+
+    private RemoteQueries(
+            Forwarding.Target target,
+            Forwarding forwarding,
+            Optional<Scope> scope,
+            UnaryOperator<String> rewrite) {
+        this.target = target;
+        this.forwarding = forwarding;
+        this.scope = scope;
+        this.rewrite = rewrite;
+    }
+
+    @Override
+    public Queries.Storage confinedTo(Scope team) {
+        return new RemoteQueries(target, forwarding, Optional.of(team), rewrite);
+    }
+
+    @Override
+    public Queries.Storage forRulesOf(Scope team) {
+        return target.multiTenant()
+                ? confinedTo(team)
+                : new RemoteQueries(
+                        target,
+                        forwarding,
+                        Optional.of(team),
+                        query ->
+                                Printer.print(
+                                        ScopedSelectors.replace(
+                                                Parser.parse(query, target.syntax()), team)));
     }
 
     @Override
@@ -58,11 +100,16 @@ public final class RemoteQueries implements Queries.Storage {
 
     private QueryResult send(String endpoint, String query, String times) {
         byte[] form =
-                ("query=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + times)
+                ("query=" + URLEncoder.encode(rewrite.apply(query), StandardCharsets.UTF_8) + times)
                         .getBytes(StandardCharsets.UTF_8);
         try (Response response =
                 forwarding
-                        .forward("POST", "api/v1/" + endpoint, null, new ByteArrayInputStream(form))
+                        .forward(
+                                "POST",
+                                "api/v1/" + endpoint,
+                                null,
+                                new ByteArrayInputStream(form),
+                                () -> scope)
                         .orElseThrow()) {
             return parse(response.getStatus(), (byte[]) response.getEntity());
         } catch (IOException e) {

@@ -104,7 +104,7 @@ public final class RoutedStorages {
 
             @Override
             public Expressions expressionsOf(RuleGroupSpec group) {
-                return serving(group).expressions();
+                return serving(group).expressions().expressionsOf(group);
             }
         };
     }
@@ -119,7 +119,7 @@ public final class RoutedStorages {
 
             @Override
             public SampleSink sinkOf(RuleGroupSpec group) {
-                return serving(group).samples();
+                return serving(group).samples().sinkOf(group);
             }
         };
     }
@@ -134,7 +134,7 @@ public final class RoutedStorages {
 
             @Override
             public TemplateExpander templatesOf(RuleGroupSpec group) {
-                return serving(group).templates();
+                return serving(group).templates().templatesOf(group);
             }
         };
     }

@@ -102,6 +102,7 @@ public final class AlertmanagersPart {
         ownPipeline = alerting.ownPipeline();
         external = own.externalLabels();
         relabel = alerting.relabel();
+        alertmanagers.useTenantLabel(own.scopes().label());
         alertmanagers.use(alerting.relabel(), ready);
     }
 

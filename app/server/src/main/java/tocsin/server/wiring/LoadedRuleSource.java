@@ -8,6 +8,7 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
 import tocsin.server.explain.RuleSource;
 import tocsin.server.reload.ConfigPart;
+import tocsin.server.storages.ConsoleQueries;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -18,10 +19,7 @@ import java.util.Optional;
 /// Gives explanations the running rules. Their queries run as ad-hoc queries, so they cannot delay
 /// an evaluation.
 record LoadedRuleSource(
-        RulesPart rules,
-        tocsin.server.ui.graph.Queries queries,
-        ConfigPart config,
-        AlertmanagersPart alertmanagers)
+        RulesPart rules, ConsoleQueries queries, ConfigPart config, AlertmanagersPart alertmanagers)
         implements RuleSource {
     @Override
     public List<RuleGroupView> groups() throws InterruptedException {
@@ -31,11 +29,7 @@ record LoadedRuleSource(
     @Override
     public List<RuleSource.Value> query(RuleGroupSpec group, String expression, Instant at) {
         Duration offset = group.queryOffset().orElse(config.own().evaluation().queryOffset());
-        return queries
-                .storage(queries.storageOf(group))
-                .instant(expression, at.minus(offset))
-                .series()
-                .stream()
+        return queries.readBy(group).instant(expression, at.minus(offset)).series().stream()
                 .map(series ->
                         new RuleSource.Value(
                                 series.labels(),

@@ -2,6 +2,7 @@ package tocsin.server.wiring;
 
 import tocsin.server.api.prometheus.OtlpWrite;
 import tocsin.server.flags.Options;
+import tocsin.server.http.RequestScope;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.otlp.OtlpOutcome;
 import tocsin.storage.otlp.OtlpReceiver;
@@ -26,7 +27,7 @@ record OtlpIngestion(OtlpReceiver receiver) implements OtlpWrite {
         try {
             byte[] protobuf =
                     encoding == Encoding.JSON ? OtlpJson.toProtobuf(message, memory) : message;
-            return switch (receiver.write(protobuf)) {
+            return switch (receiver.write(protobuf, RequestScope.current())) {
                 case OtlpOutcome.Read read ->
                         new Outcome.Read(
                                 encoding == Encoding.JSON

@@ -8,14 +8,17 @@ import org.slf4j.LoggerFactory;
 import tocsin.cluster.PeerChannel;
 import tocsin.config.TocsinFile;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryUse;
 import tocsin.mesh.wire.Lane;
+import tocsin.metering.internal.RequestMemory;
 import tocsin.rules.SampleCoverage;
 import tocsin.server.api.prometheus.OtlpWrite;
 import tocsin.server.api.prometheus.RemoteWrite;
 import tocsin.server.api.prometheus.TsdbAdmin;
 import tocsin.server.flags.Options;
+import tocsin.server.http.RequestScope;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.storage.ha.HaTracker;
@@ -136,12 +139,20 @@ final class SampleIngestion implements SampleCoverage {
     }
 
     RemoteWrite remoteWrite() {
-        return (protocol, message) ->
-                outcome(
-                        switch (protocol) {
-                            case V1 -> receiver.writeV1(message);
-                            case V2 -> receiver.writeV2(message);
-                        });
+        return (protocol, message) -> {
+            RemoteWriteReceiver own = receiver;
+            Optional<Scope> sender = RequestScope.current();
+            if (sender.isPresent()) {
+                // It copies the request.
+                RequestMemory.charge(message.length);
+                own = receiver.confinedTo(sender.get());
+            }
+            return outcome(
+                    switch (protocol) {
+                        case V1 -> own.writeV1(message);
+                        case V2 -> own.writeV2(message);
+                    });
+        };
     }
 
     /// Opens the OTLP endpoint, if it is enabled. Peers forward to it as soon as they see this

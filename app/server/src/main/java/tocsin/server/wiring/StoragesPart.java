@@ -16,8 +16,11 @@ import tocsin.http.HttpSettings;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.eval.Engine;
+import tocsin.promql.internal.PartitionedSource;
+import tocsin.promql.internal.ScopedSource;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.Expressions;
@@ -29,6 +32,7 @@ import tocsin.server.cli.rules.ReplayStorages;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
+import tocsin.server.storages.ConfinableQueries;
 import tocsin.server.storages.ConsoleQueries;
 import tocsin.server.storages.EngineQueries;
 import tocsin.server.storages.Forwarding;
@@ -37,7 +41,8 @@ import tocsin.server.storages.RemoteQueries;
 import tocsin.server.storages.RoutedStorages;
 import tocsin.server.storages.RoutedStorages.Served;
 import tocsin.server.storages.SenderTransport;
-import tocsin.server.ui.graph.Queries;
+import tocsin.server.storages.TenantSource;
+import tocsin.server.storages.UnlabelledSource;
 import tocsin.storage.local.DataFolder;
 import tocsin.storage.read.RecordedSeriesOverlay;
 import tocsin.storage.read.RemoteReadSource;
@@ -123,7 +128,17 @@ public final class StoragesPart {
     }
 
     /// Delegates to the storage that the API currently reads.
-    private final class ReadByApi implements SeriesSource {
+    private final class ReadByApi implements PartitionedSource {
+        @Override
+        public SeriesSource partOf(Scope scope) {
+            return ScopedSource.of(source, scope);
+        }
+
+        @Override
+        public boolean hasScopeLabel() {
+            return !(source instanceof TenantSource);
+        }
+
         @Override
         public Selector prepare(List<Matcher> matchers) {
             return source.prepare(matchers);
@@ -204,7 +219,7 @@ public final class StoragesPart {
     }
 
     private void routeConsole(Storages storages) {
-        Map<String, Queries.Storage> byName = new LinkedHashMap<>();
+        Map<String, ConfinableQueries> byName = new LinkedHashMap<>();
         byName.put(Storages.LOCAL, new EngineQueries(engine.over(localForApi)));
         open.forEach((name, each) -> {
             each.side()
@@ -246,7 +261,7 @@ public final class StoragesPart {
     private SampleSink sink(Storage storage) throws StartException {
         return storage.write().isPresent()
                 ? outgoing.to(
-                        storage.name(),
+                        storage,
                         storage.write().get(),
                         transport(storage.write().get().http(), MemoryUse.REQUESTS))
                 : store.own();
@@ -257,15 +272,14 @@ public final class StoragesPart {
             var _ = transport(storage.write().get().http(), MemoryUse.REQUESTS);
         }
         return switch (storage.source()) {
-            case Source.Query query -> pushed(query);
+            case Source.Query query -> pushed(query, storage.multiTenant());
             case Source.Read read ->
                     evaluated(
-                            storage,
-                            remoteRead(read, MemoryUse.RULE_EVALUATION),
-                            remoteRead(read, MemoryUse.QUERIES));
+                            remoteRead(storage, read, MemoryUse.RULE_EVALUATION),
+                            remoteRead(storage, read, MemoryUse.QUERIES));
             case Source.Folder(Path folder) -> {
-                SeriesSource opened = folder(folder);
-                yield evaluated(storage, opened, opened);
+                SeriesSource opened = withRecordedSeries(storage, folder(folder), store.store());
+                yield evaluated(opened, opened);
             }
         };
     }
@@ -278,12 +292,26 @@ public final class StoragesPart {
         }
     }
 
-    private SeriesSource remoteRead(Source.Read read, MemoryUse use) throws StartException {
-        return new RemoteReadSource(
+    private SeriesSource remoteRead(Storage storage, Source.Read read, MemoryUse use)
+            throws StartException {
+        var settings =
                 new RemoteReadSource.Settings(
-                        read.urls(), read.timeout(), read.chunks(), read.sampleLimit()),
-                transport(read.http(), use),
-                InstantSource.system());
+                        read.urls(), read.timeout(), read.chunks(), read.sampleLimit());
+        SenderTransport transport = transport(read.http(), use);
+        InstantSource clock = InstantSource.system();
+        SeriesSource all =
+                withRecordedSeries(
+                        storage, new RemoteReadSource(settings, transport, clock), store.store());
+        return storage.multiTenant()
+                ? new TenantSource(
+                        all,
+                        scope ->
+                                withRecordedSeries(
+                                        storage,
+                                        new RemoteReadSource(
+                                                settings, transport.forTenants(scope), clock),
+                                        UnlabelledSource.of(store.store(), scope)))
+                : all;
     }
 
     private SenderTransport transport(HttpSettings http, MemoryUse use) throws StartException {
@@ -294,38 +322,35 @@ public final class StoragesPart {
         }
     }
 
-    private Side evaluated(Storage storage, SeriesSource forRules, SeriesSource forApi) {
+    private Side evaluated(SeriesSource forRules, SeriesSource forApi) {
         return new Side(
-                sink ->
-                        served(
-                                engine.over(
-                                        withRecordedSeries(storage, forRules),
-                                        queries.ruleLimits()),
-                                sink),
-                Optional.of(withRecordedSeries(storage, forApi)),
+                sink -> served(engine.over(forRules, queries.ruleLimits()), sink),
+                Optional.of(forApi),
                 Optional.empty());
     }
 
-    private SeriesSource withRecordedSeries(Storage storage, SeriesSource external) {
+    private SeriesSource withRecordedSeries(
+            Storage storage, SeriesSource external, SeriesSource recorded) {
         return storage.write().isPresent()
                 ? external
                 : new RecordedSeriesOverlay(
-                        external, store.store(), () -> rules.recordedNames(storage.name()));
+                        external, recorded, () -> rules.recordedNames(storage.name()));
     }
 
-    private Side pushed(Source.Query query) throws StartException {
+    private Side pushed(Source.Query query, boolean multiTenant) throws StartException {
         SenderTransport transport = transport(query.http(), MemoryUse.QUERIES);
         var settings =
                 new QuerySettings(
                         query.urls(),
                         query.timeout(),
                         query.acceptsPartial() ? PartialAnswers.ACCEPT : PartialAnswers.FAIL);
-        Expressions expressions =
+        var remote =
                 new RemoteExpressions(
                         settings,
                         transport(query.http(), MemoryUse.RULE_EVALUATION),
                         queries.language(),
                         store.memory().pool(MemoryUse.RULE_EVALUATION));
+        Expressions expressions = multiTenant ? remote.withTenants() : remote;
         var target =
                 new Forwarding.Target(
                         query.urls(),
@@ -333,7 +358,9 @@ public final class StoragesPart {
                         (method, at, headers, body) ->
                                 transport.ask(
                                         new HttpSender.Request(
-                                                method, at, body, headers, query.timeout())));
+                                                method, at, body, headers, query.timeout())),
+                        multiTenant,
+                        queries.language());
         var templates =
                 new RuleTemplates(TemplateQueries.of(expressions), externalUrl, this::external);
         return new Side(
@@ -385,7 +412,7 @@ public final class StoragesPart {
     }
 
     /// Runs the web UI's queries.
-    public Queries consoleQueries() {
+    public ConsoleQueries consoleQueries() {
         return console;
     }
 }

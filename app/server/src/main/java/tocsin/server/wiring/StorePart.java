@@ -6,6 +6,7 @@ import tocsin.durable.NewerFormatException;
 import tocsin.labels.Labels;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
+import tocsin.promql.internal.ScopedSource;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleSink;
 import tocsin.server.api.prometheus.ExemplarSource;
@@ -14,6 +15,7 @@ import tocsin.server.api.prometheus.ListedSeries;
 import tocsin.server.api.prometheus.MetadataSource;
 import tocsin.server.api.prometheus.RemoteRead;
 import tocsin.server.flags.Options;
+import tocsin.server.http.RequestScope;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.SelfScrape;
@@ -140,7 +142,10 @@ public final class StorePart {
                         store, external, RemoteReadServer.Limits.DEFAULT, ListedSeries.MEMORY);
         return message -> {
             try {
-                return switch (server.read(message)) {
+                return switch (RequestScope.current()
+                        .map(server::confinedTo)
+                        .orElse(server)
+                        .read(message)) {
                     case RemoteReadServer.Answer.Samples(byte[] samples) ->
                             new RemoteRead.Outcome.Samples(samples);
                     case RemoteReadServer.Answer.Chunks chunks ->
@@ -163,7 +168,11 @@ public final class StorePart {
             long now = loop.now().toEpochMilli();
             List<FederatedSample> samples =
                     FederatedSample.select(
-                            store, selectors, now - lookback.toMillis(), now, ListedSeries.MEMORY);
+                            ScopedSource.of(store, RequestScope.current()),
+                            selectors,
+                            now - lookback.toMillis(),
+                            now,
+                            ListedSeries.MEMORY);
             Exposition format = Exposition.negotiate(accepted);
             return new Federation.Page(
                     format.contentType(), out -> format.write(samples, external.get(), out));
@@ -198,7 +207,9 @@ public final class StorePart {
     public MetadataSource metadata() {
         return () -> {
             var all = new LinkedHashMap<String, List<MetadataSource.Description>>();
-            metadata.all()
+            RequestScope.current()
+                    .map(metadata::all)
+                    .orElseGet(metadata::all)
                     .forEach((metric, descriptions) ->
                             all.put(
                                     metric,
@@ -218,6 +229,10 @@ public final class StorePart {
                         .exemplars()
                         .find(selections.stream().map(ValueTest::of).toList(), from, to)
                         .stream()
+                        .filter(of ->
+                                RequestScope.current()
+                                        .map(scope -> scope.contains(of.series()))
+                                        .orElse(true))
                         .map(StorePart::shown)
                         .toList();
     }

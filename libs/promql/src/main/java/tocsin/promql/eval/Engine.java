@@ -2,12 +2,16 @@ package tocsin.promql.eval;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.ValueType;
+import tocsin.promql.internal.PartitionedSource;
+import tocsin.promql.internal.ScopedSelectors;
+import tocsin.promql.internal.ScopedSource;
 import tocsin.promql.parse.ParseException;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.source.SeriesSource;
@@ -37,12 +41,15 @@ public final class Engine {
     /// Serializes the retries of queries that exceeded the global budget.
     private final QuerySlots large;
 
-    private final AtomicLong samples = new AtomicLong();
+    private final AtomicLong samples;
 
     /// The samples in responses that are being written.
-    private final AtomicLong written = new AtomicLong();
+    private final AtomicLong written;
 
-    private final PendingResponses responses = new PendingResponses(System::nanoTime);
+    private final PendingResponses responses;
+
+    /// Applied to each query after parsing.
+    private final UnaryOperator<Expr> rewrite;
 
     /// An engine over a source.
     public Engine(
@@ -53,6 +60,39 @@ public final class Engine {
         this.metrics = metrics;
         this.slots = new QuerySlots(limits.maxConcurrency(), limits.maxWaiting(), metrics);
         this.large = new QuerySlots(1, limits.maxWaiting(), metrics);
+        this.samples = new AtomicLong();
+        this.written = new AtomicLong();
+        this.responses = new PendingResponses(System::nanoTime);
+        this.rewrite = UnaryOperator.identity();
+    }
+
+    private Engine(Engine whole, Scope scope, UnaryOperator<Expr> rewrite) {
+        this.source = ScopedSource.of(whole.source, scope);
+        this.options = whole.options;
+        this.limits = whole.limits;
+        this.metrics = whole.metrics;
+        this.slots = whole.slots;
+        this.large = whole.large;
+        this.samples = whole.samples;
+        this.written = whole.written;
+        this.responses = whole.responses;
+        this.rewrite = rewrite;
+    }
+
+    /// A view of this engine that reads only the series in a scope. It shares all limits.
+    public Engine confinedTo(Scope scope) {
+        return new Engine(this, scope, rewrite);
+    }
+
+    /// Like [#confinedTo], for rules: the scope's matcher replaces a selector's own on that label.
+    public Engine forRulesOf(Scope scope) {
+        return source instanceof PartitionedSource parts && !parts.hasScopeLabel()
+                ? confinedTo(scope)
+                : new Engine(this, scope, expr -> ScopedSelectors.replace(expr, scope));
+    }
+
+    private Expr parse(String query) {
+        return rewrite.apply(Parser.parse(query, options.parser()));
     }
 
     /// Creates the engine for user queries, whose limits are exported as metrics.
@@ -243,7 +283,7 @@ public final class Engine {
     ///
     /// @throws tocsin.promql.parse.ParseException when it is not well formed
     public Prepared prepare(String query) {
-        return new Prepared(this, query, Parser.parse(query, options.parser()), null);
+        return new Prepared(this, query, parse(query), null);
     }
 
     /// Finds the common subexpressions of queries that run at the same timestamps.
@@ -251,14 +291,14 @@ public final class Engine {
     /// @param written the metric names that the queries record
     /// @throws tocsin.promql.parse.ParseException if a query is malformed
     public Sharing sharing(Collection<String> queries, Set<String> written) {
-        return new Sharing(queries, written, options.parser());
+        return new Sharing(queries.stream().map(this::parse).toList(), written);
     }
 
     /// Compiles one of several queries that share what they have in common; the caller closes it.
     ///
     /// @throws tocsin.promql.parse.ParseException when it is not well formed
     public Prepared prepare(String query, Sharing sharing) {
-        return new Prepared(this, query, Parser.parse(query, options.parser()), sharing);
+        return new Prepared(this, query, parse(query), sharing);
     }
 
     Plan plan(Expr expr, @Nullable Sharing sharing) {

@@ -6,8 +6,6 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.ValueType;
-import tocsin.promql.parse.Parser;
-import tocsin.promql.parse.ParserOptions;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -43,11 +41,10 @@ public final class Sharing {
     /// What these queries have in common.
     ///
     /// @param written names of metrics that their results are written under
-    /// @throws tocsin.promql.parse.ParseException when one of them is not well formed
-    Sharing(Collection<String> queries, Set<String> written, ParserOptions options) {
+    Sharing(Collection<Expr> queries, Set<String> written) {
         this.written = Set.copyOf(written);
         var seen = new HashSet<String>();
-        queries.forEach(query -> count(Parser.parse(query, options), seen));
+        queries.forEach(query -> count(query, seen));
     }
 
     /// Counts repeated expressions, without descending into one that was already seen.

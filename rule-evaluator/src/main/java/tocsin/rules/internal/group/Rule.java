@@ -3,6 +3,7 @@ package tocsin.rules.internal.group;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.rules.Expression;
 import tocsin.rules.ExpressionLink;
 import tocsin.rules.Expressions;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +41,7 @@ public final class Rule {
     private final String formerKey;
     private final long id;
     private final Expression expression;
+    private final Optional<Scope> scope;
     private @Nullable String graphPath;
     private final EvaluationHistory history = new EvaluationHistory();
     private Set<Labels> written = new HashSet<>();
@@ -60,9 +63,10 @@ public final class Rule {
     private Instant awaitsSince = Instant.MIN;
 
     /// `place` numbers the rules that have the same identity within a group.
-    Rule(RuleSpec spec, String group, int place, Expression expression) {
+    Rule(RuleSpec spec, RuleGroupSpec of, int place, Expression expression) {
         this.spec = spec;
-        this.group = group;
+        this.group = of.key();
+        this.scope = of.scope();
         this.key = group + ";" + spec.identity() + ";" + place;
         this.formerKey = group + ";" + spec.formerIdentity() + ";" + place;
         this.id = Slots.hash(Labels.of("rule", key));
@@ -78,7 +82,7 @@ public final class Rule {
         Expressions language = expressions.together(together(group));
         for (RuleSpec rule : group.rules()) {
             int place = places.merge(rule.identity(), 1, Integer::sum);
-            rules.add(new Rule(rule, group.key(), place, language.compile(rule.expression())));
+            rules.add(new Rule(rule, group, place, language.compile(rule.expression())));
         }
         return rules;
     }
@@ -97,6 +101,19 @@ public final class Rule {
 
     public RuleSpec spec() {
         return spec;
+    }
+
+    /// The only series that it reads; empty for all.
+    public Optional<Scope> scope() {
+        return scope;
+    }
+
+    /// Whether one of two rules can read what the other writes. Those of different teams cannot.
+    public boolean sharesSeriesWith(Rule other) {
+        return scope.isEmpty()
+                || other.scope.isEmpty()
+                || !scope.get().label().equals(other.scope.get().label())
+                || !Collections.disjoint(scope.get().values(), other.scope.get().values());
     }
 
     /// The rule's identity in the replicated state.

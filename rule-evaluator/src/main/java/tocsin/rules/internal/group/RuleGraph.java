@@ -31,10 +31,15 @@ public record RuleGraph(Map<String, Set<String>> inputs, List<List<String>> cycl
         var reads = new ArrayList<BitSet>();
         for (int i = 0; i < keys.size(); i++) {
             BitSet found = new BitSet();
-            for (Rule rule : groups.getOrDefault(keys.get(i), List.of())) {
+            List<Rule> own = groups.getOrDefault(keys.get(i), List.of());
+            for (Rule rule : own) {
                 rule.expression().selectors().forEach(selector -> add(selector, producers, found));
             }
             found.clear(i);
+            for (int producer : found.stream().toArray()) {
+                Rule any = groups.getOrDefault(keys.get(producer), List.of()).getFirst();
+                found.set(producer, own.getFirst().sharesSeriesWith(any));
+            }
             reads.add(found);
         }
         return of(keys, reads);

@@ -1,8 +1,11 @@
 package tocsin.rules.internal.group;
 
+import com.google.re2j.Pattern;
+
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the rules that read or write a series, among those that read pushed samples. Confined to
@@ -86,28 +90,58 @@ public final class RuleIndex {
         return writers.getOrDefault(name, List.of());
     }
 
+    /// The selectors that may read a rule's results.
+    public List<Reader> readers(Rule writer) {
+        return readers(writer.output()).stream()
+                .filter(reader -> reader.entry().rule().sharesSeriesWith(writer))
+                .toList();
+    }
+
     /// The selectors of a rule, and of the recording rules that it reads directly or indirectly.
     public List<Source> sources(Rule rule) {
         return sources.computeIfAbsent(
                 rule.key(),
                 key -> {
                     var found = new ArrayList<Source>();
-                    get(key).ifPresent(entry -> addSources(entry, 0, new HashSet<>(), found));
+                    get(key).ifPresent(entry -> addSources(rule, entry, 0, new HashSet<>(), found));
                     return List.copyOf(found);
                 });
     }
 
-    private void addSources(Entry entry, long downstream, Set<String> seen, List<Source> into) {
-        if (!seen.add(entry.rule().key())) {
+    private void addSources(
+            Rule reader, Entry entry, long downstream, Set<String> seen, List<Source> into) {
+        if (!reader.sharesSeriesWith(entry.rule()) || !seen.add(entry.rule().key())) {
             return;
         }
         long delay = downstream + entry.group().interval().toMillis();
         for (PushedExpression.Read read : entry.expression().reads()) {
             if (!read.matchers().isEmpty()) {
-                into.add(new Source(entry.expression(), read, delay));
-                recorders(read).forEach(recorder -> addSources(recorder, delay, seen, into));
+                into.add(
+                        new Source(
+                                entry.expression(),
+                                withoutOtherTeams(read, reader, entry.rule()),
+                                delay));
+                recorders(read)
+                        .forEach(recorder -> addSources(reader, recorder, delay, seen, into));
             }
         }
+    }
+
+    /// A rule without a scope may record for all teams. Of its input, only a team's own series and
+    /// those of no team can hold that team's alerts.
+    private static PushedExpression.Read withoutOtherTeams(
+            PushedExpression.Read read, Rule reader, Rule recorder) {
+        if (reader.scope().isEmpty() || recorder.scope().isPresent()) {
+            return read;
+        }
+        Scope scope = reader.scope().get();
+        String ownOrNone =
+                scope.values().stream()
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("|", "", "|"));
+        var matchers = new ArrayList<>(read.matchers());
+        matchers.add(Matcher.promql(MatchType.MATCHES, scope.label(), ownOrNone));
+        return new PushedExpression.Read(matchers, read.offset(), read.range(), read.reach());
     }
 
     private List<Entry> recorders(PushedExpression.Read read) {

@@ -46,8 +46,12 @@ public final class GroupDefinitions {
                 0);
     }
 
+    /// The key without the directory. A team's group keeps it, because the directory may be all
+    /// that distinguishes it from another team's.
     public static String shortKey(RuleGroupSpec spec) {
-        return spec.key().substring(spec.file().lastIndexOf('/') + 1);
+        return spec.scope().isPresent()
+                ? spec.key()
+                : spec.key().substring(spec.file().lastIndexOf('/') + 1);
     }
 
     private static long definitionHash(RuleGroupSpec spec) {

@@ -48,9 +48,13 @@ final class RewindQueue {
     }
 
     /// Marks the rules that have read, or written, the times of late samples.
-    void late(SeriesName name, Arrivals.Range range) {
-        index.readers(name).forEach(reader -> markReader(reader, range));
-        index.writers(name).forEach(writer -> mark(writer, range.oldest(), range.newest()));
+    void late(Arrivals.Origin origin, Arrivals.Range range) {
+        index.readers(origin.name()).stream()
+                .filter(reader -> origin.concerns(reader.entry().rule()))
+                .forEach(reader -> markReader(reader, range));
+        index.writers(origin.name()).stream()
+                .filter(writer -> origin.concerns(writer.rule()))
+                .forEach(writer -> mark(writer, range.oldest(), range.newest()));
     }
 
     /// Marks the rules of other groups that ran before a group had written these results.
@@ -61,7 +65,7 @@ final class RewindQueue {
                         group.key(),
                         _ ->
                                 group.rules().stream()
-                                        .flatMap(rule -> index.readers(rule.output()).stream())
+                                        .flatMap(rule -> index.readers(rule).stream())
                                         .filter(reader ->
                                                 !reader.entry().group().key().equals(group.key()))
                                         .distinct()
@@ -104,7 +108,7 @@ final class RewindQueue {
                 waiting.put(key, from);
                 oldest = earlier(oldest, from);
                 SeriesName output = entry.rule().output();
-                index.readers(output).forEach(reader -> open.add(reader.entry()));
+                index.readers(entry.rule()).forEach(reader -> open.add(reader.entry()));
                 index.writers(output).stream()
                         .filter(other -> other.group().equals(entry.group()))
                         .forEach(open::add);

@@ -105,6 +105,11 @@ final class Rewinder implements LateSamples {
     /// Call it when the groups have been replaced, and before the new ones start.
     void rulesLoaded() {
         queue.rulesLoaded();
+        arrivals.separate(
+                queue.index().all().stream()
+                        .flatMap(entry -> entry.rule().scope().stream())
+                        .distinct()
+                        .toList());
         context.expressions().watch(arrivals);
         if (!started && !queue.index().all().isEmpty()) {
             started = true;
@@ -149,8 +154,8 @@ final class Rewinder implements LateSamples {
     /// Marks the rules that late samples affect. A group calls it before it moves on to a new time,
     /// which has then seen them.
     void noticeLateSamples() {
-        arrivals.drain((name, range) -> {
-            queue.late(name, range);
+        arrivals.drain((origin, range) -> {
+            queue.late(origin, range);
             backlogQueued |= firstMarked.isPresent();
         });
     }

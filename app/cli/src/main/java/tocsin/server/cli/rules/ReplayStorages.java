@@ -5,6 +5,7 @@ import tocsin.config.Storages.Source;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
 import tocsin.http.Network;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SeriesSource;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// Opens the storages that the groups of one replay read, for the command and for the server.
@@ -36,45 +38,59 @@ public record ReplayStorages(
     ///
     /// @throws IllegalArgumentException if an `http_config` is unusable
     public Function<RuleGroupSpec, SeriesSource> open(List<RuleGroupSpec> groups) {
-        Map<String, SeriesSource> byName = new HashMap<>();
-        groups.forEach(group -> byName.computeIfAbsent(nameOf(group), this::open));
-        return group -> Objects.requireNonNull(byName.get(nameOf(group)));
+        Map<Key, SeriesSource> opened = new HashMap<>();
+        groups.forEach(group ->
+                opened.computeIfAbsent(keyOf(group), key -> open(key.storage(), key.tenant())));
+        return group -> Objects.requireNonNull(opened.get(keyOf(group)));
     }
 
-    private String nameOf(RuleGroupSpec group) {
-        return storages.of(group.file(), group.name());
+    /// @param tenant present for a team's part of a multi-tenant storage
+    private record Key(String storage, Optional<Scope> tenant) {}
+
+    private Key keyOf(RuleGroupSpec group) {
+        String name = storages.of(group.file(), group.name());
+        boolean multiTenant =
+                storages.all().stream()
+                        .anyMatch(each -> each.name().equals(name) && each.multiTenant());
+        return new Key(name, multiTenant ? group.scope() : Optional.empty());
     }
 
-    private SeriesSource open(String name) {
+    private SeriesSource open(String name, Optional<Scope> tenant) {
         return storages.all().stream()
                 .filter(storage -> storage.name().equals(name))
                 .findFirst()
                 .map(storage ->
                         switch (storage.source()) {
-                            case Source.Query query -> query(query);
-                            case Source.Read read -> read(read);
+                            case Source.Query query -> query(query, tenant);
+                            case Source.Read read -> read(read, tenant);
                             case Source.Folder _ -> onDisk.apply(name);
                         })
                 .orElseGet(() -> onDisk.apply(name));
     }
 
-    private SeriesSource query(Source.Query query) {
+    private SeriesSource query(Source.Query query, Optional<Scope> tenant) {
         var settings =
                 new QuerySettings(
                         query.urls(),
                         query.timeout(),
                         query.acceptsPartial() ? PartialAnswers.ACCEPT : PartialAnswers.FAIL);
-        return new RemoteExpressions(
-                        settings, transport(query.http()), ParserOptions.SERVER, memory)
-                .history();
+        var server =
+                new RemoteExpressions(
+                        settings, transport(query.http()), ParserOptions.SERVER, memory);
+        return tenant.map(server::historyOfTenant).orElseGet(server::history);
     }
 
-    private SeriesSource read(Source.Read read) {
+    private SeriesSource read(Source.Read read, Optional<Scope> tenant) {
         var settings =
                 new RemoteReadSource.Settings(
                         read.urls(), read.timeout(), read.chunks(), read.sampleLimit());
+        Transport transport = transport(read.http());
         return RemoteSource.of(
-                new RemoteReadSource(settings, transport(read.http()), InstantSource.system()));
+                new RemoteReadSource(
+                        settings,
+                        tenant.map(transport::forTenants).orElse(transport),
+                        InstantSource.system()),
+                tenant.isPresent());
     }
 
     private Transport transport(HttpSettings http) {

@@ -10,6 +10,8 @@ import jakarta.ws.rs.core.UriInfo;
 import tocsin.config.web.Role;
 import tocsin.labels.Matcher;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +25,7 @@ import java.util.function.Function;
 /// `/admin/tsdb`: deletion and snapshots, behind `--web.enable-admin-api`.
 @Path("/api/v1/admin/tsdb")
 @RequiresRole(Role.ADMIN)
+@Scoped(Scoping.REFUSED)
 public final class AdminResource {
     private final Optional<TsdbAdmin> storage;
     private final Function<String, List<Matcher>> selectors;

@@ -4,12 +4,16 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
+
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /// `/status/tsdb/blocks`: the blocks of the embedded store.
 @Path("/api/v1/status/tsdb/blocks")
+@Scoped(Scoping.REFUSED)
 public final class BlocksResource {
     private final Supplier<List<Map<String, Object>>> blocks;
 

@@ -17,6 +17,8 @@ import tocsin.rules.promql.Selectors;
 import tocsin.server.api.prometheus.ExemplarSource.Exemplar;
 import tocsin.server.api.prometheus.ExemplarSource.OfSeries;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +28,7 @@ import java.util.function.Function;
 
 /// `/query_exemplars`: the exemplars of the series that a query selects.
 @Path("/api/v1/query_exemplars")
+@Scoped(Scoping.CONFINED)
 public final class ExemplarsResource {
     private final ExemplarSource source;
     private final Function<String, Expr> parser;

@@ -9,6 +9,8 @@ import tocsin.promql.ast.Function;
 import tocsin.promql.ast.Functions;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.parse.ParserOptions;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.TreeMap;
 
 /// `/features`: the capabilities of this server.
 @Path("/api/v1/features")
+@Scoped(Scoping.SHARED)
 public final class FeaturesResource {
     private static final String API =
             "exclude_alerts format_query label_values_match labels_limit parse_query post_queries"

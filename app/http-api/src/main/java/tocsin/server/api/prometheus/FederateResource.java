@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Matcher;
 import tocsin.promql.source.SourceException;
 import tocsin.server.http.ErrorShape;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.util.List;
 import java.util.function.Function;
@@ -21,6 +23,7 @@ import java.util.zip.DeflaterOutputStream;
 
 /// `GET /federate`: the newest sample of each matching series, for a Prometheus to scrape.
 @Path("/federate")
+@Scoped(Scoping.CONFINED)
 public final class FederateResource {
     private final Federation federation;
     private final Function<String, List<Matcher>> selectors;

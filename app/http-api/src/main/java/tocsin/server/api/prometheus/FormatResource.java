@@ -12,6 +12,8 @@ import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Pretty;
 import tocsin.promql.parse.ParseException;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +21,7 @@ import java.util.function.Function;
 
 /// `/api/v1/format_query`.
 @Path("/api/v1")
+@Scoped(Scoping.SHARED)
 public final class FormatResource {
     private final Function<String, Expr> parser;
 

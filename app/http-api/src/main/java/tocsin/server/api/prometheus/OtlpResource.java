@@ -13,6 +13,8 @@ import tocsin.server.api.prometheus.OtlpWrite.Encoding;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import java.util.zip.ZipException;
 /// `POST /api/v1/otlp/v1/metrics`: OpenTelemetry metrics in protobuf or JSON. Rejected points are
 /// reported as a partial success.
 @Path("/api/v1/otlp/v1/metrics")
+@Scoped(Scoping.CONFINED)
 public final class OtlpResource {
     private static final String PROTOBUF = "application/x-protobuf";
     private static final String JSON = "application/json";

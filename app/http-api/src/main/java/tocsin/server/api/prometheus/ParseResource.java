@@ -11,6 +11,8 @@ import tocsin.config.web.Role;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.parse.ParseException;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +20,7 @@ import java.util.function.Function;
 
 /// `/parse_query`: the syntax tree for the explain view of the Prometheus UI.
 @Path("/api/v1/parse_query")
+@Scoped(Scoping.SHARED)
 public final class ParseResource {
     private final Function<String, Expr> parser;
 

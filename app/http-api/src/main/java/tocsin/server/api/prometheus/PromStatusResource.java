@@ -7,9 +7,14 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.duration.DurationText;
+import tocsin.labels.Scope;
+import tocsin.promql.internal.ScopedSource;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
+import tocsin.server.http.RequestScope;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -17,9 +22,11 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// `/status/*`, which clients such as Grafana use to identify the server.
 @Path("/api/v1")
+@Scoped(Scoping.SHARED)
 public final class PromStatusResource {
     private static final String HEAD = "prometheus_tsdb_head_";
     private static final String LOADED =
@@ -39,6 +46,7 @@ public final class PromStatusResource {
     /// The configuration of the rule engine.
     @GET
     @Path("status/config")
+    @Scoped(Scoping.REFUSED)
     public Response config() {
         return tree(Map.of("yaml", process.config().get()));
     }
@@ -110,10 +118,12 @@ public final class PromStatusResource {
     /// Cardinality statistics.
     @GET
     @Path("status/tsdb")
+    @Scoped(Scoping.CONFINED)
     public Response store(@Context UriInfo uri) {
         int limit = limit(Parameters.of(uri).text("limit"));
         var status = new StoreStatus();
-        try (var selector = series.prepare(List.of())) {
+        Optional<Scope> scope = RequestScope.current();
+        try (var selector = ScopedSource.of(series, scope).prepare(List.of())) {
             for (Series each : ListedSeries.select(selector, Long.MIN_VALUE, Long.MAX_VALUE)) {
                 status.add(each.labels());
             }
@@ -121,7 +131,8 @@ public final class PromStatusResource {
             throw new PromException(PromException.Kind.INTERNAL, String.valueOf(e.getMessage()));
         }
         var head = new LinkedHashMap<String, Object>();
-        head.put("chunkCount", (long) process.gauge(HEAD + "chunks"));
+        // Chunks are not counted by team.
+        head.put("chunkCount", scope.isPresent() ? 0 : (long) process.gauge(HEAD + "chunks"));
         head.put("minTime", (long) process.gauge(HEAD + "min_time"));
         head.put("maxTime", (long) process.gauge(HEAD + "max_time"));
         return tree(status.tree(head, limit));

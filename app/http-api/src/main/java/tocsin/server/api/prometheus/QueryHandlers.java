@@ -18,6 +18,7 @@ import tocsin.promql.parse.ParseException;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ClientWatch.Watching;
 import tocsin.server.http.FastPathHandler;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoping;
 import tocsin.server.http.SlowClientLimiter;
 
@@ -89,7 +90,7 @@ public final class QueryHandlers {
                             path,
                             Set.of("GET", "HEAD", "POST"),
                             Role.VIEWER,
-                            Scoping.REFUSED,
+                            Scoping.CONFINED,
                             new PromConventions(),
                             /* priority= */ false);
             this.local = local;
@@ -144,7 +145,7 @@ public final class QueryHandlers {
                 parameters,
                 limit,
                 client,
-                wishes -> engine.instant(query, at.toEpochMilli(), wishes));
+                wishes -> confined().instant(query, at.toEpochMilli(), wishes));
     }
 
     private Response range(Parameters parameters, Request client) {
@@ -169,7 +170,14 @@ public final class QueryHandlers {
         }
         String query = parameters.text("query");
         return respond(
-                parameters, limit, client, wishes -> engine.range(query, start, end, step, wishes));
+                parameters,
+                limit,
+                client,
+                wishes -> confined().range(query, start, end, step, wishes));
+    }
+
+    private Engine confined() {
+        return RequestScope.current().map(engine::confinedTo).orElse(engine);
     }
 
     private static Wishes wishes(Parameters parameters, Cancellation cancellation) {

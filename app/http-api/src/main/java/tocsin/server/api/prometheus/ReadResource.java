@@ -11,6 +11,8 @@ import tocsin.metering.internal.RequestMemory;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +20,7 @@ import java.util.List;
 
 /// `POST /api/v1/read`: remote read.
 @Path("/api/v1/read")
+@Scoped(Scoping.CONFINED)
 public final class ReadResource {
     /// Prometheus compares this text with the header, including the space that a parsed media type
     /// would lose.

@@ -12,6 +12,9 @@ import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
+import tocsin.server.http.RequestScope;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +24,7 @@ import java.util.function.Predicate;
 
 /// `GET /api/v1/rules` and `GET /api/v1/alerts`.
 @Path("/api/v1")
+@Scoped(Scoping.CONFINED)
 public final class RulesResource {
     private final RuleViews rules;
     private final Function<String, List<Matcher>> selectors;
@@ -44,6 +48,7 @@ public final class RulesResource {
         List<String> files = parameters.all("file[]");
         List<RuleGroupView> groups =
                 rules.groups().stream()
+                        .filter(group -> group.spec().isWithin(RequestScope.current()))
                         .filter(group -> names.isEmpty() || names.contains(group.spec().name()))
                         .filter(group -> files.isEmpty() || files.contains(group.spec().file()))
                         .map(group -> only(group, filter))
@@ -115,6 +120,8 @@ public final class RulesResource {
                 alerts.addAll(rule.alerts());
             }
         }
+        RequestScope.current()
+                .ifPresent(scope -> alerts.removeIf(alert -> !scope.contains(alert.labels())));
         return Envelope.data(json -> {
             json.writeStartObject();
             json.writeFieldName("alerts");

@@ -15,11 +15,15 @@ import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Quoting;
+import tocsin.promql.internal.ScopedSource;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.server.http.ListingMemory;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,6 +40,7 @@ import java.util.function.Function;
 
 /// `/series`, `/labels`, `/label/{name}/values` and `/metadata`.
 @Path("/api/v1")
+@Scoped(Scoping.CONFINED)
 public final class SeriesResource {
     private static final List<String> TRUNCATED = List.of("results truncated due to limit");
 
@@ -55,6 +60,10 @@ public final class SeriesResource {
         this.source = source;
         this.selectors = selectors;
         this.metadata = metadata;
+    }
+
+    private SeriesSource source() {
+        return ScopedSource.of(source, RequestScope.current());
     }
 
     /// The label sets that match any of the selectors.
@@ -108,7 +117,7 @@ public final class SeriesResource {
     private Response labels(Parameters parameters) {
         return listed(
                 parameters,
-                source::names,
+                source()::names,
                 (labels, names) -> labels.forEachLabel((name, _) -> names.add(name)));
     }
 
@@ -123,7 +132,7 @@ public final class SeriesResource {
         }
         return listed(
                 parameters,
-                (from, to) -> source.values(name, from, to),
+                (from, to) -> source().values(name, from, to),
                 (labels, values) -> labels.find(name).ifPresent(values::add));
     }
 
@@ -234,7 +243,7 @@ public final class SeriesResource {
             return;
         }
         for (List<Matcher> matchers : all) {
-            try (var selector = source.prepare(matchers)) {
+            try (var selector = source().prepare(matchers)) {
                 for (Series series : ListedSeries.select(selector, after, to)) {
                     if (series.mayHold(after, to)) {
                         each.accept(series.labels());
@@ -249,7 +258,7 @@ public final class SeriesResource {
     /// Avoids visiting every series for a range without data.
     private boolean nothingIn(long after, long to) {
         try {
-            return source.names(after, to).filter(Set::isEmpty).isPresent();
+            return source().names(after, to).filter(Set::isEmpty).isPresent();
         } catch (SourceException e) {
             throw failed(e);
         }

@@ -7,6 +7,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.alertmanagers.Alertmanagers;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Map;
 /// Lists the external Alertmanagers. The scrape endpoints return empty results in Prometheus's
 /// format, so that clients keep working.
 @Path("/api/v1")
+@Scoped(Scoping.SHARED)
 public final class TargetsResource {
     private final Known alertmanagers;
 

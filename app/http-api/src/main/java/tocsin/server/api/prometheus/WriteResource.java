@@ -16,6 +16,8 @@ import tocsin.server.api.prometheus.RemoteWrite.Protocol;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +27,7 @@ import java.util.TreeMap;
 
 /// `POST /api/v1/write`: remote write 1.0 and 2.0.
 @Path("/api/v1/write")
+@Scoped(Scoping.CONFINED)
 public final class WriteResource {
     private final RemoteWrite storage;
     private final MessageMemory memory;

@@ -1,0 +1,71 @@
+package tocsin.rules.internal.group;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
+import tocsin.rules.EvaluationException;
+import tocsin.rules.Expression;
+import tocsin.rules.Expressions;
+import tocsin.rules.SampleSink.Sample;
+
+import java.util.List;
+import java.util.Objects;
+
+/// The expressions of a storage, confined to a team. Two are equal if their storage and team are,
+/// so that a reload leaves the team's unchanged groups running.
+
+public final class ScopedExpressions implements Expressions {
+    private final Expressions storage;
+    private final Scope scope;
+    private final Expressions confined;
+
+    /// @param confined reads only what `storage` has in the scope
+    public ScopedExpressions(Expressions storage, Scope scope, Expressions confined) {
+        this.storage = storage;
+        this.scope = scope;
+        this.confined = confined;
+    }
+
+    @Override
+    public Expression compile(String text) {
+        return confined.compile(text);
+    }
+
+    @Override
+    public Expressions together(Together group) {
+        return confined.together(group);
+    }
+
+    /// A multi-tenant storage keeps a team's series without its label, so that is put back.
+    @Override
+    public List<Sample> lastOf(List<Matcher> matchers, long fromExclusive, long toInclusive)
+            throws EvaluationException {
+        List<Matcher> others =
+                matchers.stream().filter(each -> !each.name().equals(scope.label())).toList();
+        return confined.lastOf(others, fromExclusive, toInclusive).stream()
+                .map(this::labelled)
+                .toList();
+    }
+
+    private Sample labelled(Sample sample) {
+        Labels labels =
+                scope.onlyValue()
+                        .map(team -> sample.labels().with(scope.label(), team))
+                        .orElse(sample.labels());
+        return new Sample(labels, sample.timestampMillis(), sample.value(), sample.histogram());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ScopedExpressions that
+                && storage.equals(that.storage)
+                && scope.equals(that.scope);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(storage, scope);
+    }
+}

@@ -1,0 +1,36 @@
+package tocsin.rules.internal.group;
+
+import tocsin.rules.SampleSink;
+
+import java.util.List;
+
+/// Writes a tenant's results without the scope's label, as a multi-tenant storage keeps them.
+
+public record UnlabelledSink(SampleSink tenant, String label) implements SampleSink {
+    @Override
+    public List<Refused> append(List<Sample> samples) {
+        return tenant.append(unlabelled(samples));
+    }
+
+    @Override
+    public List<Refused> replace(List<Sample> samples) {
+        return tenant.replace(unlabelled(samples));
+    }
+
+    @Override
+    public boolean isShared() {
+        return tenant.isShared();
+    }
+
+    private List<Sample> unlabelled(List<Sample> samples) {
+        List<String> names = List.of(label);
+        return samples.stream()
+                .map(each ->
+                        new Sample(
+                                each.labels().without(names),
+                                each.timestampMillis(),
+                                each.value(),
+                                each.histogram()))
+                .toList();
+    }
+}
