@@ -291,7 +291,7 @@ record HttpRoutes(
                 () -> PeerProgress.of(mesh.inDetail()),
                 ruleStatus(),
                 new ReplayPage.Replaying(replays, making),
-                storages.consoleQueries(),
+                storages.consoleQueries().forRequests(),
                 explainService(),
                 new PipelineAckService(pipeline),
                 () -> pipeline.config().pipeline().route(),
