@@ -221,3 +221,23 @@ tests:
     alert_rule_test:
       - {alertname: TocsinHeartbeat, eval_time: 10m, exp_alerts: [{exp_labels: {severity: none}}]}
       - {alertname: TocsinHeartbeat, eval_time: 20m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - {series: 'tocsin_team_documents_rejected{job="tocsin", instance="a", scope="shop"}', values: _x10 1x50}
+      - {series: 'tocsin_team_documents_rejected{job="tocsin", instance="b", scope="shop"}', values: _x10 1x50}
+      - {series: 'tocsin_team_limit_reached_total{job="tocsin", instance="a", scope="bank", limit="max_series"}', values: 5x60}
+      - {series: 'tocsin_team_limit_reached_total{job="tocsin", instance="a", scope="shop", limit="max_series"}', values: 0x19 1+1x40}
+    alert_rule_test:
+      - {alertname: TocsinTeamConfigRejected, eval_time: 14m, exp_alerts: []}
+      - alertname: TocsinTeamConfigRejected
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {job: tocsin, scope: shop, severity: warning}
+            exp_annotations: {summary: "Rules or routes of shop were rejected.", runbook: "docs/monitoring.md#tocsinteamconfigrejected"}
+      - {alertname: TocsinTeamLimitReached, eval_time: 19m, exp_alerts: []}
+      - alertname: TocsinTeamLimitReached
+        eval_time: 21m
+        exp_alerts:
+          - exp_labels: {job: tocsin, scope: shop, limit: max_series, severity: warning}
+            exp_annotations: {summary: "shop has reached its limit max_series.", runbook: "docs/monitoring.md#tocsinteamlimitreached"}

@@ -99,6 +99,21 @@ groups:
           summary: "{{ $labels.instance }} skips evaluations of {{ $labels.rule_group }}."
           runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinruleevaluationsmissed'
 
+      - alert: TocsinTeamConfigRejected
+        expr: max without (instance, pod) (tocsin_team_documents_rejected{job="tocsin"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Rules or routes of {{ or $labels.scope \"a team\" }} were rejected."
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinteamconfigrejected'
+
+      - alert: TocsinTeamLimitReached
+        expr: sum without (instance, pod) (increase(tocsin_team_limit_reached_total{job="tocsin"}[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.scope }} has reached its limit {{ $labels.limit }}."
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinteamlimitreached'
+
       - alert: TocsinMemoryNearLimit
         expr: |
           tocsin_memory_used_bytes{job="tocsin", use=~"series|alerts|rule_state"}

@@ -6,6 +6,7 @@ import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
+import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
@@ -34,6 +35,7 @@ public final class AlertStore {
     private final AlertLimits limits;
     private final AlertPool pool;
     private final AlertTable known = new AlertTable();
+    private final TeamAlerts teams = new TeamAlerts(known::forEach);
     private final List<Listener> listeners = new ArrayList<>();
     private final DeferredExpiryWriter deferredExpiry;
 
@@ -105,6 +107,16 @@ public final class AlertStore {
                 old.generatorUrl(),
                 update.timedOut(),
                 update.offsets());
+    }
+
+    /// Limits the alerts of each team from now on.
+    public void limit(Quotas quotas) {
+        teams.limit(quotas);
+    }
+
+    /// The number of firing alerts of each team that has any alerts.
+    public Map<String, Long> firingByTeam() {
+        return teams.firing(loop.now());
     }
 
     /// Adds a listener for future changes.
@@ -187,8 +199,7 @@ public final class AlertStore {
             ReplicatedMap.Writes<AlertKey, Alert> writes,
             List<Tracked> written) {
         Instant now = loop.now();
-        Optional<AlertLimits.Exceeded> exceeded =
-                before == null ? limits.check(posted, fromRule, this, now) : Optional.empty();
+        Optional<AlertLimits.Exceeded> exceeded = check(before, posted, fromRule, now);
         if (exceeded.isPresent()) {
             AlertLimits.Exceeded limit = exceeded.get();
             listeners.forEach(
@@ -208,6 +219,22 @@ public final class AlertStore {
             written.add(after);
         }
         return true;
+    }
+
+    private Optional<AlertLimits.Exceeded> check(
+            @Nullable Tracked before, Alert posted, boolean fromRule, Instant now) {
+        boolean fired = before != null && !before.alert().isResolved(now);
+        if (fired && posted.isResolved(now)) {
+            teams.resolved(posted);
+        }
+        if (before != null && (fired || posted.isResolved(now))) {
+            return Optional.empty();
+        }
+        Optional<AlertLimits.Exceeded> exceeded =
+                before == null ? limits.check(posted, fromRule, this, now) : Optional.empty();
+        return exceeded.or(() ->
+                teams.check(posted, before != null, now)
+                        .map(message -> new AlertLimits.Exceeded(Reason.ALERT_LIMIT, message)));
     }
 
     /// Marks the alerts as having a write in progress until it completes.
@@ -276,6 +303,7 @@ public final class AlertStore {
             entry = new Tracked(alert);
             known.put(entry);
             limits.added(alert);
+            teams.added(entry);
         }
         Instant now = loop.now();
         Instant heldUntil = entry.alert().endsAt();
@@ -308,6 +336,7 @@ public final class AlertStore {
             known.remove(key.alert());
             pool.forget(key.bits());
             limits.removed(entry);
+            teams.removed(entry);
             listeners.forEach(listener -> listener.forgotten(entry));
         }
     }

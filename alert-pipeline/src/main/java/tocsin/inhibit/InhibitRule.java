@@ -4,6 +4,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 
 import java.util.List;
+import java.util.Optional;
 
 /// Mutes target alerts while a source alert fires that has the same values for the `equal` labels.
 /// A label that is missing from both counts as equal.
@@ -14,13 +15,38 @@ import java.util.List;
 /// @param name for display; may be empty, and need not be unique
 /// @param source an empty list matches every alert
 /// @param target an empty list matches every alert
+/// @param ownTeamOnly matches the sources that inhibit only alerts with the same value of its label
 public record InhibitRule(
-        String name, List<Matcher> source, List<Matcher> target, List<String> equal) {
+        String name,
+        List<Matcher> source,
+        List<Matcher> target,
+        List<String> equal,
+        Optional<Matcher> ownTeamOnly) {
     /// Copies the lists.
     public InhibitRule {
         source = List.copyOf(source);
         target = List.copyOf(target);
         equal = equal.stream().distinct().toList();
+    }
+
+    /// A rule that does not tell teams apart.
+    public InhibitRule(
+            String name, List<Matcher> source, List<Matcher> target, List<String> equal) {
+        this(name, source, target, equal, Optional.empty());
+    }
+
+    /// This rule, with the sources that a matcher selects kept to their own team.
+    public InhibitRule withOwnTeamOnly(Matcher teams) {
+        return new InhibitRule(name, source, target, equal, Optional.of(teams));
+    }
+
+    /// Whether a source's team may inhibit a target.
+    public boolean reaches(Labels from, Labels to) {
+        if (ownTeamOnly.isEmpty()) {
+            return true;
+        }
+        Matcher teams = ownTeamOnly.get();
+        return from.get(teams.name()).equals(to.get(teams.name())) || !teams.matches(from);
     }
 
     /// Whether the labels satisfy the source matchers.

@@ -62,17 +62,18 @@ public final class Inhibitor {
                 return Optional.empty();
             }
             List<String> common = rule.common(target);
-            Optional<Fingerprint> found = firing(pure.get(common), now);
+            Optional<Fingerprint> found = firing(pure.get(common), target, now);
             return found.isPresent() || bothSided.isEmpty() || rule.isSource(target)
                     ? found
-                    : firing(bothSided.get(common), now);
+                    : firing(bothSided.get(common), target, now);
         }
 
-        private static Optional<Fingerprint> firing(
-                @Nullable Map<Fingerprint, Tracked> sources, Instant now) {
+        private Optional<Fingerprint> firing(
+                @Nullable Map<Fingerprint, Tracked> sources, Labels target, Instant now) {
             if (sources != null) {
                 for (Tracked source : sources.values()) {
-                    if (!source.alert().isResolved(now)) {
+                    if (!source.alert().isResolved(now)
+                            && rule.reaches(source.alert().labels(), target)) {
                         return Optional.of(source.alert().fingerprint());
                     }
                 }

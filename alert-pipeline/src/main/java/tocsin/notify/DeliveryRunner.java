@@ -57,6 +57,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     /// are kept beside this member's.
     private @Nullable Basis logAtSend;
 
+    /// Whether the next request has passed its team's rate limit.
+    private boolean admitted;
+
     private boolean removed;
     private boolean closed;
 
@@ -65,6 +68,8 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         boolean isShuttingDown();
 
         double jitter();
+
+        TeamRates<DeliveryRunner> teamRates();
 
         void startFallback(LogKey key, Flush flush, List<Alert> late);
 
@@ -133,6 +138,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         if (closed) {
             timers.values().forEach(EventLoop.Timer::cancel);
             queue.remove(this);
+            owner.teamRates().remove(this);
             owner.closed(key);
         }
     }
@@ -147,9 +153,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             }
             case Effect.Enqueue _ -> {
                 cancel(Effect.Timer.WAIT);
-                queue.enqueue(this, target(), state.retry().attempts() > 0);
+                admit();
             }
-            case Effect.Dequeue _ -> queue.backOff(this);
+            case Effect.Dequeue _ -> {
+                owner.teamRates().remove(this);
+                queue.backOff(this);
+            }
             case Effect.ReturnPermit _ -> takePermit().withdraw();
             case Effect.AcquireLease(var unsent) ->
                     lease(unsent)
@@ -167,6 +176,22 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             case Effect.Complete(boolean done) ->
                     pending.flushes()
                             .forEach(each -> each.complete(done ? Outcome.DONE : Outcome.FAILED));
+        }
+    }
+
+    /// A retry is no further notification, so it passes the team's limit.
+    private void admit() {
+        if (admitted || state.retry().attempts() > 0) {
+            enqueue();
+        } else {
+            owner.teamRates().admit(this, plan.selection().alerts(), this::enqueue);
+        }
+    }
+
+    private void enqueue() {
+        admitted = true;
+        if (state.phase() instanceof DeliveryState.Queued) {
+            queue.enqueue(this, target(), state.retry().attempts() > 0);
         }
     }
 
@@ -213,6 +238,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     }
 
     private void send(Plan.Send send) {
+        admitted = false;
         Notification notification;
         try {
             notification = pending.notification(send, integration);

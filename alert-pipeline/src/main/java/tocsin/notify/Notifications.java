@@ -27,6 +27,7 @@ import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Pauses;
 import tocsin.outbox.Place;
 import tocsin.outbox.Terms;
+import tocsin.quota.Quotas;
 import tocsin.replica.ReplicatedMap;
 import tocsin.routing.Route;
 
@@ -57,6 +58,7 @@ public final class Notifications {
     private final TargetResolver targets;
     private final Sender sender;
     private final DestinationQueues queues;
+    private final TeamRates<DeliveryRunner> teamRates;
     private final OrphanSweeper orphans;
     private final DeliveryEventRecorder recorder;
     private final DeliveryRunner.Owner owner = new RunnerOwner();
@@ -131,6 +133,7 @@ public final class Notifications {
         this.sender =
                 new Sender(loop, parts.senders(), mailbox, metrics, parts.letters().metrics());
         this.queues = new DestinationQueues(sender, parts.pauses(), peers);
+        this.teamRates = new TeamRates<>(loop, () -> peers.live().size());
         this.orphans =
                 new OrphanSweeper(
                         store,
@@ -195,6 +198,21 @@ public final class Notifications {
     /// Sets the notifications that count as already sent.
     public void inherit(InheritedLog log) {
         inherited = log;
+    }
+
+    /// Limits the notifications of each team from now on.
+    public void limit(Quotas quotas) {
+        teamRates.limit(quotas);
+    }
+
+    /// The notifications of each team that this member has started in the last minute.
+    public Map<String, Long> lastMinuteByTeam() {
+        return teamRates.lastMinute();
+    }
+
+    /// The notifications that an alert's team may send in a minute, if it has a limit.
+    public Optional<Long> teamLimit(Alert alert) {
+        return teamRates.limitOf(alert);
     }
 
     /// Adds an observer of all deliveries.
@@ -401,9 +419,13 @@ public final class Notifications {
 
     /// Why a pending notification has not been delivered yet. Empty for a dead letter.
     public Optional<String> waitsFor(LogKey key) {
-        return state(key)
-                .filter(state -> !(state.phase() instanceof DeliveryState.DeadLettered))
-                .map(DeliveryState::text);
+        return runner(key)
+                .flatMap(teamRates::waitsFor)
+                .or(() ->
+                        state(key)
+                                .filter(state ->
+                                        !(state.phase() instanceof DeliveryState.DeadLettered))
+                                .map(DeliveryState::text));
     }
 
     /// The fallback of a receiver.
@@ -451,6 +473,11 @@ public final class Notifications {
         @Override
         public double jitter() {
             return random.nextDouble();
+        }
+
+        @Override
+        public TeamRates<DeliveryRunner> teamRates() {
+            return teamRates;
         }
 
         @Override

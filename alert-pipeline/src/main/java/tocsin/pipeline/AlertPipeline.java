@@ -45,6 +45,8 @@ import tocsin.pipeline.internal.Backlog;
 import tocsin.pipeline.internal.BacklogRouting;
 import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.pipeline.internal.BacklogTable;
+import tocsin.quota.Limit;
+import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
@@ -57,6 +59,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -296,6 +299,24 @@ public final class AlertPipeline {
         calendar = new Calendar(newConfig.timeIntervals());
         notifications.use(rules(), () -> dispatcher.use(newConfig.route()));
         metrics.configured(newConfig);
+    }
+
+    /// Limits the alerts, silences and notifications of each team from now on.
+    public void limit(Quotas quotas) {
+        alerts.limit(quotas);
+        silences.limit(quotas);
+        notifications.limit(quotas);
+    }
+
+    /// What each team uses of the limits that the pipeline enforces.
+    public Map<Limit, Map<String, Long>> usageByTeam() {
+        return Map.of(
+                Limit.ALERTS,
+                alerts.firingByTeam(),
+                Limit.SILENCES,
+                silences.countByTeam(),
+                Limit.NOTIFICATIONS_PER_MINUTE,
+                notifications.lastMinuteByTeam());
     }
 
     private Inhibitor inhibitor(PipelineConfig from) {

@@ -248,7 +248,7 @@ final class Explainer {
                                         && (event.kind() == Event.Kind.CLAIMED
                                                 || event.kind().isDelivery()
                                                 || event.kind().isFailure()));
-        var outbox = new OutboxExplainer(notifications, key, lastAttempt, now);
+        var outbox = new OutboxExplainer(notifications, alert, key, lastAttempt, now);
         return notifications
                 .letters()
                 .of(key)

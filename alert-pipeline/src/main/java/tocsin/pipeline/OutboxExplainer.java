@@ -2,6 +2,7 @@ package tocsin.pipeline;
 
 import static tocsin.pipeline.DeliveryStatus.time;
 
+import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Destination;
@@ -9,6 +10,7 @@ import tocsin.notify.Notifications;
 import tocsin.notify.plan.SkipReason;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Terms;
+import tocsin.quota.Limit;
 import tocsin.reason.Reason;
 
 import java.math.BigDecimal;
@@ -19,7 +21,11 @@ import java.util.Optional;
 ///
 /// @param lastAttempt the alert's latest event of an attempt at this integration
 record OutboxExplainer(
-        Notifications notifications, LogKey key, Optional<Event> lastAttempt, Instant now) {
+        Notifications notifications,
+        Alert alert,
+        LogKey key,
+        Optional<Event> lastAttempt,
+        Instant now) {
     /// The status of an outbox entry; empty if it is settled.
     Optional<DeliveryStatus> status(Letter entry, Optional<Instant> nextFlush) {
         DeliveryStatus failing =
@@ -82,6 +88,14 @@ record OutboxExplainer(
             return DeliveryStatus.waiting(
                     Reason.RECEIVER_DOWN,
                     queued + ", which is failing and gets few requests until it recovers");
+        }
+        Optional<Long> teamLimit = since.flatMap(_ -> notifications.teamLimit(alert));
+        if (teamLimit.isPresent()) {
+            return DeliveryStatus.waiting(
+                    Reason.RATE_LIMITED,
+                    "%s, behind the rate limit of its team (%s: %d)"
+                            .formatted(
+                                    queued, Limit.NOTIFICATIONS_PER_MINUTE.key(), teamLimit.get()));
         }
         Optional<Terms> policy = notifications.destination(key).map(Destination::terms);
         return policy.flatMap(Terms::rate)

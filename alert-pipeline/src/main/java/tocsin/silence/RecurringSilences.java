@@ -139,6 +139,22 @@ public final class RecurringSilences {
         return all.values().stream().filter(entry -> entry.status() != Status.DELETED).toList();
     }
 
+    /// Why the team of a definition can have no further silence; empty if it can, or if the
+    /// definition replaces one with the same matchers.
+    public Optional<String> overTeamLimit(RecurringSilence definition) {
+        boolean replaces =
+                map.get(definition.name())
+                        .filter(old ->
+                                old.status() != Status.DELETED
+                                        && old.definition()
+                                                .matchers()
+                                                .equals(definition.matchers()))
+                        .isPresent();
+        return replaces
+                ? Optional.empty()
+                : silences.overTeamLimit(definition.matchers(), Optional.empty());
+    }
+
     /// Stores a definition that has passed [RecurringSilence#problem].
     ///
     /// @param replace whether it may replace one with the same name

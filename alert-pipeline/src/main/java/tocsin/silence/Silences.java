@@ -3,7 +3,10 @@ package tocsin.silence;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
 import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
 import tocsin.loop.EventLoop;
+import tocsin.quota.Limit;
+import tocsin.quota.Quotas;
 import tocsin.replica.ReplicatedMap;
 import tocsin.silence.SilenceAnswer.Invalid;
 import tocsin.silence.SilenceAnswer.Stored;
@@ -14,15 +17,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Stores silences and finds those that mute an alert. Confined to the loop of its map.
 ///
@@ -48,9 +51,10 @@ public final class Silences {
     private final Map<String, Silence> adopted = new HashMap<>();
 
     /// The new silences that wait for the disk. They count towards the limit.
-    private final Set<String> creating = new HashSet<>();
+    private final Map<String, Silence> creating = new HashMap<>();
 
     private SilencePolicy policy = SilencePolicy.NONE;
+    private Quotas quotas = Quotas.NONE;
     private Function<Silence, CompletionStage<Void>> onCreated =
             _ -> CompletableFuture.completedFuture(null);
     private long lastSequence;
@@ -129,6 +133,51 @@ public final class Silences {
     /// Sets the policy for later calls of [#put]. Stored silences are not affected.
     public void use(SilencePolicy newPolicy) {
         policy = newPolicy;
+    }
+
+    /// Limits the silences of each team from now on.
+    public void limit(Quotas teams) {
+        quotas = teams;
+    }
+
+    /// The number of active and pending silences of each team. A silence belongs to the teams that
+    /// its matchers name.
+    public Map<String, Long> countByTeam() {
+        return Stream.concat(all().stream(), creating.values().stream())
+                .filter(silence -> !isExpired(silence, loop.now()))
+                .flatMap(silence -> teamsOf(silence.matchers()))
+                .collect(Collectors.groupingBy(team -> team, Collectors.counting()));
+    }
+
+    private Stream<String> teamsOf(List<Matcher> matchers) {
+        return matchers.stream()
+                .filter(matcher -> matcher.name().equals(quotas.label()))
+                .flatMap(matcher -> matcher.onlyValues().stream())
+                .filter(team -> !team.isEmpty())
+                .distinct();
+    }
+
+    /// Why a team can have no further silence with these matchers; empty if it can.
+    ///
+    /// @param replaced the silence that ends when the new one is stored
+    public Optional<String> overTeamLimit(List<Matcher> matchers, Optional<Silence> replaced) {
+        List<String> keeping =
+                replaced.filter(old -> !isExpired(old, loop.now()))
+                        .map(old -> teamsOf(old.matchers()).toList())
+                        .orElse(List.of());
+        List<String> growing =
+                teamsOf(matchers)
+                        .filter(team ->
+                                !keeping.contains(team)
+                                        && quotas.limitsOf(team).of(Limit.SILENCES) > 0)
+                        .toList();
+        Map<String, Long> counts = growing.isEmpty() ? Map.of() : countByTeam();
+        return growing.stream()
+                .filter(team ->
+                        !quotas.limitsOf(team)
+                                .allow(Limit.SILENCES, counts.getOrDefault(team, 0L) + 1))
+                .findFirst()
+                .map(team -> quotas.refuse(team, Limit.SILENCES));
     }
 
     /// Sets an action that follows each creation by [#put], which waits for it.
@@ -255,13 +304,14 @@ public final class Silences {
                                     .formatted(there, limits.silences())));
         }
         Silence created = silence(ids.get(), request, start, now);
-        Optional<String> tooLarge = tooLarge(created);
-        if (tooLarge.isPresent()) {
-            return CompletableFuture.completedFuture(new Invalid(tooLarge.get()));
+        Optional<String> refusal =
+                tooLarge(created).or(() -> overTeamLimit(created.matchers(), known));
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(new Invalid(refusal.get()));
         }
         // One batch, so that a refusal cannot leave the old silence expired without the new one.
         ReplicatedMap.Writes<String, Silence> writes = map.writes();
-        creating.add(created.id());
+        creating.put(created.id(), created);
         writes.put(created.id(), created);
         known.filter(old -> !isExpired(old, now))
                 .ifPresent(old -> writes.put(old.id(), old.expiredBy(user, now)));

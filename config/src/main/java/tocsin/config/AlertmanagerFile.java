@@ -111,11 +111,14 @@ public final class AlertmanagerFile {
                     fragments);
         }
 
-        /// Returns a copy with the routing of teams before its own routes.
+        /// Returns a copy with the routing of teams before its own routes. Its own inhibition rules
+        /// no longer let one team's alerts mute another's.
         ///
         /// @throws IllegalArgumentException if two receivers have one name
-        public Read withFragments(List<RoutingFragment> teams) {
-            return teams.isEmpty() ? this : FragmentMerge.merge(this, teams);
+        public Read withFragments(List<RoutingFragment> teams, Scopes scopes) {
+            return teams.isEmpty() && !scopes.enabled()
+                    ? this
+                    : FragmentMerge.merge(this, teams, scopes);
         }
     }
 

@@ -2,6 +2,7 @@ package tocsin.config;
 
 import tocsin.integration.RouteLabelWords;
 import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
 import tocsin.notify.RouteLabels;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.routing.Route;
@@ -23,7 +24,7 @@ final class FragmentMerge {
     private FragmentMerge() {}
 
     static AlertmanagerFile.Read merge(
-            AlertmanagerFile.Read file, List<RoutingFragment> fragments) {
+            AlertmanagerFile.Read file, List<RoutingFragment> fragments, Scopes scopes) {
         Optional<RoutingFragment> replacement =
                 fragments.stream().filter(FragmentMerge::replaces).findFirst();
         PipelineConfig base =
@@ -34,7 +35,7 @@ final class FragmentMerge {
                         .sorted(Comparator.comparing(RoutingFragment::source, ORDER))
                         .toList();
         return new AlertmanagerFile.Read(
-                merge(base, teams),
+                merge(base, teams, scopes.ownTeamOnly()),
                 replacement.map(RoutingFragment::printed).orElse(file.printed()),
                 file.warnings(),
                 replacement.isPresent() ? replacement.get().wording() : file.wording(),
@@ -60,9 +61,12 @@ final class FragmentMerge {
                 file.outbox());
     }
 
-    private static PipelineConfig merge(PipelineConfig base, List<RoutingFragment> teams) {
+    private static PipelineConfig merge(
+            PipelineConfig base, List<RoutingFragment> teams, Optional<Matcher> ownTeamOnly) {
         var receivers = new ArrayList<>(base.receivers());
         var inhibitions = new ArrayList<>(base.inhibitRules());
+        ownTeamOnly.ifPresent(
+                sources -> inhibitions.replaceAll(rule -> rule.withOwnTeamOnly(sources)));
         var intervals = new HashMap<>(base.timeIntervals());
         var labels = new HashMap<String, RouteLabels>();
         for (RoutingFragment team : teams) {

@@ -1,22 +1,37 @@
 package tocsin.config;
 
+import com.google.re2j.Pattern;
+
+import tocsin.labels.MatchType;
+import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.quota.Limits;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The `scopes` section of `tocsin.yml`.
 ///
 /// @param label the label whose values name the teams and tenants
 /// @param limits of each team that is not listed
-public record Scopes(String label, Limits limits, Map<String, Team> teams) {
+/// @param inhibitOthers the teams whose alerts can inhibit those of other teams
+/// @param enabled whether the installation has teams; without any, the label is an ordinary one
+public record Scopes(
+        String label,
+        Limits limits,
+        Map<String, Team> teams,
+        List<String> inhibitOthers,
+        boolean enabled) {
     /// The settings without the section.
-    public static final Scopes DEFAULT = new Scopes("tenant", Limits.NONE, Map.of());
+    public static final Scopes DEFAULT =
+            new Scopes("tenant", Limits.NONE, Map.of(), List.of(), false);
 
     /// Copies the teams.
     public Scopes {
         teams = Map.copyOf(teams);
+        inhibitOthers = List.copyOf(inhibitOthers);
     }
 
     /// An entry of `teams`.
@@ -30,6 +45,26 @@ public record Scopes(String label, Limits limits, Map<String, Team> teams) {
             ruleFiles = List.copyOf(ruleFiles);
             routeFiles = List.copyOf(routeFiles);
         }
+    }
+
+    /// These settings, for an installation that has teams even if the section is missing.
+    public Scopes enable() {
+        return new Scopes(label, limits, teams, inhibitOthers, true);
+    }
+
+    /// Matches the alerts that must not inhibit those of other teams; empty without teams.
+    Optional<Matcher> ownTeamOnly() {
+        String others =
+                inhibitOthers.stream()
+                        .map(team -> "|" + Pattern.quote(team))
+                        .collect(Collectors.joining());
+        return enabled
+                ? Optional.of(
+                        Matcher.of(
+                                others.isEmpty() ? MatchType.NOT_EQUAL : MatchType.NOT_MATCHES,
+                                label,
+                                others))
+                : Optional.empty();
     }
 
     /// The scope of a team or tenant.

@@ -37,8 +37,9 @@ record ScopesReader(Path folder) {
                                                 new Scopes.Team(List.of(), List.of(), limits)));
                     }
                 });
+        List<String> inhibitOthers = section.texts("inhibit_others");
         section.done("scopes");
-        return new Scopes(label, limits, teams);
+        return new Scopes(label, limits, teams, inhibitOthers, true);
     }
 
     private Scopes.Team team(Fields fields, Limits inherited) {

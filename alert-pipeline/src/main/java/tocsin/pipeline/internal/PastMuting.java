@@ -152,6 +152,7 @@ final class PastMuting {
                 .computeIfAbsent(rule, this::index)
                 .getOrDefault(rule.common(target), List.of())
                 .stream()
+                .filter(source -> rule.reaches(source.labels(), target))
                 .filter(source -> !(bothSided && rule.isTarget(source.labels())));
     }
 

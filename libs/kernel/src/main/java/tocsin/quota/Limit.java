@@ -1,5 +1,7 @@
 package tocsin.quota;
 
+import tocsin.labels.Quoting;
+
 import java.util.Locale;
 
 /// Something of which a team may have only so much.
@@ -24,6 +26,7 @@ public enum Limit {
 
     /// The message for a team that would exceed this limit.
     public String exceeded(String team, long maximum) {
-        return "team \"%s\" has reached its limit %s of %d".formatted(team, key(), maximum);
+        return "team %s has reached its limit %s of %d"
+                .formatted(Quoting.quote(team), key(), maximum);
     }
 }

@@ -11,6 +11,9 @@ import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.source.Patience;
+import tocsin.quota.Limit;
+import tocsin.quota.Quotas;
+import tocsin.reason.Reason;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.head.Exemplars.Exemplar;
@@ -50,6 +53,7 @@ public final class Head {
     private final SealedChunks sealed;
     private final HeadMetrics metrics;
     private final SeriesMemory memory;
+    private volatile Quotas quotas = Quotas.NONE;
     private final AtomicInteger count = new AtomicInteger();
     private volatile CommitListener listener = CommitListener.NONE;
     private volatile ArrivalListener arrivals = ArrivalListener.NONE;
@@ -251,6 +255,7 @@ public final class Head {
         try {
             labels = key.toLabels();
             limits.check(labels, count.get());
+            checkTeam(labels, admission);
             bytes = memory.admit(labels, admission);
         } catch (RefusedSeriesException e) {
             metrics.refusedSeries();
@@ -262,6 +267,33 @@ public final class Head {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    /// What a peer has accepted is not refused, or the members' copies would differ.
+    private void checkTeam(Labels labels, Admission admission) throws RefusedSeriesException {
+        Optional<String> full = admission == Admission.NEW ? fullTeam(labels) : Optional.empty();
+        if (full.isPresent()) {
+            throw new RefusedSeriesException(
+                    Reason.SERIES_LIMIT,
+                    "new series rejected: " + quotas.refuse(full.get(), Limit.SERIES));
+        }
+    }
+
+    private Optional<String> fullTeam(Labels labels) {
+        return quotas.limitedTeam(labels, Limit.SERIES)
+                .filter(team ->
+                        !quotas.limitsOf(team)
+                                .allow(Limit.SERIES, index.count(quotas.label(), team) + 1L));
+    }
+
+    /// Limits the series of each team from now on.
+    public void limit(Quotas teams) {
+        quotas = teams;
+    }
+
+    /// The number of series with a label value.
+    public int seriesCount(String label, String value) {
+        return index.count(label, value);
     }
 
     private void created(MemSeries series) {
@@ -370,7 +402,7 @@ public final class Head {
         } catch (RefusedSeriesException _) {
             return false;
         }
-        return memory.fits(labels, Admission.NEW);
+        return fullTeam(labels).isEmpty() && memory.fits(labels, Admission.NEW);
     }
 
     /// Restores an exemplar from the WAL.

@@ -359,6 +359,18 @@ final class LabelIndex {
         }
     }
 
+    /// The number of series with a label value.
+    int count(String name, String value) {
+        lock.readLock().lock();
+        try {
+            LabelValues of = names.get(name);
+            Postings postings = of == null ? null : of.values.get(value);
+            return postings == null ? 0 : postings.size();
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
     int size() {
         lock.readLock().lock();
         try {

@@ -56,6 +56,10 @@ final class Postings {
         return size > 0;
     }
 
+    int size() {
+        return many != null ? many.getCardinality() : size;
+    }
+
     void addTo(RoaringBitmap all) {
         if (many != null) {
             all.or(many);

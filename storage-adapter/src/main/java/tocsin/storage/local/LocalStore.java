@@ -11,6 +11,7 @@ import tocsin.memory.MemoryBudget;
 import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
+import tocsin.quota.Quotas;
 import tocsin.rules.SampleSink;
 import tocsin.storage.block.Block;
 import tocsin.storage.block.BlockFolders;
@@ -152,6 +153,21 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
     /// Begins a batch of a client's samples, for one thread.
     public Batch batch() {
         return head.batch();
+    }
+
+    /// Limits the head series of each team from now on.
+    public void limit(Quotas quotas) {
+        head.limit(quotas);
+    }
+
+    /// The values of a label in the head.
+    public Set<String> headValues(String label) {
+        return head.labelValues(label);
+    }
+
+    /// The number of head series with a label value.
+    public int headSeries(String label, String value) {
+        return head.seriesCount(label, value);
     }
 
     @Override

@@ -34,24 +34,25 @@ public final class Demo {
 
     private static final String LOOPBACK = "127.0.0.1:";
     private static final String CLUSTER = "--cluster";
+    private static final String TEAMS = "--teams";
     private static final int CLUSTER_SIZE = 3;
-    private static final List<String> FILES =
-            List.of("alertmanager.yml", "tocsin.yml", "rules.yml");
     private static final Pattern PER_MEMBER_FLAG =
             Pattern.compile(
                     "--(storage\\.path|(web|cluster)\\.listen-address|cluster\\.peer-name)(=.*)?");
     private static final String USAGE =
             """
-            usage: tocsin demo [--cluster] [server flags]
+            usage: tocsin demo [--cluster] [--teams] [server flags]
 
             Starts one member with an alert that fires and resolves.
               --cluster  Start three members that monitor a simulated fleet instead.
+              --teams    Let two teams share the fleet, each with its own rules and routes.
 
             """;
 
     private final PrintStream out;
     private final Path folder;
     private final boolean cluster;
+    private final boolean teams;
     private final List<String> flags;
     private final List<Integer> webPorts;
     private final List<Integer> meshPorts;
@@ -60,7 +61,11 @@ public final class Demo {
         this.out = out;
         this.folder = folder;
         cluster = arguments.contains(CLUSTER);
-        flags = arguments.stream().filter(each -> !each.equals(CLUSTER)).toList();
+        teams = arguments.contains(TEAMS);
+        flags =
+                arguments.stream()
+                        .filter(each -> !each.equals(CLUSTER) && !each.equals(TEAMS))
+                        .toList();
         List<Integer> ports =
                 Stream.iterate(firstPort(), _ -> FreePort.find())
                         .distinct()
@@ -72,7 +77,7 @@ public final class Demo {
 
     /// Runs until the process is stopped, and returns the exit status.
     ///
-    /// @param arguments `--cluster`, and flags that are passed to every member
+    /// @param arguments `--cluster`, `--teams`, and flags that are passed to every member
     public static int run(PrintStream out, String... arguments) {
         Logging.configure(LogLevel.WARN, LogFormat.LOGFMT);
         try {
@@ -152,8 +157,11 @@ public final class Demo {
             introduce();
             var client = lifecycle.opened("demo client", new DemoClient(url(0), out));
             client.repeat(Duration.ofMillis(500), new Narrator(client)::report);
-            if (cluster) {
-                client.repeat(Fleet.INTERVAL, new Fleet(client, Instant.now())::writeSamples);
+            if (cluster || teams) {
+                client.repeat(
+                        Fleet.INTERVAL, new Fleet(client, Instant.now(), teams)::writeSamples);
+            }
+            if (cluster && !teams) {
                 client.repeat(Duration.ofSeconds(1), new Responders(client)::respond);
             }
             while (signals.take() != Signals.Request.STOP) {
@@ -164,18 +172,29 @@ public final class Demo {
     }
 
     private void introduce() {
-        out.println(
-                cluster
-                        ? "tocsin demo: three members that monitor a simulated fleet. Alerts will"
-                                + " fire in about 20 seconds."
-                        : "tocsin demo: one member that monitors itself. An alert will fire in"
-                                + " about 10 seconds and resolve 30 seconds later.");
+        out.println("tocsin demo: " + scenario());
         for (int member = 0; member < webPorts.size(); member++) {
             out.println("  console        " + url(member) + "/");
         }
         out.println("  notifications  " + url(0) + "/receivers");
+        if (teams) {
+            out.println("  teams          " + url(0) + "/teams");
+        }
         out.println("  configuration  " + example());
         out.println("Press Ctrl-C to stop the demo and delete its data.\n");
+    }
+
+    private String scenario() {
+        if (teams) {
+            return "the teams shop and data monitor their parts of a simulated fleet. Alerts will"
+                    + " fire in about 20 seconds; pick a team in the console to see only its"
+                    + " own.";
+        }
+        return cluster
+                ? "three members that monitor a simulated fleet. Alerts will fire in about 20"
+                        + " seconds."
+                : "one member that monitors itself. An alert will fire in about 10 seconds and"
+                        + " resolve 30 seconds later.";
     }
 
     private String url(int member) {
@@ -191,22 +210,25 @@ public final class Demo {
     }
 
     private Path example() {
+        String name = cluster ? "demo-cluster" : "demo";
         return Path.of(
                 System.getProperty("tocsin.home", "."),
                 "config",
                 "examples",
-                cluster ? "demo-cluster" : "demo");
+                teams ? "demo-teams" : name);
     }
 
     private void copyExample() throws IOException {
         if (!Files.isDirectory(example())) {
             throw new IOException(example().toAbsolutePath() + " is missing; run ./tocsin demo");
         }
-        for (String name : FILES) {
-            String text = Files.readString(example().resolve(name));
-            Files.writeString(
-                    folder.resolve(name),
-                    text.replace(LOOPBACK + DEFAULT_PORT, LOOPBACK + webPorts.getFirst()));
+        try (Stream<Path> files = Files.list(example())) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".yml")).toList()) {
+                Files.writeString(
+                        folder.resolve(file.getFileName()),
+                        Files.readString(file)
+                                .replace(LOOPBACK + DEFAULT_PORT, LOOPBACK + webPorts.getFirst()));
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 
 /// Simulated hosts and services. Their history shows an incident that builds up until the demo
@@ -39,11 +40,17 @@ final class Fleet {
                     new Metric("backup_age_hours", "postgres", 12, 31, 1),
                     new Metric("kafka_consumergroup_lag", "kafka", 900, 14_000, 7));
 
+    /// The teams that own jobs, in the demo of teams.
+    private static final Map<String, String> OWNERS =
+            Map.of("checkout", "shop", "gateway", "shop", "postgres", "data", "kafka", "data");
+
     private final DemoClient client;
+    private final Map<String, String> owners;
     private final long started;
     private long next;
 
-    Fleet(DemoClient client, Instant started) {
+    Fleet(DemoClient client, Instant started, boolean teams) {
+        this.owners = teams ? OWNERS : Map.of();
         this.client = client;
         this.started = started.toEpochMilli();
     }
@@ -68,14 +75,15 @@ final class Fleet {
         ProtoOut series =
                 SeriesProto.series(
                         Labels.of(
-                                Labels.METRIC_NAME,
-                                metric.name(),
-                                "job",
-                                metric.job(),
-                                "instance",
-                                metric.job() + "-" + (instance + 1),
-                                "region",
-                                REGIONS.get(instance % REGIONS.size())));
+                                        Labels.METRIC_NAME,
+                                        metric.name(),
+                                        "job",
+                                        metric.job(),
+                                        "instance",
+                                        metric.job() + "-" + (instance + 1),
+                                        "region",
+                                        REGIONS.get(instance % REGIONS.size()))
+                                .with("team", owners.getOrDefault(metric.job(), "")));
         for (long at : times) {
             SeriesProto.addSample(series, at, value(metric, instance, at));
         }

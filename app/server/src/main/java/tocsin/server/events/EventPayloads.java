@@ -135,6 +135,7 @@ final class EventPayloads {
                         .filter(rule ->
                                 rule.isTarget(target)
                                         && rule.isSource(source)
+                                        && rule.reaches(source, target)
                                         && rule.common(target).equals(rule.common(source)))
                         .limit(1)
                         .map(EventPayloads::rule);

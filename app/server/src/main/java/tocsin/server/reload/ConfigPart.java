@@ -9,6 +9,7 @@ import tocsin.alertmanagers.Alertmanagers;
 import tocsin.config.AlertmanagerFile;
 import tocsin.config.ConfigSources;
 import tocsin.config.RuleFiles;
+import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
 import tocsin.config.rules.RuleTemplates;
 import tocsin.files.TextFiles;
@@ -202,8 +203,7 @@ public final class ConfigPart {
     /// @return the same, with the rules and routes of teams added
     public Loaded accept(Loaded loaded) {
         network.use(loaded.own().outgoing().destinations());
-        var server =
-                new TeamConfigs.Server(loaded.routing(), loaded.rules(), loaded.own().scopes());
+        var server = new TeamConfigs.Server(loaded.routing(), loaded.rules(), scopes(loaded));
         if (teams == null) {
             var first =
                     new TeamConfigs(
@@ -238,7 +238,7 @@ public final class ConfigPart {
         var merged =
                 new Loaded(
                         routes.isEmpty() ? own.hash() : hash(own.hash() + routes),
-                        own.routing().withFragments(added.fragments()),
+                        own.routing().withFragments(added.fragments(), scopes(own)),
                         own.own(),
                         Stream.concat(own.rules().stream(), added.groups().stream()).toList(),
                         own.ruleEngineYaml(),
@@ -246,6 +246,15 @@ public final class ConfigPart {
         metrics.watch(merged.routing().pipeline().receivers());
         current = Optional.of(merged);
         return merged;
+    }
+
+    /// The current `scopes`.
+    public Scopes scopes() {
+        return scopes(Objects.requireNonNull(files));
+    }
+
+    private Scopes scopes(Loaded loaded) {
+        return loaded.own().scopes();
     }
 
     /// The configuration of teams. It exists once a configuration has been accepted.

@@ -160,6 +160,7 @@ public final class Assembly {
                         replays,
                         console,
                         memory,
+                        TeamsPart.open(config, store.store(), pipeline, registry),
                         settings);
         var readiness = new HealthCheckRegistry();
         readiness.register("durability", new DurabilityCheck(mesh::trouble));

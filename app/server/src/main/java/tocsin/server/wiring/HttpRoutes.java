@@ -97,6 +97,7 @@ record HttpRoutes(
         Replays replays,
         ConsolePart console,
         MemoryPart memory,
+        TeamsPart teams,
         Settings settings) {
 
     /// Settings from flags and configuration files.
@@ -302,6 +303,7 @@ record HttpRoutes(
                         settings.process().started(), versions, config::refused, memory::problems),
                 silences.service(),
                 console.notebooks(),
+                teams,
                 console.checks());
     }
 

@@ -13,6 +13,7 @@ import tocsin.server.explain.ExplainService;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.server.shadow.rules.RuleShadow;
+import tocsin.server.teams.TeamStatus;
 import tocsin.server.ui.actions.ActionPage;
 import tocsin.server.ui.actions.MessageActions;
 import tocsin.server.ui.alerts.AcksPage;
@@ -50,6 +51,7 @@ import tocsin.server.ui.status.RoutesPage;
 import tocsin.server.ui.status.RunbooksPage;
 import tocsin.server.ui.status.ShadowPage;
 import tocsin.server.ui.status.StatusPages;
+import tocsin.server.ui.status.TeamsPage;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +85,7 @@ public final class UserInterface {
             Build build,
             SilenceService silences,
             NotebookStore notebooks,
+            TeamStatus teams,
             List<Banner.Check> checks) {}
 
     /// Creates the pages.
@@ -135,6 +138,7 @@ public final class UserInterface {
                 new HistoryPage(ports.explain().source(), matchers, render),
                 new NoisePage(ports.explain().source(), render),
                 new RoutesPage(ports.routes(), matchers, render),
+                new TeamsPage(ports.teams(), ports.alerting()::now, render),
                 new ReceiverPage(ports.outbox(), render),
                 new StatusPages(
                         ports.alerting(),

@@ -121,6 +121,7 @@ public final class Site implements AutoCloseable {
                                                 new NotebookStore(
                                                         new HomeReplication("a"), loop, "a"))
                                         .join(),
+                                new NoTeams(),
                                 List.of())));
         server = serving(pages);
     }

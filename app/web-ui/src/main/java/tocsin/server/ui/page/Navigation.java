@@ -30,7 +30,8 @@ record Navigation(List<Item> direct, List<Group> groups) {
                                 "Configuration",
                                 item("Rules", "rules", current),
                                 item("Routes", "routes", current),
-                                item("Receivers", "receivers", current)),
+                                item("Receivers", "receivers", current),
+                                item("Teams", "teams", current)),
                         group(
                                 "System",
                                 item("Cluster", "cluster", current),

@@ -66,6 +66,9 @@ class ReleasedSurfaceIT {
                             "tocsin.labels.Scope",
                             "confines a user, a rule group or routes to teams"),
                     Map.entry("tocsin.quota.Limit", "names what a team may have only so much of"),
+                    Map.entry(
+                            "tocsin.quota.Quotas",
+                            "gives the store and the pipeline the limits of teams"),
                     Map.entry("tocsin.quota.Limits", "the limits of one team"),
                     Map.entry("tocsin.config.Scopes", "the scopes section of TocsinFile.Read"),
                     Map.entry("tocsin.config.Scopes$Team", "part of Scopes"),

@@ -1,0 +1,175 @@
+package tocsin.server.teams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.config.AlertmanagerFile;
+import tocsin.config.TocsinFile;
+import tocsin.http.Destinations;
+import tocsin.http.Network;
+import tocsin.labels.MatcherParser;
+import tocsin.labels.Scope;
+import tocsin.promql.parse.Parser;
+import tocsin.promql.parse.ParserOptions;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.server.teams.TeamDocument.Kind;
+import tocsin.yaml.Problems;
+
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+class TeamConfigsTest {
+    private static final String MAIL =
+            "{route: {receiver: a}, receivers: [{name: a, email_configs: [{to: a@b}]}]}";
+    private static final String SMTP = "{smtp_smarthost: 'mail:25', smtp_from: a@b}";
+
+    @TempDir private Path folder;
+    private final List<String> parsed = new ArrayList<>();
+    private List<TeamDocument> documents = List.of();
+
+    private static TeamConfigs.Server server(String global, int maxRules) {
+        var rules =
+                new Network.Rules(
+                        Destinations.DEFAULT,
+                        Network.Limits.DEFAULT,
+                        "test",
+                        Map.of(),
+                        InstantSource.system());
+        var reader =
+                new AlertmanagerFile(
+                        new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),
+                        "http://localhost",
+                        Network.neverUsed(rules));
+        String routing =
+                "{global: %s, route: {receiver: taken/a}, receivers: [{name: taken/a}]}"
+                        .formatted(global);
+        String scopes = "scopes: {label: team, limits: {max_rules: %d}}".formatted(maxRules);
+        return new TeamConfigs.Server(
+                reader.read(Path.of("am.yml"), routing, new Problems()).orElseThrow(),
+                List.of(),
+                TocsinFile.read(Path.of("tocsin.yml"), scopes, new Problems()).scopes());
+    }
+
+    private TeamConfigs start(int maxRules) {
+        var configs =
+                new TeamConfigs(
+                        server(SMTP, maxRules),
+                        text -> {
+                            parsed.add(text);
+                            Parser.parse(text, ParserOptions.SERVER);
+                        },
+                        InstantSource.system());
+        configs.add(
+                new TeamSource() {
+                    @Override
+                    public List<TeamDocument> documents() {
+                        return documents;
+                    }
+
+                    @Override
+                    public Optional<Path> lastValidFolder() {
+                        return Optional.of(folder);
+                    }
+                });
+        return configs;
+    }
+
+    /// A group with one rule for each expression. The first letter of its id is its team.
+    private static TeamDocument group(String id, String... expressions) {
+        List<String> rules =
+                List.of(expressions).stream().map("{record: r, expr: '%s'}"::formatted).toList();
+        return TeamDocument.of(
+                id,
+                Kind.RULE_GROUP,
+                id,
+                Optional.of(Scope.of("team", id.substring(0, 1))),
+                "{name: g, rules: %s}".formatted(rules));
+    }
+
+    private static TeamDocument routes(String team) {
+        return TeamDocument.of(
+                team, Kind.ROUTES, team + "/", Optional.of(Scope.of("team", team)), MAIL);
+    }
+
+    private List<String> running(TeamConfigs configs, TeamDocument... current) {
+        documents = List.of(current);
+        return configs.update().groups().stream()
+                .flatMap(group -> group.rules().stream())
+                .map(rule -> rule.expression())
+                .toList();
+    }
+
+    @Test
+    void anInvalidDocumentKeepsItsLastValidVersionAndBlocksNoOther() {
+        TeamConfigs configs = start(0);
+        assertThat(running(configs, group("a", "x"), group("b", "y"))).containsExactly("x", "y");
+        assertThat(running(configs, group("a", "sum("), group("b", "z"))).containsExactly("x", "z");
+        assertThat(configs.inForce().rejections())
+                .singleElement()
+                .satisfies(rejection -> {
+                    assertThat(rejection.owner()).contains(Scope.of("team", "a"));
+                    assertThat(rejection.reason()).startsWith("a:1: ");
+                    assertThat(rejection.lastValidRuns()).isTrue();
+                });
+        assertThat(running(start(0), group("a", "sum("), group("b", "z")))
+                .as("after a restart")
+                .containsExactly("x", "z");
+        assertThat(running(configs, group("a", "x"), group("b", "z"))).containsExactly("x", "z");
+        assertThat(configs.inForce().rejections()).isEmpty();
+    }
+
+    @Test
+    void aDeletedDocumentDoesNotReturnAsTheLastValidVersion() {
+        TeamConfigs configs = start(0);
+        assertThat(running(configs, group("a", "x"))).containsExactly("x");
+        assertThat(running(configs)).isEmpty();
+        assertThat(running(configs, group("a", "sum("))).isEmpty();
+    }
+
+    @Test
+    void groupsAreConfinedAndOnlyChangesAreParsed() {
+        TeamConfigs configs = start(0);
+        running(configs, group("a", "x"), group("b", "y"));
+        running(configs, group("a", "x"), group("b", "z"));
+        assertThat(parsed).containsExactly("x", "y", "z");
+        RuleGroupSpec first = configs.inForce().groups().getFirst();
+        assertThat(first.scope()).contains(Scope.of("team", "a"));
+        assertThat(first.rules().getFirst().labels()).containsEntry("team", "a");
+    }
+
+    @Test
+    void aLimitRefusesGrowthAndRemovesNothing() {
+        TeamConfigs configs = start(2);
+        assertThat(running(configs, group("a2", "x", "y"))).containsExactly("x", "y");
+        assertThat(running(configs, group("a1", "w"), group("a2", "x", "y"), group("b", "z")))
+                .containsExactly("x", "y", "z");
+        assertThat(configs.inForce().rejections().getFirst().reason())
+                .contains("team \"a\" has reached its limit max_rules of 2");
+        assertThat(configs.check(configs.compile(group("b2", "v")))).isEmpty();
+        assertThat(configs.check(configs.compile(group("b2", "u", "v")))).isPresent();
+
+        TeamConfigs lowered = start(1);
+        assertThat(running(lowered, group("a1", "w"), group("a2", "x", "changed")))
+                .containsExactly("x", "changed");
+        assertThat(running(lowered, group("a1", "w")))
+                .as("room after a deletion")
+                .containsExactly("w");
+    }
+
+    @Test
+    void routesOutliveAChangeOfTheServerThatInvalidatesThem() {
+        TeamConfigs configs = start(0);
+        documents = List.of(routes("a"), routes("taken"));
+        assertThat(configs.update().fragments()).hasSize(1);
+        assertThat(configs.inForce().rejections().getFirst().reason())
+                .contains("receiver \"taken/a\" is already defined");
+        assertThat(configs.use(server("{}", 0)).fragments(Scope.of("team", "a"))).hasSize(1);
+        assertThat(configs.inForce().rejections().getFirst().reason()).contains("smarthost");
+    }
+}

@@ -1,0 +1,213 @@
+package tocsin.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import tocsin.config.RoutingFragment.Source;
+import tocsin.inhibit.InhibitRule;
+import tocsin.labels.Labels;
+import tocsin.labels.Scope;
+import tocsin.routing.Route;
+import tocsin.yaml.Problems;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+class FragmentReaderTest {
+    private static final String BASE =
+            """
+            global: {opsgenie_api_key: server-key, smtp_smarthost: 'mail:25', smtp_from: a@b}
+            route:
+              receiver: default
+              group_wait: 7s
+              routes: [{matchers: [severity=page], receiver: central}]
+            receivers: [{name: default}, {name: central}]
+            inhibit_rules: [{source_matchers: [severity=page], target_matchers: [severity=low]}]
+            """;
+    private static final String TEAM =
+            """
+            route: {receiver: chat, matchers: ['service=~"cart|pay"'], routes: [{mute_time_intervals: [night], matchers: [a=b]}]}
+            receivers: [{name: chat}]
+            time_intervals: [{name: night, time_intervals: [{weekdays: [monday]}]}]
+            inhibit_rules: [{source_matchers: [a=b], target_matchers: [c=d]}]
+            """;
+    private static final String OWN = "{route: {receiver: default}, receivers: [{name: default}]}";
+    private static final Optional<Scope> SHOP = Optional.of(Scope.of("namespace", "shop"));
+    private static final Source ROUTES = new Source("team.yml", "shop/team/", SHOP, false);
+    private static final Source UPLOAD = new Source("upload", "shop/", SHOP, true);
+
+    private final AlertmanagerFile.Read base =
+            OfflineReader.with(Map.of())
+                    .read(Path.of("am.yml"), BASE, new Problems())
+                    .orElseThrow();
+
+    private RoutingFragment read(Source source, String text) {
+        var problems = new Problems();
+        Optional<RoutingFragment> read =
+                base.fragments().orElseThrow().read(source, text, Map.of(), problems);
+        assertThat(problems.report()).isEmpty();
+        return read.orElseThrow();
+    }
+
+    private String errors(Source source, String text, Map<String, String> templates) {
+        var problems = new Problems();
+        assertThat(base.fragments().orElseThrow().read(source, text, templates, problems))
+                .isEmpty();
+        return problems.report();
+    }
+
+    private List<Route> routes(RoutingFragment fragment, String... labels) {
+        return base.withFragments(List.of(fragment), Scopes.DEFAULT)
+                .pipeline()
+                .route()
+                .match(Labels.of(labels));
+    }
+
+    @Test
+    void routesComeBeforeTheServersAndInheritFromItsRoot() {
+        RoutingFragment team = read(ROUTES, TEAM);
+        assertThat(routes(team, "namespace", "shop", "service", "pay"))
+                .singleElement()
+                .satisfies(route -> {
+                    assertThat(route.receiver()).isEqualTo("shop/team/chat");
+                    assertThat(route.groupWait()).isEqualTo(Duration.ofSeconds(7));
+                    assertThat(route.key())
+                            .isEqualTo("{}/{namespace=\"shop\",service=~\"cart|pay\"}");
+                });
+        assertThat(routes(team, "namespace", "shop", "service", "pay", "severity", "page"))
+                .extracting(Route::receiver)
+                .containsExactly("shop/team/chat", "central");
+        assertThat(routes(team, "namespace", "bank", "service", "pay"))
+                .extracting(Route::receiver)
+                .containsExactly("default");
+        assertThat(
+                        routes(team, "namespace", "shop", "service", "pay", "a", "b")
+                                .getFirst()
+                                .muteTimeIntervals())
+                .containsExactly("shop/team/night");
+        assertThat(
+                        team.inhibitRules()
+                                .getFirst()
+                                .isSource(Labels.of("a", "b", "namespace", "bank")))
+                .isFalse();
+        assertThat(
+                        team.inhibitRules()
+                                .getFirst()
+                                .isTarget(Labels.of("c", "d", "namespace", "bank")))
+                .isFalse();
+    }
+
+    @Test
+    void anUploadInheritsNothingAndKeepsItsAlerts() {
+        assertThat(routes(read(UPLOAD, OWN), "namespace", "shop", "severity", "page"))
+                .singleElement()
+                .satisfies(route -> {
+                    assertThat(route.receiver()).isEqualTo("shop/default");
+                    assertThat(route.groupWait()).isEqualTo(Duration.ofSeconds(30));
+                });
+        assertThat(
+                        errors(
+                                UPLOAD,
+                                "{route: {receiver: a}, receivers: [{name: a, opsgenie_configs:"
+                                        + " [{}]}]}",
+                                Map.of()))
+                .contains("API Key");
+    }
+
+    @Test
+    void anUploadWithoutAScopeReplacesTheServersRouting() {
+        assertThat(
+                        routes(
+                                read(new Source("upload", "", Optional.empty(), true), OWN),
+                                "severity",
+                                "page"))
+                .extracting(Route::receiver)
+                .containsExactly("default");
+    }
+
+    @Test
+    void theServersCredentialsGoOnlyToTheServersAddresses() {
+        String receiver = "receivers: [{name: a, opsgenie_configs: [%s]}]";
+        assertThat(read(ROUTES, receiver.formatted("{}")).receivers()).hasSize(1);
+        assertThat(
+                        errors(
+                                ROUTES,
+                                receiver.formatted("{api_url: 'http://team.example/'}"),
+                                Map.of()))
+                .contains("API Key");
+        assertThat(
+                        errors(
+                                ROUTES,
+                                receiver.formatted(
+                                        "{http_config: {proxy_url: 'http://team.example/'}}"),
+                                Map.of()))
+                .contains("API Key");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    receivers: [{name: a, webhook_configs: [{url_file: f}]}]                                                    | files on the server
+                    receivers: [{name: a, webhook_configs: [{url: 'http://a', http_config: {tls_config: {ca_file: f}}}]}]       | files on the server
+                    receivers: [{name: a, webhook_configs: [{url: 'http://a', http_config: {http_headers: {X: {files: [f]}}}}]}] | files on the server
+                    receivers: [{name: a, webhook_configs: [{url: 'http://a', http_config: {proxy_from_environment: yes}}]}]    | server's environment
+                    receivers: [{name: a, webhook_configs: [{url: <secret>}]}]                                                  | enter the secret itself
+                    receivers: [{name: a, sns_configs: [{topic_arn: t}]}]                                                       | AWS credentials
+                    include: ['*.yml']                                                                                          | unknown field "include"
+                    expand_env: true                                                                                            | unknown field "expand_env"
+                    templates: [/etc/a.tmpl]                                                                                    | templates
+                    route: {receiver: central}                                                                                  | undefined receiver
+                    """)
+    void aTeamCannotUseWhatIsTheServers(String text, String error) {
+        assertThat(errors(ROUTES, text, Map.of())).contains(error);
+        assertThat(errors(UPLOAD, text, Map.of())).contains(error);
+    }
+
+    @Test
+    void uploadedTemplatesMustParseAndHavePlainNames() throws Exception {
+        assertThat(errors(UPLOAD, OWN, Map.of("a.tmpl", "{{ define"))).contains("a.tmpl");
+        assertThat(errors(UPLOAD, OWN, Map.of("../a.tmpl", ""))).contains("without a directory");
+        RoutingFragment own =
+                base.fragments()
+                        .orElseThrow()
+                        .read(
+                                UPLOAD,
+                                OWN.replaceFirst("}$", ", templates: ['*.tmpl']}"),
+                                Map.of(
+                                        "a.tmpl",
+                                        "{{ define \"a\" }}{{ end }}",
+                                        "b.txt",
+                                        "{{ define \"b\" }}{{ end }}"),
+                                new Problems())
+                        .orElseThrow();
+        assertThat(own.wording().templates().missing("{{ template \"a\" }}")).isEmpty();
+        assertThat(own.wording().templates().missing("{{ template \"b\" }}")).contains("b");
+    }
+
+    @Test
+    void withTeamsTheServersInhibitionsStayWithinEach() {
+        Scopes scopes =
+                TocsinFile.read(
+                                Path.of("tocsin.yml"),
+                                "scopes: {label: team, inhibit_others: [infra]}",
+                                new Problems())
+                        .scopes();
+        InhibitRule rule =
+                base.withFragments(List.of(), scopes).pipeline().inhibitRules().getFirst();
+        Labels bank = Labels.of("team", "bank");
+        assertThat(List.of(bank, Labels.of("team", "infra"), Labels.EMPTY))
+                .allMatch(source -> rule.reaches(source, bank));
+        assertThat(List.of(bank, Labels.EMPTY))
+                .noneMatch(target -> rule.reaches(Labels.of("team", "shop"), target));
+        assertThat(base.withFragments(List.of(), Scopes.DEFAULT)).isSameAs(base);
+    }
+}
