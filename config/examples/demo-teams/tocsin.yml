@@ -5,8 +5,8 @@ scopes:
   teams:
     shop:
       rule_files: [shop-rules.yml]
-      route_files: [shop.yml]
+      route_files: [shop-routes.yml]
     data:
       rule_files: [data-rules.yml]
-      route_files: [data.yml]
+      route_files: [data-routes.yml]
       limits: {max_notifications_per_minute: 30}

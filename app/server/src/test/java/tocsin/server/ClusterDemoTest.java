@@ -63,6 +63,25 @@ class ClusterDemoTest {
         }
     }
 
+    @Test
+    @Timeout(180)
+    void twoTeamsAreNotifiedThroughTheirOwnRoutes(@TempDir Path folder) throws Exception {
+        Path log = folder.resolve("demo.log");
+        Process demo =
+                new ProcessBuilder(MainProcess.command("demo", "--teams"))
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        try {
+            await(() -> Files.readString(log), "notified shop/shop-routes/pager");
+            await(() -> Files.readString(log), "notified data/data-routes/chat");
+            assertThat(Files.readString(log)).doesNotContain("notified platform", "level=ERROR");
+        } finally {
+            demo.destroy();
+            demo.waitFor();
+        }
+    }
+
     private String get(String url) throws Exception {
         return client.send(HttpRequest.newBuilder(URI.create(url)).build(), BodyHandlers.ofString())
                 .body();

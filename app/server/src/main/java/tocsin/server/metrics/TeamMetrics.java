@@ -27,11 +27,6 @@ public record TeamMetrics(TeamStatus status) implements MultiCollector {
     private static final String REJECTED = "tocsin_team_documents_rejected";
 
     @Override
-    public List<String> getPrometheusNames() {
-        return List.of(USAGE, LIMIT, REACHED, REJECTED);
-    }
-
-    @Override
     public MetricSnapshots collect() {
         var usage = GaugeSnapshot.builder().name(USAGE).help("What a team uses of a limit.");
         var limits =
