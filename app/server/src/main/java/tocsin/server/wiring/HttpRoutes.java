@@ -108,6 +108,7 @@ record HttpRoutes(
         Replays replays,
         ConsolePart console,
         MemoryPart memory,
+        TeamsPart teams,
         Settings settings) {
 
     /// Settings from flags and configuration files.
@@ -315,7 +316,7 @@ record HttpRoutes(
                 () -> PeerProgress.of(mesh.inDetail()),
                 ruleStatus(),
                 new ReplayPage.Replaying(replays, making),
-                storages.consoleQueries(),
+                storages.consoleQueries().forRequests(),
                 explainService(),
                 acks(),
                 routing()::visibleRoot,
@@ -326,7 +327,11 @@ record HttpRoutes(
                         settings.process().started(), versions, config::refused, memory::problems),
                 new ScopedSilences(silences.service()),
                 console.notebooks(),
+<<<<<<< HEAD
                 this::teamNames,
+=======
+                teams,
+>>>>>>> series
                 console.checks());
     }
 

@@ -122,9 +122,14 @@ public final class Site implements AutoCloseable {
                                                 new NotebookStore(
                                                         new HomeReplication("a"), loop, "a"))
                                         .join(),
+<<<<<<< HEAD
                                 Optional::empty,
                                 List.of()),
                         Optional.empty()));
+=======
+                                new NoTeams(),
+                                List.of())));
+>>>>>>> series
         server = serving(pages);
     }
 
