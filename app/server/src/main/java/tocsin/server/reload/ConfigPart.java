@@ -248,11 +248,11 @@ public final class ConfigPart {
         return merged;
     }
 
-<<<<<<< HEAD
     /// The receivers of `alertmanager.yml`, without those of teams.
     public List<Receiver> serverReceivers() {
         return Objects.requireNonNull(files).routing().pipeline().receivers();
-=======
+    }
+
     /// The current `scopes`.
     public Scopes scopes() {
         return scopes(Objects.requireNonNull(files));
@@ -260,7 +260,6 @@ public final class ConfigPart {
 
     private Scopes scopes(Loaded loaded) {
         return loaded.own().scopes();
->>>>>>> series
     }
 
     /// The configuration of teams. It exists once a configuration has been accepted.

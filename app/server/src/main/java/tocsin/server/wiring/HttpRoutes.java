@@ -327,17 +327,13 @@ record HttpRoutes(
                         settings.process().started(), versions, config::refused, memory::problems),
                 new ScopedSilences(silences.service()),
                 console.notebooks(),
-<<<<<<< HEAD
-                this::teamNames,
-=======
                 teams,
->>>>>>> series
+                this::teamNames,
                 console.checks());
     }
 
     private Optional<TeamPicker.Teams> teamNames() {
-        Scopes scopes = config.own().scopes();
-        var names = new TreeSet<>(scopes.teams().keySet());
+        Scopes scopes = config.scopes(); var names = new TreeSet<>(scopes.teams().keySet());
         config.teams()
                 .inForce()
                 .documents()

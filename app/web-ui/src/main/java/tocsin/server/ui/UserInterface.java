@@ -1,5 +1,10 @@
 package tocsin.server.ui;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import tocsin.labels.Matcher;
 import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.Alerting;
@@ -10,6 +15,7 @@ import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.PeerProgress;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.explain.ExplainService;
+import tocsin.server.http.RequestScope;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.server.shadow.rules.RuleShadow;
@@ -57,12 +63,6 @@ import tocsin.server.ui.status.ShadowPage;
 import tocsin.server.ui.status.StatusPages;
 import tocsin.server.ui.status.TeamsPage;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
-
 /// All pages, as resources for the HTTP server.
 public final class UserInterface {
     private UserInterface() {}
@@ -90,11 +90,8 @@ public final class UserInterface {
             Build build,
             SilenceService silences,
             NotebookStore notebooks,
-<<<<<<< HEAD
-            Supplier<Optional<TeamPicker.Teams>> teamNames,
-=======
             TeamStatus teams,
->>>>>>> series
+            Supplier<Optional<TeamPicker.Teams>> teamNames,
             List<Banner.Check> checks) {}
 
     /// Creates the pages, with that of shadow mode for rules.
@@ -108,6 +105,7 @@ public final class UserInterface {
                         new HealthChecks(ports.outbox(), ports.rules(), ports.build(), cluster)
                                 .all());
         checks.addAll(ports.checks());
+checks.add(new Banner.Confined(() -> TeamsPage.notice(ports.teams(), RequestScope.current())));
         checks.addAll(0, ShadowPage.checks(ports.shadow()));
         checks.addAll(ShadowRulesPage.checks(shadowRules));
         var snapshots = new Snapshots(ports.alerting(), ports.acks());

@@ -122,14 +122,10 @@ public final class Site implements AutoCloseable {
                                                 new NotebookStore(
                                                         new HomeReplication("a"), loop, "a"))
                                         .join(),
-<<<<<<< HEAD
+                                new NoTeams(),
                                 Optional::empty,
                                 List.of()),
                         Optional.empty()));
-=======
-                                new NoTeams(),
-                                List.of())));
->>>>>>> series
         server = serving(pages);
     }
 
