@@ -69,19 +69,30 @@ final class Widenings {
             String effect = "user \"%s\" has the role %s".formatted(user, role);
             if (!before.users().containsKey(user)) {
                 add("basic_auth_users", effect);
+            } else if (losesScope(before.grant(user), role)) {
+                addDrastic("roles." + user + ".scope", effect);
             } else if (!before.grant(user).includes(role)) {
                 addDrastic("roles", effect);
             }
         }
     }
 
+    /// That is how a file looks that was cut off before `scope`.
+    private static boolean losesScope(Grant before, Grant after) {
+        return before.scope().isPresent() && after.scope().isEmpty();
+    }
+
     private void token(List<BearerToken> before, BearerToken token) {
+        String effect = "token \"%s\" has the role %s".formatted(token.name(), token.grant());
         if (before.stream()
+                .anyMatch(old ->
+                        old.name().equals(token.name())
+                                && losesScope(old.grant(), token.grant()))) {
+            addDrastic("bearer_tokens." + token.name() + ".scope", effect);
+        } else if (before.stream()
                 .noneMatch(old ->
                         old.name().equals(token.name()) && old.grant().includes(token.grant()))) {
-            add(
-                    "bearer_tokens",
-                    "token \"%s\" has the role %s".formatted(token.name(), token.grant()));
+            add("bearer_tokens", effect);
         }
     }
 
@@ -129,11 +140,23 @@ final class Widenings {
     }
 
     private void roles(String section, RoleMapping before, RoleMapping after) {
+        if (before.defaultScope().isPresent()
+                && after.defaultRole().isPresent()
+                && after.defaultScope().isEmpty()) {
+            addDrastic(section + "default_role.scope", "the default role has no scope");
+        }
         raised(before.grantsOf(List.of()), after.grantsOf(List.of()))
                 .ifPresent(role -> add(section + "default_role", "the default role is " + role));
         var groups = new TreeSet<>(before.groups().keySet());
         groups.addAll(after.groups().keySet());
         for (String group : groups) {
+            if (before.scopes().containsKey(group)
+                    && after.groups().containsKey(group)
+                    && !after.scopes().containsKey(group)) {
+                addDrastic(
+                        section + "group_roles." + group + ".scope",
+                        "group \"%s\" has no scope".formatted(group));
+            }
             raised(before.grantsOf(List.of(group)), after.grantsOf(List.of(group)))
                     .ifPresent(role ->
                             add(
