@@ -14,6 +14,7 @@ paths:
         default: {$ref: "#/components/responses/AlertmanagerError"}
     post:
       summary: "Create, refresh or resolve alerts"
+      x-role: sender
       requestBody:
         required: true
         content:

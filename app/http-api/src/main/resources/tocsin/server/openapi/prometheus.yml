@@ -335,6 +335,7 @@ paths:
   /api/v1/otlp/v1/metrics:
     post:
       summary: Ingest OpenTelemetry metrics
+      x-role: sender
       description: Requires --web.enable-otlp-receiver.
       requestBody: {required: true, description: An ExportMetricsServiceRequest, content: {application/x-protobuf: {}, application/json: {}}}
       responses: {"200": {description: OK}, default: {$ref: "#/components/responses/PrometheusError"}}
