@@ -52,12 +52,12 @@ class EndpointRolesTest {
             POST /api/v1/admin/tsdb/snapshot admin
             POST /api/v1/format_query viewer
             POST /api/v1/labels viewer
-            POST /api/v1/otlp/v1/metrics editor
+            POST /api/v1/otlp/v1/metrics sender
             POST /api/v1/parse_query viewer
             POST /api/v1/query_exemplars viewer
             POST /api/v1/read viewer
             POST /api/v1/series viewer
-            POST /api/v1/write editor
+            POST /api/v1/write sender
             POST /api/v2/silences editor
             POST /notebooks/text viewer
             POST /notebooks/{id: [0-9a-f-]{36}} editor
@@ -66,6 +66,7 @@ class EndpointRolesTest {
             POST /recurring-silences editor
             POST /recurring-silences/{name}/delete editor
             POST /rules/replay editor
+            POST /scope viewer
             POST /silences/new editor
             POST /silences/preview viewer
             POST /silences/selection editor

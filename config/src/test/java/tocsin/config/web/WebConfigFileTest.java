@@ -133,7 +133,8 @@ class WebConfigFileTest {
                                 """
                                         .formatted(".".repeat(53))))
                 .containsExactly(
-                        "web.yml:3: roles.a: expected viewer, editor or admin, found \"boss\"",
+                        "web.yml:3: roles.a: expected sender, viewer, editor or admin, found"
+                                + " \"boss\"",
                         "web.yml:4: roles.b: there is no such user in basic_auth_users");
     }
 }

@@ -333,7 +333,8 @@ record HttpRoutes(
     }
 
     private Optional<TeamPicker.Teams> teamNames() {
-        Scopes scopes = config.scopes(); var names = new TreeSet<>(scopes.teams().keySet());
+        Scopes scopes = config.scopes();
+        var names = new TreeSet<>(scopes.teams().keySet());
         config.teams()
                 .inForce()
                 .documents()

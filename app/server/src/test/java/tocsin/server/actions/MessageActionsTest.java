@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -149,6 +150,54 @@ final class MessageActionsTest {
                                 silence))
                 .isEqualTo(503);
         assertThat(slack.received("/response")).hasSize(5);
+    }
+
+    @Test
+    void aTeamsButtonActsOnlyWithinItsScopeEvenIfTheClickIsForged() throws Throwable {
+        Files.writeString(
+                folder.resolve("shop.yml"),
+"""
+route: {receiver: chat, group_by: [alertname]}
+receivers:
+  - name: chat
+    slack_configs:
+      - api_url: %s/shop
+        buttons: {signing_secret: known-to-the-team}
+        blocks: [{type: divider}]
+"""
+                        .formatted(slack.url()));
+        Path own =
+                Files.writeString(
+                        folder.resolve("tocsin.yml"),
+                        "scopes: {label: instance, teams: {shop: {route_files: [shop.yml]}}}");
+        Endpoint member = site.tocsin("data", "--tocsin.config=" + own);
+        member.fire("Disk/shop", "Disk/other");
+        JsonNode ofTeam = slack.await("/shop", "tocsin:");
+        JsonNode ofServer = slack.await("/chat.postMessage", "tocsin:");
+        String forged =
+                slack.click(ofTeam, 1, "U1")
+                        .replace(
+                                ofTeam.findPath("elements").findPath("value").asText(),
+                                ofServer.findPath("elements").findPath("value").asText());
+
+        for (String click :
+                List.of(
+                        forged,
+                        forged.replace("silence%3A1h", "acknowledge"),
+                        slack.click(ofServer, 1, "U1"))) {
+            assertThat(slack.send(member, click, "known-to-the-team", Instant.now()))
+                    .isEqualTo(200);
+        }
+        eventually(() -> assertThat(slack.received("/response")).hasSize(3));
+        assertThat(slack.received("/response").toString())
+                .contains("firing in the scope", "no longer configured");
+        assertThat(member.silences()).isEmpty();
+        assertThat(member.json(ACKS)).isEmpty();
+
+        slack.send(member, slack.click(ofTeam, 1, "U1"), "known-to-the-team", Instant.now());
+        slack.await("/response", "1 alert silenced");
+        assertThat(member.json("/api/v2/silences").findValuesAsText("value"))
+                .containsExactly("Disk", "shop");
     }
 
     @Test

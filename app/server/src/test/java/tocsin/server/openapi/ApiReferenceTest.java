@@ -6,9 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.server.http.Scoping;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Generates the tables of the API reference from the OpenAPI description.
@@ -29,6 +34,7 @@ class ApiReferenceTest {
     }
 
     private static String tables(ApiDescription api) {
+        Map<String, Optional<Scoping>> scoping = DeclaredRoutes.scoping();
         var text = new StringBuilder();
         for (JsonNode tag : api.document().path("tags")) {
             String name = tag.path("name").asText();
@@ -36,13 +42,23 @@ class ApiReferenceTest {
                     .append(name)
                     .append("\n\n")
                     .append(tag.path("description").asText());
-            text.append("\n\n| Route | Purpose | Role | Query parameters |\n|---|---|---|---|\n");
-            api.operations(name).forEach(operation -> text.append(row(operation)).append('\n'));
+            text.append(
+                    "\n\n"
+                            + "| Route | Purpose | Role | With a scope | Query parameters |\n"
+                            + "|---|---|---|---|---|\n");
+            api.operations(name)
+                    .forEach(operation ->
+                            text.append(
+                                            row(
+                                                    operation,
+                                                    scoping.get(operation.toString())
+                                                            .orElse(Scoping.REFUSED)))
+                                    .append('\n'));
         }
         return text.toString();
     }
 
-    private static String row(Operation operation) {
+    private static String row(Operation operation, Scoping scoping) {
         String parameters =
                 operation
                         .node()
@@ -57,11 +73,12 @@ class ApiReferenceTest {
                                                 : "`"))
                         .collect(Collectors.joining(", "));
         String details = operation.node().path("description").asText();
-        return "| `%s` | %s | %s | %s |"
+        return "| `%s` | %s | %s | %s | %s |"
                 .formatted(
                         operation,
                         operation.summary() + (details.isEmpty() ? "" : ". " + details),
                         operation.role(),
+                        scoping.name().toLowerCase(Locale.ROOT),
                         parameters);
     }
 }

@@ -2,6 +2,7 @@ package tocsin.server.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
@@ -10,12 +11,15 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 
 import tocsin.server.http.FastPathHandler;
+import tocsin.server.http.Roles;
+import tocsin.server.http.Scoping;
 import tocsin.server.http.security.OidcLogin;
 
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,6 +29,7 @@ final class DeclaredRoutes {
     private static final Pattern ALTERNATIVES = Pattern.compile("\\{\\w+: *([\\w|-]+)}");
 
     /// A [FastPathHandler] has no annotations, so its routes are listed under its top-level class.
+    /// All are confined, which [TeamIsolationTest] checks.
     private static final Map<String, List<String>> FAST_PATHS =
             Map.of(
                     "AlertPostHandler", List.of("POST /api/v2/alerts"),
@@ -39,8 +44,23 @@ final class DeclaredRoutes {
 
     /// Maps each `METHOD /path` to its annotated query parameters.
     static Map<String, List<String>> find() {
-        var routes = new TreeMap<String, List<String>>();
-        OidcLogin.ROUTES.forEach(route -> routes.put(route, List.of()));
+        return Maps.transformValues(declarations(), Declaration::queryParameters);
+    }
+
+    /// Maps each `METHOD /path` to how it treats callers who have a scope, if it says so.
+    static Map<String, Optional<Scoping>> scoping() {
+        return Maps.transformValues(declarations(), Declaration::scoping);
+    }
+
+    private record Declaration(List<String> queryParameters, Optional<Scoping> scoping) {
+        Declaration(Scoping scoping) {
+            this(List.of(), Optional.of(scoping));
+        }
+    }
+
+    private static Map<String, Declaration> declarations() {
+        var routes = new TreeMap<String, Declaration>();
+        OidcLogin.ROUTES.forEach(route -> routes.put(route, new Declaration(Scoping.SHARED)));
         var classes =
                 new ClassFileImporter()
                         .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -49,14 +69,22 @@ final class DeclaredRoutes {
         for (var type : classes) {
             if (type.isAnnotatedWith(Path.class)) {
                 for (Method method : type.reflect().getDeclaredMethods()) {
-                    routesOf(method).forEach(route -> routes.put(route, queryParameters(method)));
+                    routesOf(method)
+                            .forEach(route ->
+                                    routes.put(
+                                            route,
+                                            new Declaration(
+                                                    queryParameters(method),
+                                                    Roles.scoping(method))));
                 }
             } else if (type.isAssignableTo(FastPathHandler.class) && !type.isInterface()) {
                 String name = type.reflect().getNestHost().getSimpleName();
                 assertThat(FAST_PATHS)
                         .as("Add the routes of %s to DeclaredRoutes.FAST_PATHS", name)
                         .containsKey(name);
-                FAST_PATHS.get(name).forEach(route -> routes.put(route, List.of()));
+                FAST_PATHS
+                        .get(name)
+                        .forEach(route -> routes.put(route, new Declaration(Scoping.CONFINED)));
             }
         }
         return routes;

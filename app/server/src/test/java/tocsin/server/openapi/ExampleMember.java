@@ -80,6 +80,7 @@ final class ExampleMember implements AutoCloseable {
                   admin: {token: admin-0123456789, role: admin}
                   editor: {token: editor-0123456789, role: editor}
                   viewer: {token: viewer-0123456789}
+                  sender: {token: sender-0123456789, role: sender}
                 oidc:
                   issuer: http://%s
                   client_id: tocsin

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Compares the OpenAPI description with the routes in the code and a member's responses.
 class OpenApiTest {
@@ -76,6 +78,13 @@ class OpenApiTest {
         }
     }
 
+    @Test
+    void everyRouteDeclaresHowItTreatsScopes() {
+        assertThat(Maps.filterValues(DeclaredRoutes.scoping(), Optional::isEmpty).keySet())
+                .as("Annotate these routes with @Scoped")
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @MethodSource("operations")
     void theExampleGetsTheDescribedResponseWithTheDescribedRole(Operation operation)
@@ -109,8 +118,15 @@ class OpenApiTest {
     @ParameterizedTest
     @MethodSource("operations")
     void aLowerRoleIsRejected(Operation operation) throws Exception {
-        List<String> roles = List.of("none", "viewer", "editor", "admin");
-        for (String role : roles.subList(0, roles.indexOf(operation.role()))) {
+        List<String> lacking =
+                switch (operation.role()) {
+                    case "none" -> List.of();
+                    case "sender" -> List.of("none", "viewer");
+                    case "viewer" -> List.of("none", "sender");
+                    case "editor" -> List.of("none", "sender", "viewer");
+                    default -> List.of("none", "sender", "viewer", "editor");
+                };
+        for (String role : lacking) {
             var response =
                     member.send(
                             token(role),

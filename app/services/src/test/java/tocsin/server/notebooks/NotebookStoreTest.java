@@ -7,6 +7,7 @@ import static tocsin.testkit.Seeded.several;
 
 import org.junit.jupiter.api.Test;
 
+import tocsin.labels.Scope;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 import tocsin.server.notebooks.NotebookStore.Outcome;
@@ -58,6 +59,21 @@ class NotebookStoreTest {
         return await(store.get("n")).revisions().stream()
                 .map(each -> each.notebook().orElseThrow().title())
                 .toList();
+    }
+
+    @Test
+    void aScopeIsReplicatedWithItsNotebookAndHasItsOwnLimit() {
+        var scope = Optional.of(new Scope("team", List.of("a&b", "ü +%")));
+        for (int i = 0; i < NotebookStore.MAX_PER_SCOPE; i++) {
+            await(a.write(new NotebookKey("n" + i, scope).text(), "", notebook("t"), ""));
+        }
+
+        assertThat(await(b.keys("n1"))).containsExactly(new NotebookKey("n1", scope));
+        assertThat(await(b.write(new NotebookKey("more", scope).text(), "", notebook("t"), "")))
+                .asString()
+                .contains("The limit of 100 notebooks for team=~");
+        assertThat(save(b, notebook("of nobody"))).isInstanceOf(Outcome.Written.class);
+        assertThat(await(a.keys("n"))).containsExactly(new NotebookKey("n", Optional.empty()));
     }
 
     @Test

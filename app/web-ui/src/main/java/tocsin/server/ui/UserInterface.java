@@ -1,10 +1,5 @@
 package tocsin.server.ui;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import tocsin.labels.Matcher;
 import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.Alerting;
@@ -63,6 +58,12 @@ import tocsin.server.ui.status.ShadowPage;
 import tocsin.server.ui.status.StatusPages;
 import tocsin.server.ui.status.TeamsPage;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
 /// All pages, as resources for the HTTP server.
 public final class UserInterface {
     private UserInterface() {}
@@ -105,7 +106,8 @@ public final class UserInterface {
                         new HealthChecks(ports.outbox(), ports.rules(), ports.build(), cluster)
                                 .all());
         checks.addAll(ports.checks());
-checks.add(new Banner.Confined(() -> TeamsPage.notice(ports.teams(), RequestScope.current())));
+        checks.add(
+                new Banner.Confined(() -> TeamsPage.notice(ports.teams(), RequestScope.current())));
         checks.addAll(0, ShadowPage.checks(ports.shadow()));
         checks.addAll(ShadowRulesPage.checks(shadowRules));
         var snapshots = new Snapshots(ports.alerting(), ports.acks());

@@ -148,6 +148,21 @@ class OidcLoginTest {
     }
 
     @Test
+    void aSessionHasTheScopesThatItsGroupsHaveNow() throws Exception {
+        String roles =
+                "group_roles: {a: {role: editor, scope: {team: a}}, b: {role: viewer, scope: {team:"
+                        + " %s}}}";
+        configure(roles.formatted("b"));
+        String[] session = cookie(logIn(claims -> claims.claim("groups", List.of("a", "b"))));
+
+        assertThat(server.whoAmI(session)).isEqualTo("oncall editor team=~\"a|b\"");
+        assertThat(server.send("POST", "/whoami", session).body())
+                .isEqualTo("oncall editor team=\"a\"");
+        configure(roles.formatted("other"));
+        assertThat(server.whoAmI(session)).isEqualTo("oncall editor team=~\"a|other\"");
+    }
+
+    @Test
     void aBrowserLogsInAndReturnsToItsPage() throws Exception {
         var response =
                 logIn(

@@ -7,12 +7,18 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 
+import tocsin.config.web.Role;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.server.http.Caller;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
+import tocsin.server.http.OlderMembers;
+import tocsin.server.http.RequestScope;
+import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -26,25 +32,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/// A server on loopback with a web configuration, whose only route names the caller.
+/// A server on loopback with a web configuration, whose route `/whoami` names the caller.
 public final class SecuredServer implements AutoCloseable {
     static final String EXTERNAL_URL = "https://tocsin.example/alerts";
+
+    volatile List<String> olderMembers = List.of();
 
     private final Network network;
     private final HttpServer server;
     private final HttpClient client = HttpClient.newHttpClient();
 
     @jakarta.ws.rs.Path("/whoami")
+    @Scoped(Scoping.CONFINED)
     public static final class WhoAmI {
         @GET
         public String get() {
             Caller caller = Caller.current();
-            return caller.name() + " " + caller.role().word();
+            return caller.name()
+                    + " "
+                    + caller.role().word()
+                    + RequestScope.current().map(scope -> " " + scope).orElse("");
         }
 
         @POST
         public String post() {
             return get();
+        }
+    }
+
+    @jakarta.ws.rs.Path("/samples")
+    @Scoped(Scoping.CONFINED)
+    public static final class Samples {
+        @POST
+        @RequiresRole(Role.SENDER)
+        public String post() {
+            return "stored";
         }
     }
 
@@ -64,6 +86,8 @@ public final class SecuredServer implements AutoCloseable {
                         List.of(
                                 new Errors(List.of()),
                                 new WhoAmI(),
+                                new Samples(),
+                                new OlderMembers(() -> olderMembers),
                                 new tocsin.server.http.MetricsPage(metrics)),
                         metrics);
     }

@@ -58,6 +58,50 @@ class TokenAndProxyTest {
     }
 
     @Test
+    void theScopeOfARequestDependsOnTheRoleThatItNeeds() throws Exception {
+        configure(
+"""
+trusted_proxy:
+  addresses: [127.0.0.1]
+  user_header: X-User
+  groups_header: X-Groups
+  group_roles:
+    staff: viewer
+    shop: {role: editor, scope: {team: shop}}
+    cart: {role: editor, scope: {team: cart}}
+""");
+        String[] staff = {"X-User", "u", "X-Groups", "staff,shop,cart"};
+        String[] shop = {"X-User", "u", "X-Groups", "shop"};
+
+        assertThat(server.whoAmI(staff)).isEqualTo("u editor");
+        assertThat(server.send("POST", "/whoami", staff).body())
+                .isEqualTo("u editor team=~\"cart|shop\"");
+        assertThat(server.whoAmI(shop)).isEqualTo("u editor team=\"shop\"");
+        assertThat(server.send("GET", "/metrics", staff).statusCode()).isEqualTo(200);
+        assertThat(server.send("GET", "/metrics", shop).body()).contains("this concerns all teams");
+    }
+
+    @Test
+    void besideAnOlderMemberAScopedCallerCanOnlySend() throws Exception {
+        configure(
+                "bearer_tokens: {shop: {token: %1$s, role: admin, scope: {team: shop}}, all: {token: %1$sx}}"
+                        .formatted(TOKEN));
+        server.olderMembers = List.of("old-1");
+        try {
+            var refused = server.send("GET", "/whoami", BEARER);
+
+            assertThat(refused.statusCode()).isEqualTo(503);
+            assertThat(refused.body()).contains("upgraded or removed: old-1");
+            assertThat(server.send("POST", "/whoami", BEARER).statusCode()).isEqualTo(503);
+            assertThat(server.send("POST", "/samples", BEARER).body()).isEqualTo("stored");
+            assertThat(server.whoAmI("Authorization", BEARER[1] + "x")).isEqualTo("all viewer");
+        } finally {
+            server.olderMembers = List.of();
+        }
+        assertThat(server.whoAmI(BEARER)).isEqualTo("shop admin team=\"shop\"");
+    }
+
+    @Test
     void aTokenFollowsItsFile() throws Exception {
         Path file = Files.writeString(folder.resolve("token"), "\ufeff" + TOKEN + "\r\n");
         configure("bearer_tokens: {prometheus: {token_file: token, role: editor}}");
@@ -127,7 +171,7 @@ class TokenAndProxyTest {
                         "no user has access",
                         "expected an IP address",
                         "user_header",
-                        "expected viewer, editor or admin")
+                        "expected sender, viewer, editor or admin")
                 .hasMessageNotContaining("planted");
     }
 }
