@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -39,10 +40,11 @@ public final class EventStore {
     private final HistorySettings settings;
     private final HistoryFiles files;
     private final Map<Segment.Id, Path> filesAtStart;
-    private final Map<Segment.Id, Segment> segments = new ConcurrentHashMap<>();
-    private final Map<String, Long> copiedUntil = new ConcurrentHashMap<>();
-    private final DeliveryStats deliveries = new DeliveryStats();
-    private final CountDownLatch loaded = new CountDownLatch(1);
+    private final Map<Segment.Id, Segment> segments;
+    private final Map<String, Long> copiedUntil;
+    private final DeliveryStats deliveries;
+    private final CountDownLatch loaded;
+    private final UnaryOperator<Stream<StoredEvent>> view;
     private final ReentrantLock creatingOrDeleting = new ReentrantLock();
 
     /// The time of the newest event that retention deleted.
@@ -52,6 +54,29 @@ public final class EventStore {
         this.settings = settings;
         this.files = new HistoryFiles(folder);
         this.filesAtStart = files.list(settings.member());
+        this.segments = new ConcurrentHashMap<>();
+        this.copiedUntil = new ConcurrentHashMap<>();
+        this.deliveries = new DeliveryStats();
+        this.loaded = new CountDownLatch(1);
+        this.view = UnaryOperator.identity();
+    }
+
+    private EventStore(EventStore all, UnaryOperator<Stream<StoredEvent>> view) {
+        this.settings = all.settings;
+        this.files = all.files;
+        this.filesAtStart = all.filesAtStart;
+        this.segments = all.segments;
+        this.copiedUntil = all.copiedUntil;
+        this.deliveries = all.deliveries;
+        this.loaded = all.loaded;
+        this.deletedUntil = all.deletedUntil;
+        this.view = events -> view.apply(all.view.apply(events));
+    }
+
+    /// A store for one reader, whose events pass through a function that may drop or reduce them.
+    /// [#deliveries] and [#bytes] still cover all events.
+    public EventStore through(UnaryOperator<Stream<StoredEvent>> filter) {
+        return new EventStore(this, filter);
     }
 
     /// Reads a history directory without changing it. It may be in use, or missing.
@@ -205,7 +230,8 @@ public final class EventStore {
 
     private Stream<StoredEvent> scan(EventQuery query, boolean newestFirst) {
         var scan = new EventScan(segments(), query.since(settings.cutoff()), newestFirst);
-        return StreamSupport.stream(scan, false).filter(new DuplicateFilter(query, coverage()));
+        return view.apply(
+                StreamSupport.stream(scan, false).filter(new DuplicateFilter(query, coverage())));
     }
 
     /// Passes on the labels of each of these alerts that started or ended before a time.

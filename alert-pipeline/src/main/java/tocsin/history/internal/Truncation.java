@@ -31,6 +31,17 @@ public final class Truncation {
                 .anyMatch(found -> !found.group(1).contains(alert.toString()));
     }
 
+    /// The note of a delivery, reduced to some of its alerts; empty if none of them was left out.
+    public static String noteFor(Event delivery, List<Fingerprint> alerts) {
+        List<Fingerprint> kept =
+                alerts.stream().filter(alert -> !leftOut(delivery, alert)).toList();
+        if (kept.size() == alerts.size()) {
+            return "";
+        }
+        // An empty list would not be recognized.
+        return note(kept, alerts.size()).replace("[kept ]", "[kept 0]");
+    }
+
     /// A reply without the list of alerts.
     public static String readable(String reply) {
         return LISTED.matcher(reply).replaceAll("");

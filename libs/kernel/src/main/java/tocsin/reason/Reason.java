@@ -93,6 +93,8 @@ public enum Reason {
     POSTED_ENDED("posted already ended"),
     /// The alert needs a group beyond the limit.
     GROUP_LIMIT("over the group limit"),
+    /// Only the matcher of a team's scope keeps the alert from that team's route.
+    OUTSIDE_SCOPE("outside the scope of a route"),
     /// The receiver has no integrations.
     NO_INTEGRATIONS("without an integration"),
     /// A new group waits for its first flush.

@@ -3,6 +3,7 @@ package tocsin.server.replay;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryLimitException;
 import tocsin.memory.MemoryPool;
@@ -40,11 +41,23 @@ final class MissingSamples {
 
     private MissingSamples() {}
 
+    /// What some groups read.
+    ///
+    /// @param team the matcher of their scope, unless they have none or the storage is theirs alone
+    private record Origin(SeriesSource storage, Optional<Matcher> team) {
+        static Origin of(SeriesSource storage, RuleGroupSpec group) {
+            boolean tenant = storage instanceof RemoteSource remote && remote.isTenant();
+            return new Origin(storage, group.scope().filter(_ -> !tenant).map(Scope::matcher));
+        }
+    }
+
     static List<String> warnings(ReplayRun.Input input, List<RuleGroupSpec> groups) {
         return groups.stream()
                 .collect(
                         Collectors.groupingBy(
-                                input.samples(), LinkedHashMap::new, Collectors.toList()))
+                                group -> Origin.of(input.samples().apply(group), group),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
                 .entrySet()
                 .stream()
                 .flatMap(each -> warnings(input, each.getKey(), each.getValue()).stream())
@@ -52,7 +65,7 @@ final class MissingSamples {
     }
 
     private static List<String> warnings(
-            ReplayRun.Input input, SeriesSource storage, List<RuleGroupSpec> groups) {
+            ReplayRun.Input input, Origin origin, List<RuleGroupSpec> groups) {
         List<RuleSpec> rules = groups.stream().flatMap(group -> group.rules().stream()).toList();
         Map<String, Set<String>> readers = new TreeMap<>();
         for (RuleSpec rule : rules) {
@@ -66,7 +79,7 @@ final class MissingSamples {
         readers.keySet().removeAll(Set.of("ALERTS", "ALERTS_FOR_STATE"));
         var warnings = new ArrayList<String>();
         readers.forEach((metric, names) ->
-                gap(input, storage, metric)
+                gap(input, origin, metric)
                         .ifPresent(gap ->
                                 warnings.add(
                                         "Missing data: %s %s (read by %s%s)"
@@ -105,8 +118,7 @@ final class MissingSamples {
         };
     }
 
-    private static Optional<String> gap(
-            ReplayRun.Input input, SeriesSource storage, String metric) {
+    private static Optional<String> gap(ReplayRun.Input input, Origin origin, String metric) {
         long length = Duration.between(input.from(), input.to()).toMillis();
         int periods = Math.clamp(length / MIN_PERIOD.toMillis(), 1, MAX_PERIODS);
         var range =
@@ -115,15 +127,23 @@ final class MissingSamples {
                         Math.max(1, length / periods),
                         periods,
                         input.options().lookback().toMillis());
-        Matcher name = Matcher.equal(Labels.METRIC_NAME, metric);
+        SeriesSource storage = origin.storage();
+        List<Matcher> matchers =
+                Stream.concat(
+                                Stream.of(Matcher.equal(Labels.METRIC_NAME, metric)),
+                                origin.team().stream())
+                        .toList();
         long empty;
         try {
             empty =
                     periods
                             - (storage instanceof QuerySource server
-                                    ? countByQuery(server, name, range)
+                                    ? countByQuery(server, matchers, range)
                                     : countBySamples(
-                                            storage, name, range, input.limits().evaluations()));
+                                            storage,
+                                            matchers,
+                                            range,
+                                            input.limits().evaluations()));
         } catch (SourceException | EvaluationException | MemoryLimitException e) {
             return Optional.of("cannot be read: " + e.getMessage());
         }
@@ -158,18 +178,22 @@ final class MissingSamples {
         boolean hasSample(long fromExclusive, long toInclusive) throws SourceException;
     }
 
-    private static long countByQuery(QuerySource server, Matcher name, Periods periods)
+    private static long countByQuery(QuerySource server, List<Matcher> matchers, Periods periods)
             throws EvaluationException {
         String query =
                 "count(count_over_time({%s}[%ds]))"
-                        .formatted(name, Math.ceilDiv(periods.length() + periods.lookback(), 1000));
+                        .formatted(
+                                matchers.stream()
+                                        .map(Matcher::toString)
+                                        .collect(Collectors.joining(",")),
+                                Math.ceilDiv(periods.length() + periods.lookback(), 1000));
         return server.range(query, periods.end(0), periods.lastEnd(), periods.length()).size();
     }
 
     private static long countBySamples(
-            SeriesSource storage, Matcher name, Periods periods, MemoryPool memory)
+            SeriesSource storage, List<Matcher> matchers, Periods periods, MemoryPool memory)
             throws SourceException {
-        try (SeriesSource.Selector selector = storage.prepare(List.of(name))) {
+        try (SeriesSource.Selector selector = storage.prepare(matchers)) {
             if (storage instanceof RemoteSource) {
                 return periods.countWhere((from, to) -> fetchesSample(selector, from, to, memory));
             }

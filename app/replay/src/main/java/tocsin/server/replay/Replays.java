@@ -3,6 +3,7 @@ package tocsin.server.replay;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryLimitException;
 import tocsin.memory.MemoryPool;
 import tocsin.server.replay.ReplayReport.Run;
@@ -11,7 +12,6 @@ import tocsin.server.replay.ReplayRun.Input;
 
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,6 +26,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class Replays implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replays.class);
     private static final int MAX_WAITING = 4;
+    private static final int MAX_WAITING_PER_SCOPE = 2;
     private static final int MAX_KEPT = 16;
     private static final String MEMORY_OWNER = "replays";
 
@@ -42,13 +43,30 @@ public final class Replays implements AutoCloseable {
     /// @param routing the same for alertmanager.yml, without its secrets, because viewers can read
     ///   it
     /// @param parsedBytes the memory of what was parsed from the texts
+    /// @param scope what it reads; empty for everything
     public record ReplayRequest(
             Input input,
             Change after,
             Optional<Change> before,
             Optional<Rules> rules,
             Optional<String> routing,
-            long parsedBytes) {
+            long parsedBytes,
+            Optional<Scope> scope) {
+        /// A request from someone without a scope.
+        public ReplayRequest(
+                Input input,
+                Change after,
+                Optional<Change> before,
+                Optional<Rules> rules,
+                Optional<String> routing,
+                long parsedBytes) {
+            this(input, after, before, rules, routing, parsedBytes, Optional.empty());
+        }
+
+        private boolean isWithin(Optional<Scope> reader) {
+            return reader.isEmpty() || scope.filter(reader.get()::includes).isPresent();
+        }
+
         /// What the form needs to repeat the replay.
         private ReplayRequest withoutParsed() {
             return new ReplayRequest(
@@ -57,7 +75,8 @@ public final class Replays implements AutoCloseable {
                     Optional.empty(),
                     rules,
                     routing,
-                    0);
+                    0,
+                    scope);
         }
 
         private long bytes() {
@@ -154,7 +173,15 @@ public final class Replays implements AutoCloseable {
                             .filter(each -> !each.hasEnded())
                             .mapToLong(each -> each.charged)
                             .sum();
+            long ofScope =
+                    jobs.values().stream()
+                            .filter(each ->
+                                    each.state() instanceof State.Waiting
+                                            && wanted.scope().isPresent()
+                                            && each.asked.scope().equals(wanted.scope()))
+                            .count();
             if (waiting >= MAX_WAITING
+                    || ofScope >= MAX_WAITING_PER_SCOPE
                     || (unfinished > 0 && unfinished + wanted.bytes() > limit(wanted))) {
                 return Optional.empty();
             }
@@ -205,21 +232,21 @@ public final class Replays implements AutoCloseable {
         }
     }
 
-    /// Finds a job by its ID.
-    public Optional<Job> find(String id) {
+    /// Finds a job by its ID, if it is within the scope of a reader.
+    public Optional<Job> find(String id, Optional<Scope> reader) {
         lock.lock();
         try {
-            return Optional.ofNullable(jobs.get(id));
+            return Optional.ofNullable(jobs.get(id)).filter(job -> job.asked.isWithin(reader));
         } finally {
             lock.unlock();
         }
     }
 
-    /// All jobs, oldest first.
-    public Map<String, Job> all() {
+    /// The jobs within a reader's scope, oldest first.
+    public List<Job> all(Optional<Scope> reader) {
         lock.lock();
         try {
-            return new LinkedHashMap<>(jobs);
+            return jobs.values().stream().filter(job -> job.asked.isWithin(reader)).toList();
         } finally {
             lock.unlock();
         }

@@ -2,25 +2,37 @@ package tocsin.server.wiring;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.promql.maths.GoNumber;
+import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
+import tocsin.server.explain.Cause;
 import tocsin.server.explain.RuleSource;
+import tocsin.server.explain.ScopeNotes;
+import tocsin.server.http.RequestScope;
 import tocsin.server.reload.ConfigPart;
 import tocsin.server.storages.ConsoleQueries;
+import tocsin.server.teams.TeamConfigs;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// Gives explanations the running rules. Their queries run as ad-hoc queries, so they cannot delay
-/// an evaluation.
+/// Gives explanations the running rules that are in the request's scope. Their queries run as
+/// ad-hoc queries, so they cannot delay an evaluation.
 record LoadedRuleSource(
-        RulesPart rules, ConsoleQueries queries, ConfigPart config, AlertmanagersPart alertmanagers)
+        ScopedRuleStatus rules,
+        ConsoleQueries queries,
+        ConfigPart config,
+        AlertmanagersPart alertmanagers)
         implements RuleSource {
+    private static final int MAX_REJECTIONS = 3;
+
     @Override
     public List<RuleGroupView> groups() throws InterruptedException {
         return rules.groups();
@@ -50,6 +62,40 @@ record LoadedRuleSource(
     @Override
     public List<RuleMemberView> members() {
         return rules.members();
+    }
+
+    /// A reader with a scope also learns of its rejected files, whose rules and routes may be
+    /// missing.
+    @Override
+    public List<Cause> teamNotes(List<Labels> alerts) {
+        TeamConfigs.InForce teams = config.teams().inForce();
+        Optional<Scope> scope = RequestScope.current();
+        Stream<Cause> rejected =
+                teams.rejections().stream()
+                        .filter(each ->
+                                scope.isPresent()
+                                        && each.owner().filter(scope.get()::includes).isPresent())
+                        .limit(MAX_REJECTIONS)
+                        .map(each ->
+                                new Cause(
+                                        Reason.RELOAD_FAILED,
+                                        "%s was rejected, so %s: %s"
+                                                .formatted(
+                                                        each.id(),
+                                                        each.lastValidRuns()
+                                                                ? "its last valid version is in"
+                                                                        + " force"
+                                                                : "none of it is in force",
+                                                        each.reason()
+                                                                .lines()
+                                                                .findFirst()
+                                                                .orElse(""))));
+        return Stream.concat(
+                        ScopeNotes.of(
+                                alerts, scope.map(teams::fragments).orElseGet(teams::fragments))
+                                .stream(),
+                        rejected)
+                .toList();
     }
 
     @Override

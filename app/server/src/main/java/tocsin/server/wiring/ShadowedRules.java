@@ -12,7 +12,6 @@ import tocsin.server.reload.ConfigPart;
 import tocsin.server.shadow.rules.Labelling;
 import tocsin.server.shadow.rules.LocalRules;
 import tocsin.server.shadow.rules.Series;
-import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.graph.QueryResult;
 
 import java.io.IOException;
@@ -32,11 +31,12 @@ record ShadowedRules(RulesPart rules, StoragesPart storages, ConfigPart config)
 
     @Override
     public Series.Source storageOf(RuleGroupSpec group) {
-        Queries queries = storages.consoleQueries();
+
         return (expression, at) -> {
             try {
-                return queries
-                        .storage(queries.storageOf(group))
+                return storages
+                        .consoleQueries()
+                        .readBy(group)
                         .instant(expression, at)
                         .series()
                         .stream()

@@ -52,6 +52,15 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     /// @throws IllegalArgumentException if the time is in the future
     public ExplainReport explain(Fingerprint alert, Optional<Instant> at)
             throws InterruptedException {
+        return forRequest().explainOne(alert, at);
+    }
+
+    private ExplainService forRequest() {
+        return new ExplainService(source.forRequest(), rules);
+    }
+
+    private ExplainReport explainOne(Fingerprint alert, Optional<Instant> at)
+            throws InterruptedException {
         List<String> warnings = synchronize(at);
         List<AlertReport> alerts = reports(List.of(alert), at);
         List<Matcher> exact =
@@ -74,7 +83,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 0,
                 Optional.empty(),
                 false,
-                notes(input, found, alerts),
+                notes(input, found, alerts, at),
                 warnings,
                 List.of());
     }
@@ -83,6 +92,11 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     ///
     /// @throws IllegalArgumentException if the time is in the future
     public ExplainReport explain(List<Matcher> matchers, Optional<Instant> at)
+            throws InterruptedException {
+        return forRequest().explainAll(matchers, at);
+    }
+
+    private ExplainReport explainAll(List<Matcher> matchers, Optional<Instant> at)
             throws InterruptedException {
         List<String> warnings = synchronize(at);
         InputDiagnosis input = input(at);
@@ -110,7 +124,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 input.rejections()
                         .unlistedAlerts(matchers)
                         .filter(_ -> !isOneKnownAlert(matchers, candidates));
-        var notes = new ArrayList<>(notes(input, found, alerts));
+        var notes = new ArrayList<>(notes(input, found, alerts, at));
         if (at.isEmpty()) {
             differing("rule files", RuleMemberView::rulesHash).ifPresent(notes::add);
             differing("routing", RuleMemberView::routingHash).ifPresent(notes::add);
@@ -178,7 +192,10 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     }
 
     private static List<Cause> notes(
-            InputDiagnosis input, List<RuleReport> rules, List<AlertReport> alerts) {
+            InputDiagnosis input,
+            List<RuleReport> rules,
+            List<AlertReport> alerts,
+            Optional<Instant> at) {
         var notes = new LinkedHashSet<Cause>();
         rules.forEach(rule -> notes.addAll(rule.notes()));
         if (rules.isEmpty() || !rules.stream().allMatch(rule -> rule.group().isEmpty())) {
@@ -194,6 +211,10 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 && (rules.isEmpty()
                         || rules.stream().anyMatch(rule -> rule.reason() == Reason.FIRING))) {
             input.rejections().unnamed(false).ifPresent(notes::add);
+        }
+        if (at.isEmpty()) {
+            notes.addAll(
+                    input.source().teamNotes(alerts.stream().map(AlertReport::labels).toList()));
         }
         return List.copyOf(notes);
     }

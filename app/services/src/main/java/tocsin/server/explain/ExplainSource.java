@@ -54,6 +54,12 @@ public interface ExplainSource {
         return true;
     }
 
+    /// This source as the current request sees it. Use the result for one report, so that what it
+    /// has looked up is reused.
+    default ExplainSource forRequest() {
+        return this;
+    }
+
     /// The memory that reports may use.
     MemoryPool memory();
 }

@@ -40,7 +40,8 @@ record InputDiagnosis(
                             Optional<String> metric = Expressions.metric(selector);
                             return metric.filter(name ->
                                             followed.size() < MAX_DEPTH && followed.add(name))
-                                    .flatMap(name -> recorded(name, seen, matchers, followed))
+                                    .flatMap(
+                                            name -> recorded(name, group, seen, matchers, followed))
                                     .or(() ->
                                             metric.filter(_ ->
                                                             seen.reason() == Reason.SERIES_MISSING)
@@ -57,12 +58,17 @@ record InputDiagnosis(
     }
 
     private Optional<Cause> recorded(
-            String metric, Cause seen, List<Matcher> matchers, Set<String> followed) {
+            String metric,
+            RuleGroupSpec reader,
+            Cause seen,
+            List<Matcher> matchers,
+            Set<String> followed) {
         var causes = new ArrayList<Optional<Cause>>();
         for (RuleGroupView group : groups) {
             for (RuleGroupView.RuleView rule : group.rules()) {
                 if (rule.spec() instanceof RuleSpec.Recording
                         && rule.spec().name().equals(metric)
+                        && (group.spec().scope().isEmpty() || group.spec().isWithin(reader.scope()))
                         && causes.size() < MAX_DEPTH) {
                     causes.add(recorded(group.spec(), rule, matchers, followed));
                 }

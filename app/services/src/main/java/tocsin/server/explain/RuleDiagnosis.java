@@ -226,6 +226,8 @@ record RuleDiagnosis(
         var all = new ArrayList<>(List.of(more));
         all.add(Matcher.equal(Labels.METRIC_NAME, metric));
         staticLabels(spec).forEachLabel((name, value) -> all.add(Matcher.equal(name, value)));
+        // The query is confined already, and a multi-tenant storage lacks the label.
+        group.spec().scope().ifPresent(scope -> all.remove(scope.matcher()));
         return source
                 .query(group.spec(), format.formatted(LiveData.plain(metric, all)), at)
                 .stream()

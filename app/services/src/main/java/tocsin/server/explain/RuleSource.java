@@ -36,6 +36,11 @@ public interface RuleSource {
         return List.of();
     }
 
+    /// What the configuration of teams adds to an explanation of these alerts.
+    default List<Cause> teamNotes(List<Labels> alerts) {
+        return List.of();
+    }
+
     /// Whether the alerts of rules go to Tocsin's own receivers.
     default boolean routesAlerts() {
         return true;

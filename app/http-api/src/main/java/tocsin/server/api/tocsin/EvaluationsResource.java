@@ -14,6 +14,8 @@ import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -23,6 +25,7 @@ import java.util.Optional;
 
 /// Recent rule evaluations, and the rules that need attention.
 @Path("/api/tocsin/v1/rules")
+@Scoped(Scoping.CONFINED)
 public final class EvaluationsResource {
 
     private final RuleStatusService rules;

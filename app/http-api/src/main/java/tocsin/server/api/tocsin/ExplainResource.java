@@ -12,6 +12,8 @@ import tocsin.server.explain.Cause;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 
 /// Explains why alerts were or were not notified.
 @Path("/api/tocsin/v1/explain")
+@Scoped(Scoping.CONFINED)
 public final class ExplainResource {
     private final ExplainService service;
     private final QueryParsing requests;

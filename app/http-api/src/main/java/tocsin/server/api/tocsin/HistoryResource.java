@@ -15,6 +15,8 @@ import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.HistorySearch;
 import tocsin.server.explain.Parameters;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.function.Function;
 
 /// The cluster's alert history. [HistorySearch] defines the filters.
 @Path("/api/tocsin/v1/history")
+@Scoped(Scoping.CONFINED)
 public final class HistoryResource {
     private static final int DEFAULT_LIMIT = 500;
     private static final int MAX_LIMIT = 10_000;

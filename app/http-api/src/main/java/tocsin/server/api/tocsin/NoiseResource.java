@@ -13,6 +13,8 @@ import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.NoiseAnalysis;
 import tocsin.server.explain.NoiseReport;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 import java.io.IOException;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import java.util.function.Function;
 
 /// The noise report as JSON.
 @Path("/api/tocsin/v1/noise")
+@Scoped(Scoping.CONFINED)
 public final class NoiseResource {
     private final ExplainSource source;
     private final QueryParsing requests;

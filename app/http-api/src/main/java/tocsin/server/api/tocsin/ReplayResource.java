@@ -16,6 +16,9 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 
 import tocsin.server.http.ListingMemory;
+import tocsin.server.http.RequestScope;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.replay.Night;
 import tocsin.server.replay.ReplayHtml;
 import tocsin.server.replay.ReplayJson;
@@ -35,6 +38,7 @@ import java.util.Optional;
 
 /// Starts, inspects and cancels replays on this member.
 @Path("/api/tocsin/v1/replay")
+@Scoped(Scoping.CONFINED)
 public final class ReplayResource {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LONGEST = Duration.ofDays(366);
@@ -161,7 +165,7 @@ public final class ReplayResource {
     public Response list() {
         ObjectNode all = JSON.createObjectNode();
         var list = all.putArray("replays");
-        replays.all().values().forEach(job -> list.add(status(job)));
+        replays.all(RequestScope.current()).forEach(job -> list.add(status(job)));
         return answer(200, all);
     }
 
@@ -169,7 +173,7 @@ public final class ReplayResource {
     @GET
     @Path("{id}")
     public Response one(@PathParam("id") String id) {
-        Optional<Job> job = replays.find(id);
+        Optional<Job> job = replays.find(id, RequestScope.current());
         if (job.isEmpty()) {
             return refused(404, "no replay " + id);
         }
@@ -199,7 +203,7 @@ public final class ReplayResource {
     @GET
     @Path("{id}/report.html")
     public Response page(@PathParam("id") String id) {
-        return replays.find(id)
+        return replays.find(id, RequestScope.current())
                 .map(job ->
                         job.state() instanceof State.Done(ReplayReport report)
                                 ? html(report)
@@ -217,7 +221,7 @@ public final class ReplayResource {
     @DELETE
     @Path("{id}")
     public Response cancel(@PathParam("id") String id) {
-        Optional<Job> job = replays.find(id);
+        Optional<Job> job = replays.find(id, RequestScope.current());
         job.ifPresent(Job::cancel);
         return job.map(each -> answer(200, status(each)))
                 .orElseGet(() -> refused(404, "no replay " + id));

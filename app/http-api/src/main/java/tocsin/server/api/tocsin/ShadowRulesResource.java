@@ -9,6 +9,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.shadow.rules.Finding;
 import tocsin.server.shadow.rules.RuleShadow;
 import tocsin.server.shadow.rules.RulesQuery;
@@ -23,6 +25,7 @@ import java.util.function.Function;
 
 /// `/api/tocsin/v1/shadow/rules`: how the rules compare with those of Prometheus or vmalert.
 @Path("/api/tocsin/v1/shadow/rules")
+@Scoped(Scoping.REFUSED)
 public final class ShadowRulesResource {
     private final RuleShadow shadow;
 

@@ -11,6 +11,8 @@ import tocsin.labels.Matcher;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.explain.Parameters;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
@@ -21,6 +23,7 @@ import java.util.function.Function;
 
 /// Explains rules and alerts by name or matchers, now or at a past time.
 @Path("/explain")
+@Scoped(Scoping.CONFINED)
 public final class ExplainPage {
     private final ExplainService service;
     private final Function<String, List<Matcher>> matchers;

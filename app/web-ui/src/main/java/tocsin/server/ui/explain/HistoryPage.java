@@ -13,6 +13,8 @@ import tocsin.labels.MatcherText;
 import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.HistorySearch;
 import tocsin.server.explain.Parameters;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Rendering;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
 /// The cluster's events, newest first. Routine events are left out unless the user asks for them,
 /// because they would push all others off the page.
 @Path("/history")
+@Scoped(Scoping.CONFINED)
 public final class HistoryPage {
     private static final int PAGE_SIZE = 100;
     private static final String MAIN = "main";

@@ -13,6 +13,8 @@ import tocsin.server.explain.NoiseAnalysis;
 import tocsin.server.explain.NoiseReport;
 import tocsin.server.explain.NoiseReport.Count;
 import tocsin.server.explain.Parameters;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.page.Ago;
@@ -26,6 +28,7 @@ import java.util.stream.IntStream;
 
 /// The noise report, with bar charts.
 @Path("/noise")
+@Scoped(Scoping.CONFINED)
 public final class NoisePage {
     private static final int MAX_RULES = 200;
 

@@ -11,6 +11,8 @@ import jakarta.ws.rs.core.UriInfo;
 import tocsin.labels.Fingerprint;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainService;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
@@ -18,6 +20,7 @@ import java.util.Optional;
 
 /// Explains one alert. The alert's own page embeds the live part.
 @Path("/alerts/{fingerprint}/why")
+@Scoped(Scoping.CONFINED)
 public final class WhyPage {
     static final String TITLE = "Why was I (not) paged?";
 

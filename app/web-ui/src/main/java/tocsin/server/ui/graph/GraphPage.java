@@ -14,6 +14,8 @@ import jakarta.ws.rs.core.UriInfo;
 import tocsin.config.web.Role;
 import tocsin.promql.eval.QueryException;
 import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
@@ -28,6 +30,7 @@ import java.util.function.Supplier;
 
 /// `/graph` and `/query`: the query page. Alert pages and notebooks embed its live part.
 @Path("/{page: graph|query}")
+@Scoped(Scoping.CONFINED)
 public final class GraphPage {
     private final Queries queries;
     private final Supplier<Instant> clock;

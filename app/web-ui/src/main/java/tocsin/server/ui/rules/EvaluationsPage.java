@@ -18,6 +18,8 @@ import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.server.api.tocsin.Finding;
 import tocsin.server.api.tocsin.RuleStatusService;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Counter;
 import tocsin.server.ui.page.Link;
@@ -39,6 +41,7 @@ import java.util.stream.Collectors;
 
 /// `/rules/ledger`: the recent evaluations of each rule, and any problems with them.
 @Path("/rules/ledger")
+@Scoped(Scoping.CONFINED)
 public final class EvaluationsPage {
     private static final int RULES = 100;
 

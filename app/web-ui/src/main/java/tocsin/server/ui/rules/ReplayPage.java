@@ -15,6 +15,9 @@ import jakarta.ws.rs.core.UriInfo;
 import tocsin.duration.DurationText;
 import tocsin.server.api.tocsin.ReplayResource.ReplayFactory;
 import tocsin.server.api.tocsin.ReplayResource.ReplayRange;
+import tocsin.server.http.RequestScope;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.replay.Night;
 import tocsin.server.replay.ReplayRun.Input;
 import tocsin.server.replay.Replays;
@@ -38,6 +41,7 @@ import java.util.function.Supplier;
 
 /// The form that replays a change to rules or routing, and its result.
 @Path("/rules/replay")
+@Scoped(Scoping.CONFINED)
 public final class ReplayPage {
     private static final String SECTION = "Rules";
 
@@ -125,7 +129,8 @@ public final class ReplayPage {
         FormValues typed = FormValues.of(uri.getQueryParameters());
         List<String> files = replaying.factory().files();
         String of = uri.getQueryParameters().getOrDefault("of", List.of("")).getFirst();
-        Optional<Replays.ReplayRequest> before = replaying.replays().find(of).map(Job::asked);
+        Optional<Replays.ReplayRequest> before =
+                replaying.replays().find(of, RequestScope.current()).map(Job::asked);
         String rule = Fields.of(uri).get("rule");
         Optional<String> file =
                 rule.isEmpty()
@@ -205,7 +210,7 @@ public final class ReplayPage {
     @Path("{id}")
     public Response replay(
             @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers) {
-        Optional<Job> job = replaying.replays().find(id);
+        Optional<Job> job = replaying.replays().find(id, RequestScope.current());
         if (job.isEmpty()) {
             var message =
                     new Message(

@@ -17,6 +17,8 @@ import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.server.api.tocsin.RuleStatusService;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.graph.GraphPage;
@@ -41,6 +43,7 @@ import java.util.function.Supplier;
 
 /// `/rules`: rule groups, their rules and active alerts.
 @Path("/rules")
+@Scoped(Scoping.CONFINED)
 public final class RulesPage {
     private static final int GROUPS = 25;
     private static final int ALERTS = 20;

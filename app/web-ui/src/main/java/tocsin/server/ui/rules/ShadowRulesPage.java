@@ -11,6 +11,8 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 import tocsin.server.shadow.rules.Finding;
 import tocsin.server.shadow.rules.RuleShadow;
 import tocsin.server.shadow.rules.RulesQuery;
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
 
 /// `/shadow/rules`: how the rules compare with those of Prometheus or vmalert.
 @Path("/shadow/rules")
+@Scoped(Scoping.REFUSED)
 public final class ShadowRulesPage {
     private static final String SECTION = "Shadow rules";
 

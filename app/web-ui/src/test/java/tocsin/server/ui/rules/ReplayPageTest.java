@@ -25,6 +25,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 class ReplayPageTest {
     private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
@@ -81,8 +82,9 @@ class ReplayPageTest {
     }
 
     private void awaitResult() throws InterruptedException {
-        while (replays.find("r1").orElseThrow().state() instanceof State.Waiting
-                || replays.find("r1").orElseThrow().state() instanceof State.Running) {
+        while (replays.find("r1", Optional.empty()).orElseThrow().state() instanceof State.Waiting
+                || replays.find("r1", Optional.empty()).orElseThrow().state()
+                        instanceof State.Running) {
             Thread.sleep(10);
         }
     }
