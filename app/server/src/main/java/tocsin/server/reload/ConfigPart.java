@@ -341,6 +341,11 @@ public final class ConfigPart {
                 .orElseThrow(() -> new IllegalArgumentException(problems.report().strip()));
     }
 
+    /// The current `alertmanager.yml`, without the routes of teams.
+    public AlertmanagerFile.Read serverRouting() {
+        return Objects.requireNonNull(files).routing();
+    }
+
     /// The patterns of rule files in the last attempt to load.
     public List<String> ruleGlobs() {
         return ruleGlobsRead;

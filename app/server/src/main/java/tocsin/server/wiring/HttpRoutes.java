@@ -52,6 +52,7 @@ import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.api.tocsin.RuleStatusService.Quarantined;
+import tocsin.server.api.tocsin.ScopedRuleStatus;
 import tocsin.server.api.tocsin.ShadowResource;
 import tocsin.server.api.tocsin.ShadowRulesResource;
 import tocsin.server.backup.BackupResource;
@@ -140,7 +141,7 @@ record HttpRoutes(
                         config,
                         storages.queries().limits(),
                         storages::forReplay,
-                        explainService().source(),
+                        recorded(),
                         alertmanagers::labelled,
                         externalUrl);
         pages.addAll(
@@ -250,11 +251,20 @@ record HttpRoutes(
 
     private ExplainService explainService() {
         return new ExplainService(
-                new PipelineExplainSource(pipeline, memory.budget().pool(MemoryUse.QUERIES)),
-                new LoadedRuleSource(rules, storages.consoleQueries(), config, alertmanagers));
+                new RequestExplainSource(recorded()),
+                new LoadedRuleSource(
+                        ruleStatus(), storages.consoleQueries(), config, alertmanagers));
     }
 
-    private RuleStatusService ruleStatus() {
+    private PipelineExplainSource recorded() {
+        return new PipelineExplainSource(pipeline, memory.budget().pool(MemoryUse.QUERIES));
+    }
+
+    private ScopedRuleStatus ruleStatus() {
+        return new ScopedRuleStatus(allRules());
+    }
+
+    private RuleStatusService allRules() {
         return new RuleStatusService() {
             @Override
             public List<RuleGroupView> groups() throws InterruptedException {
