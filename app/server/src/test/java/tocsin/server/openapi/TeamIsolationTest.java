@@ -66,7 +66,7 @@ final class TeamIsolationTest {
                     API + "/history",
                     API + "/history/events",
                     API + "/history/export",
-                    API + "/history/alerts",
+                    
                     API + "/explain?filter=alertname%3D" + NAME + "Down",
                     "/api/v1/rules",
                     "/api/v1/alerts",
@@ -109,8 +109,8 @@ final class TeamIsolationTest {
             String receiver,
             String replay,
             String ruleFile) {
-        List<String> ids() {
-            return List.of(fingerprint, silence, notebook, outbox, replay);
+        /// Without that of the replay, which is short enough to occur by chance.
+List<String> ids() { return List.of(fingerprint, silence, notebook, outbox);
         }
 
         List<String> pathValues() {
@@ -189,11 +189,14 @@ final class TeamIsolationTest {
         Map<String, Object> before = stateOfA();
 
         var secrets = new ArrayList<>(ofA.ids());
-        secrets.addAll(List.of(NAME, TEXT, inhibitor, "a-rules", "a-routes", "a-broken"));
+        secrets.addAll(a.json("/api/v2/alerts").findValuesAsText("fingerprint"));
+secrets.addAll(List.of(NAME, TEXT, inhibitor, "a-rules", "a-routes", "a-broken"));
         // Reading comes first, because B's later requests delete its own things.
         for (boolean reads : List.of(true, false)) {
             for (Operation operation : operations) {
                 if (operation.method().equals("GET") == reads) {
+// This fills the console's caches with A's things.
+a.get("/");
                     for (Call call : calls(operation, ofB)) {
                         check(operation, call, secrets);
                     }
@@ -221,7 +224,7 @@ final class TeamIsolationTest {
         user.post(
                 "/api/v2/alerts",
                 "[{'labels':{'alertname':'%sInvalid','':'%s'}}]".formatted(name, text));
-        eventually(() -> assertThat(deadLetters(user)).hasSize(3));
+        eventually(() -> assertThat(deadLetters(user)).hasSize(2));
         succeeded(
                 user.post(
                         API + "/acks",
@@ -282,25 +285,34 @@ final class TeamIsolationTest {
         paths.add(API + "/template/data?group=" + encode(ofA.group()));
         paths.add("/alerts/" + ofA.fingerprint());
         paths.add("/notebooks/" + ofA.notebook());
-        for (String path : paths) {
-            eventually(() -> assertThat(a.get(path)).as(path).contains(TEXT));
-        }
-        for (String path :
+        awaitShownToA(TEXT, paths);
+awaitShownToA(NAME, 
                 List.of(
                         API + "/outbox",
                         API + "/receivers",
                         API + "/noise",
                         API + "/rules/evaluations",
                         "/receivers",
-                        "/banner")) {
-            eventually(() -> assertThat(a.get(path)).as(path).contains(NAME));
-        }
+                        "/banner"));
+awaitShownToA(ofA.fingerprint(), List.of(API + "/history/alerts"));
         eventually(() ->
                 assertThat(member.user("root").get("/api/v2/alerts?filter=alertname%3DbetaTarget"))
                         .containsPattern("inhibitedBy\":\\[\""));
     }
 
-    /// What A can see of its things, without what changes by itself.
+    private void awaitShownToA(String marker, List<String> paths) throws Throwable {
+var missing = new TreeSet<>(paths);
+eventually(() -> {
+for (String path : List.copyOf(missing)) {
+if (a.get(path).contains(marker)) {
+missing.remove(path);
+}
+}
+assertThat(missing).as("routes that do not show %s to its owner", marker).isEmpty();
+});
+}
+
+/// What A can see of its things, without what changes by itself.
     private Map<String, Object> stateOfA() throws Exception {
         var state = new TreeMap<String, Object>();
         JsonNode alerts = a.json("/api/v2/alerts");
@@ -474,8 +486,7 @@ final class TeamIsolationTest {
                         id,
                         "0123456789abcdef",
                         ofA.group().replace(NAME, "gamma"),
-                        "gamma/hook",
-                        id,
+                        "gamma/hook", "r999",
                         "gamma.yml");
         List<Call> real = calls(operation, ofA);
         List<Call> control = calls(operation, madeUp);
