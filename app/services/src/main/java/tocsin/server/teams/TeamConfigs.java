@@ -119,7 +119,7 @@ public final class TeamConfigs {
         try {
             server = other;
             ledger = new Ledger(other.routing().pipeline(), other.rules());
-            newest.clear();
+            newest.values().removeIf(each -> each.document().kind() == TeamDocument.Kind.ROUTES);
             running.values().removeIf(document -> ledger.conflict(document).isPresent());
             running.values().forEach(ledger::add);
             return update();
@@ -159,7 +159,8 @@ public final class TeamConfigs {
         CompiledDocument known = newest.get(document.id());
         return known != null
                 && known.document().equals(document)
-                && !rejections.containsKey(document.id());
+                && running.containsKey(document.id())
+ && !rejections.containsKey(document.id());
     }
 
     private void retain(Set<String> present) {
