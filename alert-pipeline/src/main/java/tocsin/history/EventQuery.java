@@ -152,6 +152,12 @@ public final class EventQuery {
         return true;
     }
 
+    /// Whether a selected event matches after its alerts or text were reduced.
+    boolean stillMatches(Event event) {
+        return (alerts.isEmpty() || event.alerts().stream().anyMatch(alerts.get()::contains))
+                && test.test(event);
+    }
+
     /// Decodes a record if it matches.
     @Nullable Event select(Records record) {
         record.parse();

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -44,7 +44,7 @@ public final class EventStore {
     private final Map<String, Long> copiedUntil;
     private final DeliveryStats deliveries;
     private final CountDownLatch loaded;
-    private final UnaryOperator<Stream<StoredEvent>> view;
+    private final Optional<Function<Event, Optional<Event>>> view;
     private final ReentrantLock creatingOrDeleting = new ReentrantLock();
 
     /// The time of the newest event that retention deleted.
@@ -58,10 +58,10 @@ public final class EventStore {
         this.copiedUntil = new ConcurrentHashMap<>();
         this.deliveries = new DeliveryStats();
         this.loaded = new CountDownLatch(1);
-        this.view = UnaryOperator.identity();
+        this.view = Optional.empty();
     }
 
-    private EventStore(EventStore all, UnaryOperator<Stream<StoredEvent>> view) {
+    private EventStore(EventStore all, Function<Event, Optional<Event>> view) {
         this.settings = all.settings;
         this.files = all.files;
         this.filesAtStart = all.filesAtStart;
@@ -70,12 +70,12 @@ public final class EventStore {
         this.deliveries = all.deliveries;
         this.loaded = all.loaded;
         this.deletedUntil = all.deletedUntil;
-        this.view = events -> view.apply(all.view.apply(events));
+        this.view = Optional.of(event -> all.visible(event).flatMap(view));
     }
 
     /// A store for one reader, whose events pass through a function that may drop or reduce them.
     /// [#deliveries] and [#bytes] still cover all events.
-    public EventStore through(UnaryOperator<Stream<StoredEvent>> filter) {
+    public EventStore through(Function<Event, Optional<Event>> filter) {
         return new EventStore(this, filter);
     }
 
@@ -230,8 +230,21 @@ public final class EventStore {
 
     private Stream<StoredEvent> scan(EventQuery query, boolean newestFirst) {
         var scan = new EventScan(segments(), query.since(settings.cutoff()), newestFirst);
-        return view.apply(
-                StreamSupport.stream(scan, false).filter(new DuplicateFilter(query, coverage())));
+        Stream<StoredEvent> found =
+                StreamSupport.stream(scan, false).filter(new DuplicateFilter(query, coverage()));
+        if (view.isEmpty()) {
+            return found;
+        }
+        // An event must not be found by a part of it that the reader cannot see.
+        return found.flatMap(stored ->
+                visible(stored.event())
+                        .filter(query::stillMatches)
+                        .map(event -> new StoredEvent(event, stored.member(), stored.position()))
+                        .stream());
+    }
+
+    private Optional<Event> visible(Event event) {
+        return view.isEmpty() ? Optional.of(event) : view.get().apply(event);
     }
 
     /// Passes on the labels of each of these alerts that started or ended before a time.

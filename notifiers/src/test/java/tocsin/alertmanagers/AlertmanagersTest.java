@@ -15,6 +15,7 @@ import tocsin.alertmanagers.Alertmanagers.Ready;
 import tocsin.alertmanagers.Discovery.TargetGroup;
 import tocsin.http.HttpSettings;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.loop.VirtualLoop;
 import tocsin.relabel.RelabelReader;
 import tocsin.relabel.RelabelRule;
@@ -423,5 +424,55 @@ final class AlertmanagersTest {
         settle();
         assertThat(stopped).isDone();
         assertThat(posted).isEmpty();
+    }
+
+    @Test
+    void aTenantThatFloodsOrHangsDelaysNoOther() {
+        var tenants = new ArrayList<String>();
+        var post =
+                new AlertPost() {
+                    @Override
+                    public int send(URI url, byte[] body, Duration timeout) {
+                        tenants.add("none");
+                        return 200;
+                    }
+
+                    @Override
+                    public int sendFor(Scope tenant, URI url, byte[] body, Duration timeout)
+                            throws IOException {
+                        tenants.add(tenant.values().getFirst());
+                        return post(url, body, timeout);
+                    }
+                };
+        found = List.of(group("am1:9093"));
+        Ready plain = ready("", "");
+        var set =
+                new AlertmanagerSet(
+                        plain.set().endpoint(),
+                        plain.set().http(),
+                        plain.set().discoveries(),
+                        List.of(),
+                        List.of(),
+                        true);
+        Alertmanagers sender = sender(new Limits(5, 1, true));
+        sender.useTenantLabel("team");
+        sender.use(List.of(), List.of(new Ready(set, post, plain.finders())));
+        settle();
+
+        sender.send(alerts(20), Labels.EMPTY);
+        sender.send(
+                alerts(20).stream()
+                        .map(each -> each.labelled(each.labels().with("team", "bank")))
+                        .toList(),
+                Labels.EMPTY);
+        loop.settle();
+        assertThat(requests).as("two requests that never finish").hasSize(2);
+        requests.clear();
+        Alert shop = alert("Down");
+        sender.send(List.of(shop.labelled(shop.labels().with("team", "shop"))), Labels.EMPTY);
+        settle();
+
+        assertThat(tenants).containsExactly("shop");
+        assertThat(posted).singleElement().asString().contains("Down").doesNotContain("team");
     }
 }

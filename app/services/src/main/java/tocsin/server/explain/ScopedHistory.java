@@ -4,7 +4,6 @@ import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.EventQuery;
 import tocsin.history.EventStore;
-import tocsin.history.StoredEvent;
 import tocsin.history.internal.Truncation;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -57,14 +56,7 @@ final class ScopedHistory {
     }
 
     EventStore store() {
-        return all.history()
-                .through(events ->
-                        events.flatMap(stored ->
-                                visible(stored.event())
-                                        .map(event ->
-                                                new StoredEvent(
-                                                        event, stored.member(), stored.position()))
-                                        .stream()));
+        return all.history().through(this::visible);
     }
 
     private Optional<Event> visible(Event event) {
