@@ -23,8 +23,8 @@ public interface RejectionListener {
     /// half of all series, so labels are decoded only on request.
     default void droppedFromStandby(Supplier<Labels> series) {}
 
-    /// A listener for a sender with a scope. It attributes each rejection to the sender's team,
-    /// whatever the labels say, so that no other team finds it in the history.
+    /// A listener for a sender with a scope. A series outside it is attributed to the sender's
+    /// team, or to none if there are several, so that no other team finds it in the history.
     default RejectionListener of(Scope scope) {
         RejectionListener all = this;
         return new RejectionListener() {
@@ -34,7 +34,7 @@ public interface RejectionListener {
                         reason,
                         scope.contains(series)
                                 ? series
-                                : series.with(scope.label(), scope.values().getFirst()),
+                                : series.with(scope.label(), scope.onlyValue().orElse("")),
                         message);
             }
 

@@ -3,6 +3,7 @@ package tocsin.storage.read;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryLimitException;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
@@ -21,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /// Fetches series by remote read. Connection failures, 5xx and 429 fail over to the next server;
 /// other client errors are final. A failure is never an empty result.
@@ -73,8 +75,20 @@ public final class RemoteReadSource implements SeriesSource {
 
     @Override
     public Selector prepare(List<Matcher> matchers) {
+        return prepare(matchers, List.of());
+    }
+
+    /// The series in a scope. A selection of all of them is limited to recent samples too.
+    public SeriesSource confinedTo(Scope scope) {
+        return matchers -> prepare(matchers, List.of(scope.matcher()));
+    }
+
+    private Selector prepare(List<Matcher> matchers, List<Matcher> scope) {
         boolean isAll = matchers.isEmpty();
-        List<Matcher> own = isAll ? List.of(ANY) : List.copyOf(matchers);
+        List<Matcher> own =
+                Stream.concat(isAll ? Stream.of(ANY) : matchers.stream(), scope.stream())
+                        .distinct()
+                        .toList();
         return new Selector() {
             @Override
             public Selection select(long fromExclusive, long toInclusive, Patience patience)

@@ -36,12 +36,12 @@ import tocsin.server.storages.ConfinableQueries;
 import tocsin.server.storages.ConsoleQueries;
 import tocsin.server.storages.EngineQueries;
 import tocsin.server.storages.Forwarding;
+import tocsin.server.storages.PartitionedStorage;
 import tocsin.server.storages.QueryPart;
 import tocsin.server.storages.RemoteQueries;
 import tocsin.server.storages.RoutedStorages;
 import tocsin.server.storages.RoutedStorages.Served;
 import tocsin.server.storages.SenderTransport;
-import tocsin.server.storages.TenantSource;
 import tocsin.server.storages.UnlabelledSource;
 import tocsin.storage.local.DataFolder;
 import tocsin.storage.read.RecordedSeriesOverlay;
@@ -136,7 +136,7 @@ public final class StoragesPart {
 
         @Override
         public boolean hasScopeLabel() {
-            return !(source instanceof TenantSource);
+            return !(source instanceof PartitionedSource parts) || parts.hasScopeLabel();
         }
 
         @Override
@@ -299,19 +299,22 @@ public final class StoragesPart {
                         read.urls(), read.timeout(), read.chunks(), read.sampleLimit());
         SenderTransport transport = transport(read.http(), use);
         InstantSource clock = InstantSource.system();
-        SeriesSource all =
-                withRecordedSeries(
-                        storage, new RemoteReadSource(settings, transport, clock), store.store());
-        return storage.multiTenant()
-                ? new TenantSource(
-                        all,
-                        scope ->
+        var all = new RemoteReadSource(settings, transport, clock);
+        Function<Scope, SeriesSource> parts =
+                storage.multiTenant()
+                        ? scope ->
                                 withRecordedSeries(
                                         storage,
                                         new RemoteReadSource(
                                                 settings, transport.forTenants(scope), clock),
-                                        UnlabelledSource.of(store.store(), scope)))
-                : all;
+                                        UnlabelledSource.of(store.store(), scope))
+                        : scope ->
+                                withRecordedSeries(
+                                        storage,
+                                        all.confinedTo(scope),
+                                        ScopedSource.of(store.store(), scope));
+        return new PartitionedStorage(
+                withRecordedSeries(storage, all, store.store()), parts, !storage.multiTenant());
     }
 
     private SenderTransport transport(HttpSettings http, MemoryUse use) throws StartException {

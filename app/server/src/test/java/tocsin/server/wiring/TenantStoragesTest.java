@@ -187,6 +187,25 @@ class TenantStoragesTest {
     }
 
     @Test
+    void remoteReadWithoutTenantsGetsTheMatcher() throws Throwable {
+        try (var site = new Installation(root)) {
+            Endpoint member =
+                    start(
+                            site,
+                            "read: {urls: ['http://HOST/read']}",
+                            "{record: total, expr: 'absent(load{team=\"other\"})'}");
+            var shop = new TeamClient(member, "shop");
+            eventually(() -> assertThat(shop.query("total")).containsExactly("shop=1"));
+            shop.text("/api/v1/labels");
+            assertThat(seen)
+                    .allMatch(each ->
+                            each.tenant().isEmpty()
+                                    && each.text().contains("team")
+                                    && !each.text().contains("other"));
+        }
+    }
+
+    @Test
     void anotherStorageGetsTheMatcherInEverySelector() throws Throwable {
         try (var site = new Installation(root)) {
             Endpoint member =

@@ -8,20 +8,20 @@ import tocsin.promql.source.SeriesSource;
 import java.util.List;
 import java.util.function.Function;
 
-/// A multi-tenant storage that is read by remote read.
+/// A storage that is read by remote read, with a source for each scope.
 ///
-/// @param withoutTenant what is read without a scope
-/// @param tenants gives the series of a scope's tenants
-
-public record TenantSource(SeriesSource withoutTenant, Function<Scope, SeriesSource> tenants)
+/// @param whole what is read without a scope
+/// @param hasScopeLabel false for a multi-tenant storage
+public record PartitionedStorage(
+        SeriesSource whole, Function<Scope, SeriesSource> parts, boolean hasScopeLabel)
         implements PartitionedSource {
     @Override
     public Selector prepare(List<Matcher> matchers) {
-        return withoutTenant.prepare(matchers);
+        return whole.prepare(matchers);
     }
 
     @Override
     public SeriesSource partOf(Scope scope) {
-        return tenants.apply(scope);
+        return parts.apply(scope);
     }
 }
