@@ -42,6 +42,10 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     /// How long start-up waits for a map that peers may not have.
     private static final Duration ASKED_FOR = Duration.ofSeconds(2);
 
+    /// How many acknowledgement timeouts a write waits if it must be readable everywhere. Higher
+    /// delays clients while a live peer is stuck; lower lets a slow peer serve an older value.
+    private static final int READ_AFTER_WRITE_TIMEOUTS = 10;
+
     private final MapSchema<K, V> schema;
     private final EventLoop loop;
     private final Shared with;
@@ -214,9 +218,13 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     }
 
     private Confirmation confirmation() {
+        Duration within =
+                with.timing()
+                        .confirmWithin()
+                        .multipliedBy(schema.isReadAfterWrite() ? READ_AFTER_WRITE_TIMEOUTS : 1);
         return new Confirmation(
-                loop.monotonicNanos() + with.timing().confirmWithin().toNanos(),
-                schema.isContended());
+                loop.monotonicNanos() + within.toNanos(),
+                schema.isContended() || schema.isReadAfterWrite());
     }
 
     private Confirmation replicate(List<K> keys) {

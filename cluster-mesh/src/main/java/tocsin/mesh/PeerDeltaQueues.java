@@ -30,7 +30,7 @@ final class PeerDeltaQueues<K> {
     /// Whether a missing acknowledgement is a fault. Older members may not have this map.
     private final boolean known;
 
-    private final boolean contended;
+    private final boolean awaitsAll;
 
     private final EventLoop loop;
     private final Links links;
@@ -51,7 +51,7 @@ final class PeerDeltaQueues<K> {
     PeerDeltaQueues(MapSchema<K, ?> schema, EventLoop loop, MapReplica.Shared with) {
         this.map = schema.name();
         this.known = schema.isAwaited();
-        this.contended = schema.isContended();
+        this.awaitsAll = schema.isContended() || schema.isReadAfterWrite();
         this.loop = loop;
         this.links = with.links();
         this.timing = with.timing();
@@ -69,7 +69,7 @@ final class PeerDeltaQueues<K> {
 
     /// Queues local writes.
     void enqueue(List<K> keys, Confirmation confirmation) {
-        for (String peer : contended ? relay.members() : relay.next(links.self())) {
+        for (String peer : awaitsAll ? relay.members() : relay.next(links.self())) {
             PeerDeltaQueue<K> queue = live.get(peer);
             if (queue != null) {
                 busy.add(peer);

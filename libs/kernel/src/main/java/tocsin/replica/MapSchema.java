@@ -50,4 +50,11 @@ public interface MapSchema<K, V> {
     default boolean isContended() {
         return false;
     }
+
+    /// Whether a client may read its write from any member at once. A write then waits for every
+    /// live peer, and for longer than usual, so that a slow peer either confirms it or is declared
+    /// failed.
+    default boolean isReadAfterWrite() {
+        return false;
+    }
 }
