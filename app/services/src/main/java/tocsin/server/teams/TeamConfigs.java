@@ -97,6 +97,11 @@ public final class TeamConfigs {
         return inForce;
     }
 
+    /// The server's settings for teams. A source that is being read sees those being applied.
+    public Scopes scopes() {
+        return server.scopes();
+    }
+
     /// Parses a document, and changes nothing.
     public CompiledDocument compile(TeamDocument document) {
         return CompiledDocument.of(document, syntax, server.routing().fragments().orElseThrow());
