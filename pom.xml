@@ -56,6 +56,7 @@
     <snakeyaml.engine.version>3.2</snakeyaml.engine.version>
     <mustache.version>0.9.14</mustache.version>
     <commonmark.version>0.33.0</commonmark.version>
+    <java.diff.utils.version>4.18</java.diff.utils.version>
     <autolink.version>0.12.0</autolink.version>
     <uplot.version>1.6.30</uplot.version>
     <angus.mail.version>2.0.5</angus.mail.version>
@@ -149,6 +150,7 @@
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-autolink</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>org.nibor.autolink</groupId><artifactId>autolink</artifactId><version>${autolink.version}</version></dependency>
+      <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>${java.diff.utils.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
       <dependency><groupId>jakarta.mail</groupId><artifactId>jakarta.mail-api</artifactId><version>${jakarta.mail.version}</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus.mail.version}</version></dependency>

@@ -15,6 +15,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

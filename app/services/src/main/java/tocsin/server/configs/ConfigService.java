@@ -1,0 +1,234 @@
+package tocsin.server.configs;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import tocsin.labels.Scope;
+import tocsin.server.teams.CompiledDocument;
+import tocsin.server.teams.Rejection;
+import tocsin.server.teams.TeamConfigs;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Reads and changes stored configuration, for the APIs and the console. Nothing is stored that
+/// could not be put in force. Methods block, and throw [ConfigException] if they refuse.
+public final class ConfigService {
+    /// Clients search for this text.
+    public static final String NO_GROUP = "group does not exist";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigService.class);
+    private static final int MAX_AUTHOR = 200;
+    private static final Duration BUSY_AFTER = Duration.ofSeconds(30);
+
+    private final ConfigStore store;
+    private final TeamConfigs teams;
+    private final Cluster cluster;
+    private final ReentrantLock writing = new ReentrantLock(true);
+
+    /// What decides whether this member can serve requests.
+    ///
+    /// @param isSettled whether it has received the state of its peers
+    /// @param olderPeers the live members that could not apply stored configuration
+    public record Cluster(BooleanSupplier isSettled, Supplier<List<String>> olderPeers) {}
+
+    /// Who writes, and on what condition.
+    ///
+    /// @param base the [History#version] that must still be current; empty to overwrite any
+    public record Edit(String author, Optional<String> base) {
+        /// An edit that overwrites whatever is stored.
+        public static Edit by(String author) {
+            return new Edit(author, Optional.empty());
+        }
+    }
+
+    public ConfigService(ConfigStore store, TeamConfigs teams, Cluster cluster) {
+        this.store = store;
+        this.teams = teams;
+        this.cluster = cluster;
+    }
+
+    /// The label whose values name tenants.
+    public String label() {
+        return teams.scopes().label();
+    }
+
+    /// The tenant that a request acts for, as in [Tenant#of].
+    public Tenant tenant(Optional<Scope> scope, String asked) {
+        return Tenant.of(scope, label(), asked);
+    }
+
+    /// The tenants to offer to a caller: those of the scope, or else all that have documents.
+    public List<Tenant> tenants(Optional<Scope> scope) {
+        Stream<Tenant> all =
+                scope.map(own ->
+                                own.values().stream()
+                                        .filter(_ -> own.label().equals(label()))
+                                        .map(Tenant::new))
+                        .orElseGet(() ->
+                                Stream.concat(Stream.of(Tenant.DEFAULT), store.tenants().stream()));
+        return all.distinct().sorted(Comparator.comparing(Tenant::name)).toList();
+    }
+
+    /// The versions of a document; none if it was never stored.
+    public History history(DocumentKey key) {
+        requireSettled();
+        return store.history(key);
+    }
+
+    /// A tenant's rule groups, with those that were deleted and still have versions.
+    public SortedMap<DocumentKey, History> groups(Tenant tenant) {
+        requireSettled();
+        var groups = new TreeMap<DocumentKey, History>();
+        store.histories(tenant)
+                .filter(each -> each.getKey().isGroup())
+                .forEach(each -> groups.put(each.getKey(), each.getValue()));
+        return groups;
+    }
+
+    /// Why a stored document is not in force; empty if it is.
+    public Optional<String> rejection(DocumentKey key) {
+        return teams.inForce().rejections().stream()
+                .filter(each -> each.id().equals(key.toString()))
+                .map(Rejection::reason)
+                .findFirst();
+    }
+
+    /// Parses a document, and stores nothing.
+    public CompiledDocument compile(DocumentKey key, Content content) {
+        Upload.checkSize(content.bytes());
+        CompiledDocument compiled = teams.compile(StoredDocuments.document(key, content, label()));
+        if (!compiled.isValid()) {
+            throw ConfigException.invalid(compiled.errors());
+        }
+        return compiled;
+    }
+
+    /// Creates or replaces a document.
+    ///
+    /// @param key for a rule group, the one from [Upload#groupKey]
+    public Change put(DocumentKey key, Content content, Edit edit) throws InterruptedException {
+        requireWritable();
+        CompiledDocument compiled = compile(key, content);
+        Runnable fits =
+                () ->
+                        teams.check(compiled)
+                                .ifPresent(reason -> {
+                                    throw ConfigException.invalid(reason);
+                                });
+        return await(key, write(key, Optional.of(content), edit, fits));
+    }
+
+    /// Deletes a document. A rule group must exist.
+    public Change delete(DocumentKey key, Edit edit) throws InterruptedException {
+        requireWritable();
+        Runnable exists =
+                () -> {
+                    if (key.isGroup() && store.history(key).content().isEmpty()) {
+                        throw ConfigException.notFound(NO_GROUP);
+                    }
+                };
+        return await(key, write(key, Optional.empty(), edit, exists));
+    }
+
+    /// Deletes the groups of a namespace, one after the other.
+    public void deleteNamespace(Tenant tenant, String namespace, String author)
+            throws InterruptedException {
+        requireWritable();
+        var deletions = new LinkedHashMap<DocumentKey, CompletableFuture<Change>>();
+        for (Map.Entry<DocumentKey, History> group : groups(tenant).entrySet()) {
+            DocumentKey key = group.getKey();
+            if (key.namespace().equals(namespace) && group.getValue().content().isPresent()) {
+                deletions.put(key, write(key, Optional.empty(), Edit.by(author), () -> {}));
+            }
+        }
+        if (deletions.isEmpty()) {
+            throw ConfigException.notFound("group namespace does not exist");
+        }
+        for (Map.Entry<DocumentKey, CompletableFuture<Change>> deletion : deletions.entrySet()) {
+            await(deletion.getKey(), deletion.getValue());
+        }
+    }
+
+    /// Stores an earlier version again, as a new one.
+    public Change rollBack(DocumentKey key, String version, Edit edit) throws InterruptedException {
+        Optional<Content> content = history(key).find(version).content();
+        requireWritable();
+        return content.isPresent()
+                ? put(key, content.get(), edit)
+                : await(key, write(key, content, edit, () -> {}));
+    }
+
+    private CompletableFuture<Change> write(
+            DocumentKey key, Optional<Content> content, Edit edit, Runnable check)
+            throws InterruptedException {
+        String author =
+                edit.author()
+                        .codePoints()
+                        .limit(MAX_AUTHOR)
+                        .mapToObj(Character::toString)
+                        .collect(Collectors.joining());
+        if (!writing.tryLock(BUSY_AFTER.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw ConfigException.unavailable(
+                    "earlier writes are still waiting for the disk; try again later");
+        }
+        try {
+            check.run();
+            ConfigStore.Write write = store.write(key, content, author, edit.base());
+            // Not interruptible: the next write must not be checked before this one is decided.
+            write.applied().handle((_, _) -> true).join();
+            return write.acknowledged();
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    private static Change await(DocumentKey key, CompletableFuture<Change> write)
+            throws InterruptedException {
+        try {
+            Change change = write.get();
+            LOG.atDebug()
+                    .addKeyValue("document", key)
+                    .addKeyValue("version", change.id())
+                    .addKeyValue("deleted", change.content().isEmpty())
+                    .log("Stored configuration was written");
+            return change;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ConfigException refused
+                    ? refused
+                    : new IllegalStateException(e);
+        }
+    }
+
+    /// A member that lacks its peers' state would tell a client that its groups are gone.
+    private void requireSettled() {
+        if (!cluster.isSettled().getAsBoolean()) {
+            throw ConfigException.unavailable(
+                    "this member is still joining the cluster; try again later");
+        }
+    }
+
+    private void requireWritable() {
+        requireSettled();
+        List<String> older = cluster.olderPeers().get();
+        if (!older.isEmpty()) {
+            throw ConfigException.unavailable(
+                    "configuration cannot be changed until these members are upgraded: "
+                            + String.join(", ", older));
+        }
+    }
+}

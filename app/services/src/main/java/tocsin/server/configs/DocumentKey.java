@@ -1,0 +1,74 @@
+package tocsin.server.configs;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import tocsin.labels.Quoting;
+
+import java.util.Comparator;
+
+/// Names a stored rule group or, without a namespace, a tenant's Alertmanager configuration.
+public record DocumentKey(Tenant tenant, String namespace, String group)
+        implements Comparable<DocumentKey> {
+    private static final int MAX_NAME_BYTES = 512;
+    private static final Comparator<DocumentKey> ORDER =
+            Comparator.comparing((DocumentKey key) -> key.tenant().name())
+                    .thenComparing(DocumentKey::namespace)
+                    .thenComparing(DocumentKey::group);
+
+    /// The key of a tenant's Alertmanager configuration. It precedes the tenant's other keys.
+    public static DocumentKey alertmanager(Tenant tenant) {
+        return new DocumentKey(tenant, "", "");
+    }
+
+    /// The key of a rule group.
+    ///
+    /// @throws ConfigException if a name is invalid
+    public static DocumentKey group(Tenant tenant, String namespace, String group) {
+        return new DocumentKey(
+                tenant, checked("namespace", namespace), checked("group name", group));
+    }
+
+    /// Returns a name that can be a segment of a URL, and that clients can use as a file name.
+    static String checked(String what, String name) {
+        if (name.isEmpty() || name.getBytes(UTF_8).length > MAX_NAME_BYTES) {
+            throw ConfigException.invalid(
+                    "the %s must have 1 to %d bytes".formatted(what, MAX_NAME_BYTES));
+        }
+        if (name.codePoints()
+                .anyMatch(c ->
+                        Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)) {
+            throw ConfigException.invalid("the " + what + " must not contain control characters");
+        }
+        if (name.startsWith("/") || name.equals(".") || ("/" + name + "/").contains("/../")) {
+            throw ConfigException.invalid(
+                    "invalid %s %s: it must not begin with a slash, be \".\" or have \"..\" as a part"
+                            .formatted(what, Quoting.quote(name)));
+        }
+        return name;
+    }
+
+    public boolean isGroup() {
+        return !namespace.isEmpty();
+    }
+
+    /// The `file` of a running group.
+    public String file() {
+        return tenant.filePrefix() + namespace;
+    }
+
+    /// A unique name for messages.
+    @Override
+    public String toString() {
+        return tenant.filePrefix()
+                + (isGroup() ? escaped(namespace) + "/" + escaped(group) : "alertmanager_config");
+    }
+
+    private static String escaped(String name) {
+        return name.replace("%", "%25").replace("/", "%2F");
+    }
+
+    @Override
+    public int compareTo(DocumentKey other) {
+        return ORDER.compare(this, other);
+    }
+}

@@ -1,0 +1,90 @@
+package tocsin.server.configs;
+
+import org.jspecify.annotations.Nullable;
+
+import tocsin.server.teams.TeamConfigs;
+import tocsin.server.teams.TeamDocument;
+import tocsin.server.teams.TeamSource;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// Puts the stored documents in force, as the configuration of teams.
+public final class StoredDocuments implements TeamSource {
+    private final TeamConfigs teams;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final SortedMap<DocumentKey, TeamDocument> documents = new TreeMap<>();
+    private String label;
+    private @Nullable List<TeamDocument> listed;
+
+    private StoredDocuments(TeamConfigs teams) {
+        this.teams = teams;
+        this.label = teams.scopes().label();
+    }
+
+    /// Adds the store as a source. Call this on the store's loop.
+    public static void connect(ConfigStore store, TeamConfigs teams) {
+        var source = new StoredDocuments(teams);
+        store.watch(source::changed);
+        teams.add(source);
+    }
+
+    /// Whether a document is stored, and not the default tenant's.
+    public static boolean isOfTenant(TeamDocument document) {
+        return document.owner().isPresent() && document.id().startsWith(Tenant.SCHEME);
+    }
+
+    static TeamDocument document(DocumentKey key, Content content, String label) {
+        String receivers = key.tenant().equals(Tenant.DEFAULT) ? "" : key.tenant().name() + "/";
+        return new TeamDocument(
+                key.toString(),
+                key.isGroup() ? TeamDocument.Kind.RULE_GROUP : TeamDocument.Kind.ALERTMANAGER,
+                key.isGroup() ? key.file() : receivers,
+                key.tenant().scope(label),
+                true,
+                content.text(),
+                content.templates(),
+                "");
+    }
+
+    private void changed(DocumentKey key, Optional<Content> content) {
+        lock.lock();
+        try {
+            content.ifPresentOrElse(
+                    present -> documents.put(key, document(key, present, label)),
+                    () -> documents.remove(key));
+            listed = null;
+        } finally {
+            lock.unlock();
+        }
+        teams.changed();
+    }
+
+    @Override
+    public List<TeamDocument> documents() {
+        lock.lock();
+        try {
+            if (!label.equals(teams.scopes().label())) {
+                label = teams.scopes().label();
+                documents.replaceAll((key, old) ->
+                        document(key, new Content(old.text(), old.templates()), label));
+                listed = null;
+            }
+            if (listed == null) {
+                listed = List.copyOf(documents.values());
+            }
+            return listed;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public Optional<Path> lastValidFolder() {
+        return Optional.empty();
+    }
+}
