@@ -27,6 +27,9 @@ import tocsin.server.cli.config.ConfigShow;
 import tocsin.server.cli.config.RoutesShow;
 import tocsin.server.cli.config.RoutesTest;
 import tocsin.server.cli.config.TemplateRenderCommand;
+import tocsin.server.cli.configs.RulesDiff;
+import tocsin.server.cli.configs.RulesSync;
+import tocsin.server.cli.configs.VersionCommands;
 import tocsin.server.cli.export.ExportCommand;
 import tocsin.server.cli.kubernetes.SyncRules;
 import tocsin.server.cli.outbox.OutboxCommands;
@@ -102,6 +105,7 @@ public final class Cli {
                                             new RecurringDelete(g))),
                     entry("replay", Replay::new),
                     entry("restore", RestoreCommand::new),
+                    entry("rules", Cli::rules),
                     entry(
                             "shadow",
                             g -> group(new ShadowReportCommand(g), new ShadowRulesCommand(g))),
@@ -192,8 +196,13 @@ public final class Cli {
     }
 
     private static CommandLine config(Globals globals) {
-        return group(new ConfigShow(globals))
+        return VersionCommands.addForAlertmanager(group(new ConfigShow(globals)), globals)
                 .addSubcommand("routes", group(new RoutesShow(globals), new RoutesTest(globals)));
+    }
+
+    private static CommandLine rules(Globals globals) {
+        return VersionCommands.addForRules(
+                group(new RulesDiff(globals), new RulesSync(globals)), globals);
     }
 
     private static CommandLine query(Globals globals) {

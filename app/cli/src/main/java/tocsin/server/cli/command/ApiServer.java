@@ -106,27 +106,36 @@ public final class ApiServer implements AutoCloseable {
         return send("Post", path, "application/x-www-form-urlencoded", body);
     }
 
+    /// Sends a request with further headers, and with a body of no particular type.
+    ///
+    /// @param method `Get`, `Post` or `Delete`
+    public Response call(String method, String path, Map<String, String> headers, String body) {
+        return send(method, path, headers, body, timeout, null);
+    }
+
     /// Posts an empty request, and streams a successful response to `sink`.
     Response download(String path, Duration extraTimeout, OutputStream sink) {
-        return send("Post", path, "application/json", "", timeout.plus(extraTimeout), sink);
+        return send("Post", path, typed("application/json"), "", timeout.plus(extraTimeout), sink);
     }
 
     /// The method is spelled as in amtool's error messages.
     private Response send(String method, String path, @Nullable String contentType, String body) {
-        return send(method, path, contentType, body, timeout, null);
+        return send(method, path, typed(contentType), body, timeout, null);
+    }
+
+    private static Map<String, String> typed(@Nullable String contentType) {
+        return contentType == null ? Map.of() : Map.of("Content-Type", contentType);
     }
 
     private Response send(
             String method,
             String path,
-            @Nullable String contentType,
+            Map<String, String> further,
             String body,
             Duration idleTimeout,
             @Nullable OutputStream sink) {
         var headers = new HashMap<>(Map.of("Accept", "application/json"));
-        if (contentType != null) {
-            headers.put("Content-Type", contentType);
-        }
+        headers.putAll(further);
         String call = method + " \"" + base + path + "\": ";
         try {
             HttpSender.Whole response =
