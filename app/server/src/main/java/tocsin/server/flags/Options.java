@@ -94,6 +94,7 @@ public record Options(
             Duration timeout,
             boolean adminApi,
             boolean otlpReceiver,
+            boolean configApi,
             Optional<HostPort> probeListen) {}
 
     /// Cluster settings.

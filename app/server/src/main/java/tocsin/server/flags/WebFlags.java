@@ -66,6 +66,12 @@ final class WebFlags {
     boolean otlpReceiver;
 
     @Option(
+            names = "--web.enable-config-api",
+            negatable = true,
+            description = "Manage rules and routes over HTTP, with Mimir's API under /mimir.")
+    boolean configApi;
+
+    @Option(
             names = "--web.systemd-socket",
             negatable = true,
             description =
@@ -93,6 +99,7 @@ final class WebFlags {
                 timeout,
                 adminApi,
                 otlpReceiver,
+                configApi,
                 text(probeListen).map(HostPort::parse));
     }
 

@@ -22,10 +22,12 @@ import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.Restoration;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.api.tocsin.RuleStatusService;
+import tocsin.server.configs.StoredDocuments;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.ProcessMetrics;
 import tocsin.server.storages.QueryPart;
+import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 import tocsin.yaml.Problems;
@@ -64,6 +66,7 @@ public final class ConfigPart {
     private final Network network;
     private final Quarantine ruleFiles;
     private final boolean watches;
+    private volatile boolean hasTenants;
     private final TeamFiles teamFiles;
     private volatile @Nullable TeamConfigs teams;
 
@@ -108,6 +111,7 @@ public final class ConfigPart {
         this.ruleGlobs = options.rules();
         this.globs = List.of();
         this.watches = !options.reloadInterval().isZero();
+        this.hasTenants = options.web().configApi();
         this.alerting = options.alerting();
         this.syntax = QueryPart.syntax(options.query());
         this.metrics = metrics;
@@ -226,6 +230,11 @@ public final class ConfigPart {
 
     private Loaded merge(TeamConfigs.InForce added) {
         Loaded own = Objects.requireNonNull(files);
+        // A member without the API must keep tenants apart as its peers do.
+        hasTenants |=
+                added.documents().stream()
+                        .map(CompiledDocument::document)
+                        .anyMatch(StoredDocuments::isOfTenant);
         String routes =
                 added.documents().stream()
                         .filter(each -> each.routing().isPresent())
@@ -254,7 +263,7 @@ public final class ConfigPart {
     }
 
     private Scopes scopes(Loaded loaded) {
-        return loaded.own().scopes();
+        return hasTenants ? loaded.own().scopes().enable() : loaded.own().scopes();
     }
 
     /// The configuration of teams. It exists once a configuration has been accepted.

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
@@ -117,6 +118,10 @@ public final class Assembly {
                 StoragesPart.open(
                         options, config::own, external, store, ingestion, lifecycle, registry);
 
+        var stored =
+                StoredConfigsPart.open(
+                        options.web().configApi(), mesh, config.teams(), lifecycle, registry);
+
         // The pipeline must recover with the routes of all teams, or their groups would be lost.
         ConfigPart.Loaded first = config.updateTeams();
         var telemetry =
@@ -161,6 +166,7 @@ public final class Assembly {
                         console,
                         memory,
                         TeamsPart.open(config, store.store(), pipeline, registry),
+                        stored,
                         settings);
         var readiness = new HealthCheckRegistry();
         readiness.register("durability", new DurabilityCheck(mesh::trouble));
@@ -169,6 +175,7 @@ public final class Assembly {
         pages.add(new RequestMetrics(prefix, registry));
         pages.add(new RefusedRequests(prefix, pipeline.history().rejectedAlerts()));
         pages.add(telemetry.requestHandler());
+        stored.mount(prefix).ifPresent(pages::add);
         HttpServer http =
                 lifecycle.opened(
                         "http",
@@ -456,8 +463,9 @@ public final class Assembly {
         loading.lock();
         try {
             ConfigPart.Loaded before = config.current().orElseThrow();
+            Scopes scopes = config.scopes();
             ConfigPart.Loaded after = config.updateTeams();
-            boolean rerouted = after.hash() != before.hash();
+            boolean rerouted = after.hash() != before.hash() || !scopes.equals(config.scopes());
             if (rerouted) {
                 pipeline.use(after.routing());
             }

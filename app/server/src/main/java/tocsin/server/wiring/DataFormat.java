@@ -18,6 +18,7 @@ import tocsin.outbox.PauseSchema;
 import tocsin.pipeline.internal.BacklogSchema;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleMaps;
+import tocsin.server.configs.HistorySchema;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.migration.ImportedLogSchema;
 import tocsin.server.notebooks.NotebookSchema;
@@ -62,6 +63,7 @@ public final class DataFormat {
                         new DutySchema(),
                         new ElectionSchema(),
                         new GroupSchema(),
+                        new HistorySchema(),
                         new IncidentSchema(Duration.ZERO),
                         new ImportedLogSchema(),
                         new LogSchema(),

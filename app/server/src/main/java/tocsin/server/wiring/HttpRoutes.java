@@ -98,6 +98,7 @@ record HttpRoutes(
         ConsolePart console,
         MemoryPart memory,
         TeamsPart teams,
+        StoredConfigsPart stored,
         Settings settings) {
 
     /// Settings from flags and configuration files.
@@ -134,6 +135,7 @@ record HttpRoutes(
         Forwarding forwarding = storages.forwarding();
         pages.add(forwarding);
         pages.addAll(prometheusApi(forwarding));
+        pages.addAll(stored.resources(rules::groups));
         pages.add(inbox);
         var making =
                 new MemberReplayFactory(

@@ -29,6 +29,7 @@ import tocsin.mesh.wire.Lane;
 import tocsin.ports.FreePort;
 import tocsin.replica.Replication;
 import tocsin.server.api.alertmanager.ClusterStatus;
+import tocsin.server.configs.HistorySchema;
 import tocsin.server.flags.HostPort;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
@@ -65,6 +66,9 @@ public final class MeshPart {
     private static final Duration LOOK_UP_EVERY = Duration.ofSeconds(5);
     private static final Duration LOOK_EVERY = Duration.ofMillis(50);
     private static final Duration HEARD_WITHIN = ClusterTiming.DEFAULT.ackTimeout().multipliedBy(2);
+
+    /// In a large cluster, a member compares its maps with only a few peers at first.
+    private static final int ENOUGH_PEERS = 3;
 
     private final Links links;
     private final Mesh mesh;
@@ -301,12 +305,30 @@ public final class MeshPart {
         while (!stopped.getAsBoolean()) {
             Duration passed = Duration.ofNanos(System.nanoTime() - started);
             int inSight = links.peers().size();
-            boolean inStep = inSight > 0 && mesh.isInStep();
+            boolean inStep = inSight > 0 && mesh.isInStep() && hasStoredConfiguration();
             if (settling.isOver(passed, links.named(), inSight, inStep)) {
                 return;
             }
             Thread.sleep(LOOK_EVERY);
         }
+    }
+
+    /// Whether the peers' stored rules and routes have arrived. Without them, this member would
+    /// misroute alerts. The mesh does not wait for that map, because older members lack it.
+    private boolean hasStoredConfiguration() {
+        List<MeshView.Peer> peers =
+                mesh.view().maps().stream()
+                        .filter(map -> map.name().equals(HistorySchema.NAME))
+                        .flatMap(map -> map.peers().stream())
+                        .filter(peer -> links.supports(peer.name(), SCOPES))
+                        .toList();
+        return peers.stream().filter(MeshView.Peer::inStep).count()
+                >= Math.min(peers.size(), ENOUGH_PEERS);
+    }
+
+    /// Whether this member has stopped waiting for the state of its peers.
+    boolean isSettled() {
+        return settled;
     }
 
     /// This member's name, even if clustering is off.
