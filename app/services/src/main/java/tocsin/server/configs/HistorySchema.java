@@ -18,7 +18,7 @@ public final class HistorySchema implements MapSchema<DocumentKey, History> {
 
     private static final int VERSION = 1;
 
-    /// Longer than [Replication#LONGEST_ABSENCE], so that a returning member cannot undo a
+    /// Longer than `Replication.LONGEST_ABSENCE`, so that a returning member cannot undo a
     /// deletion.
     private static final Duration DELETION_RETENTION = Duration.ofDays(30);
 
