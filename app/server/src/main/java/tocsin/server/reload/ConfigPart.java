@@ -257,6 +257,11 @@ public final class ConfigPart {
         return merged;
     }
 
+    /// The receivers of `alertmanager.yml`, without those of teams.
+    public List<Receiver> serverReceivers() {
+        return Objects.requireNonNull(files).routing().pipeline().receivers();
+    }
+
     /// The current `scopes`.
     public Scopes scopes() {
         return scopes(Objects.requireNonNull(files));
@@ -264,11 +269,6 @@ public final class ConfigPart {
 
     private Scopes scopes(Loaded loaded) {
         return hasTenants ? loaded.own().scopes().enable() : loaded.own().scopes();
-    }
-
-    /// The receivers of `alertmanager.yml`, without those of teams.
-    public List<Receiver> serverReceivers() {
-        return Objects.requireNonNull(files).routing().pipeline().receivers();
     }
 
     /// The configuration of teams. It exists once a configuration has been accepted.

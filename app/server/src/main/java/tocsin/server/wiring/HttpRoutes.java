@@ -335,8 +335,7 @@ record HttpRoutes(
     }
 
     private Optional<TeamPicker.Teams> teamNames() {
-        Scopes scopes = config.own().scopes();
-        var names = new TreeSet<>(scopes.teams().keySet());
+        Scopes scopes = config.scopes(); var names = new TreeSet<>(scopes.teams().keySet());
         config.teams()
                 .inForce()
                 .documents()
