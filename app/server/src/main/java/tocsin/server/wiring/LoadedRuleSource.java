@@ -8,6 +8,7 @@ import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
+import tocsin.server.api.tocsin.ScopedRuleStatus;
 import tocsin.server.explain.Cause;
 import tocsin.server.explain.RuleSource;
 import tocsin.server.explain.ScopeNotes;
