@@ -2,7 +2,6 @@ package tocsin.server.configs;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
 import com.github.difflib.patch.ChangeDelta;
 import com.github.difflib.patch.Chunk;
 import com.github.difflib.patch.Patch;
@@ -18,7 +17,7 @@ public final class Differences {
     private static final int CONTEXT_LINES = 3;
 
     /// The cost of a comparison is quadratic, so a longer change is shown as one replacement.
-    private static final int MAX_COMPARED_LINES = 5_000;
+    private static final int MAX_COMPARED_LINES = 2_000;
 
     private Differences() {}
 
@@ -66,7 +65,7 @@ public final class Differences {
         List<String> removed = old.subList(start, old.size() - end);
         List<String> added = now.subList(start, now.size() - end);
         if (removed.size() + added.size() <= MAX_COMPARED_LINES) {
-            return DiffUtils.diff(old, now, new MyersDiffWithLinearSpace<String>());
+            return DiffUtils.diff(old, now);
         }
         var patch = new Patch<String>();
         patch.addDelta(new ChangeDelta<>(new Chunk<>(start, removed), new Chunk<>(start, added)));

@@ -24,7 +24,8 @@ public record History(List<Change> versions, long floor) {
     /// A version is dropped once the newer ones have this size. An entry must fit into a message.
     static final long MAX_NEWER_BYTES = 2 << 20;
 
-    static final History NONE = new History(List.of(), 0);
+    /// The history of a document that was never stored.
+    public static final History NONE = new History(List.of(), 0);
 
     private static final Comparator<Change> NEWEST_FIRST =
             Comparator.comparingLong(Change::sequence).thenComparing(Change::id).reversed();

@@ -98,9 +98,15 @@ public final class MimirMount extends Handler.Wrapper {
             // MimirErrors refuses it, once the caller has been authenticated.
             return request;
         }
+        String rest = path.substring(alias.from().length());
         HttpURI.Mutable uri =
                 HttpURI.build(request.getHttpURI())
-                        .path(prefix + alias.to() + path.substring(alias.from().length()));
+                        .path(
+                                prefix
+                                        + alias.to()
+                                        + (alias.to().equals(GROUPS)
+                                                ? PathNames.hide(rest)
+                                                : rest));
         String query = request.getHttpURI().getQuery();
         if (query != null && alias.to().equals(PROMETHEUS + "/rules")) {
             uri.query(BARE_FILTER.matcher(query).replaceAll("$1$2%5B%5D="));

@@ -29,7 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Mimir's routes for a tenant's stored rule groups.
+/// Mimir's routes for a tenant's stored rule groups. Path parameters arrive as [PathNames].
 @Path(MimirMount.GROUPS)
 @Scoped(Scoping.CONFINED)
 public final class RuleGroupsResource {
@@ -56,7 +56,7 @@ public final class RuleGroupsResource {
     @Path("{namespace}")
     public Response namespace(
             @PathParam("namespace") String namespace, @Context HttpHeaders headers) {
-        return list(headers, namespace::equals);
+        return list(headers, PathNames.name(namespace)::equals);
     }
 
     private Response list(HttpHeaders headers, Predicate<String> wanted) {
@@ -84,9 +84,7 @@ public final class RuleGroupsResource {
             @PathParam("group") String group,
             @Context HttpHeaders headers) {
         Content content =
-                configs.history(
-                                DocumentKey.group(
-                                        Requests.tenant(configs, headers), namespace, group))
+                configs.history(key(namespace, group, headers))
                         .content()
                         .orElseThrow(() -> ConfigException.notFound(ConfigService.NO_GROUP));
         return Requests.yaml(YamlPrinter.print(GroupYaml.tree(content.text())));
@@ -102,7 +100,10 @@ public final class RuleGroupsResource {
             throws IOException, InterruptedException {
         Tenant tenant = Requests.tenant(configs, headers);
         String text = Upload.text(body);
-        configs.put(Upload.groupKey(tenant, namespace, text), Content.of(text), Requests.edit());
+        configs.put(
+                Upload.groupKey(tenant, PathNames.name(namespace), text),
+                Content.of(text),
+                Requests.edit());
         return accepted();
     }
 
@@ -114,9 +115,7 @@ public final class RuleGroupsResource {
             @PathParam("group") String group,
             @Context HttpHeaders headers)
             throws InterruptedException {
-        configs.delete(
-                DocumentKey.group(Requests.tenant(configs, headers), namespace, group),
-                Requests.edit());
+        configs.delete(key(namespace, group, headers), Requests.edit());
         return accepted();
     }
 
@@ -127,8 +126,17 @@ public final class RuleGroupsResource {
             @PathParam("namespace") String namespace, @Context HttpHeaders headers)
             throws InterruptedException {
         configs.deleteNamespace(
-                Requests.tenant(configs, headers), namespace, Requests.edit().author());
+                Requests.tenant(configs, headers),
+                PathNames.name(namespace),
+                Requests.edit().author());
         return accepted();
+    }
+
+    private DocumentKey key(String namespace, String group, HttpHeaders headers) {
+        return DocumentKey.group(
+                Requests.tenant(configs, headers),
+                PathNames.name(namespace),
+                PathNames.name(group));
     }
 
     private static Response accepted() {
