@@ -79,6 +79,7 @@ import tocsin.server.storages.Forwarding;
 import tocsin.server.ui.UserInterface;
 import tocsin.server.ui.actions.MessageActions;
 import tocsin.server.ui.actions.SlackResource;
+import tocsin.server.ui.editor.RuleEditor;
 import tocsin.server.ui.page.TeamPicker;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
@@ -162,7 +163,9 @@ record HttpRoutes(
                         externalUrl);
         pages.addAll(
                 UserInterface.pages(
-                        shown(inbox, outbox, making), Optional.of(shadowRules.shadow())));
+                        shown(inbox, outbox, making),
+                        Optional.of(shadowRules.shadow()),
+                        ruleEditor(making)));
         pages.add(
                 new ClusterResource(
                         mesh::inDetail,
@@ -275,6 +278,14 @@ record HttpRoutes(
                 new PromStatusResource(settings.process(), store.store()));
     }
 
+    private Optional<RuleEditor> ruleEditor(MemberReplayFactory making) {
+        var data =
+                new LoadedRuleSource(
+                        ruleStatus(), storages.consoleQueries(), config, alertmanagers);
+        var trials = new MemberTrials(config, data, store.metadata(), making);
+        return stored.api().map(configs -> new RuleEditor(configs, trials, replays));
+    }
+
     private ExplainService explainService() {
         return new ExplainService(
                 new RequestExplainSource(recorded()),
@@ -345,7 +356,8 @@ record HttpRoutes(
     }
 
     private Optional<TeamPicker.Teams> teamNames() {
-        Scopes scopes = config.scopes(); var names = new TreeSet<>(scopes.teams().keySet());
+        Scopes scopes = config.scopes();
+        var names = new TreeSet<>(scopes.teams().keySet());
         config.teams()
                 .inForce()
                 .documents()

@@ -1,10 +1,5 @@
 package tocsin.server.ui;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import tocsin.labels.Matcher;
 import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.Alerting;
@@ -29,6 +24,7 @@ import tocsin.server.ui.alerts.AlertRules;
 import tocsin.server.ui.alerts.AlertsPage;
 import tocsin.server.ui.alerts.CompletionsResource;
 import tocsin.server.ui.alerts.Snapshots;
+import tocsin.server.ui.editor.RuleEditor;
 import tocsin.server.ui.explain.ExplainPage;
 import tocsin.server.ui.explain.HistoryPage;
 import tocsin.server.ui.explain.NoisePage;
@@ -63,6 +59,13 @@ import tocsin.server.ui.status.ShadowPage;
 import tocsin.server.ui.status.StatusPages;
 import tocsin.server.ui.status.TeamsPage;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
 /// All pages, as resources for the HTTP server.
 public final class UserInterface {
     private UserInterface() {}
@@ -96,6 +99,12 @@ public final class UserInterface {
 
     /// Creates the pages, with that of shadow mode for rules.
     public static List<Object> pages(Ports ports, Optional<RuleShadow> shadowRules) {
+        return pages(ports, shadowRules, Optional.empty());
+    }
+
+    /// Creates the pages, with the rule editor if the configuration API is enabled.
+    public static List<Object> pages(
+            Ports ports, Optional<RuleShadow> shadowRules, Optional<RuleEditor> editor) {
         var assets = new Assets();
         var matchers = new TypedMatchers(ports.matchers());
         Supplier<ClusterOverview> cluster =
@@ -105,57 +114,72 @@ public final class UserInterface {
                         new HealthChecks(ports.outbox(), ports.rules(), ports.build(), cluster)
                                 .all());
         checks.addAll(ports.checks());
-checks.add(new Banner.Confined(() -> TeamsPage.notice(ports.teams(), RequestScope.current())));
+        checks.add(
+                new Banner.Confined(() -> TeamsPage.notice(ports.teams(), RequestScope.current())));
         checks.addAll(0, ShadowPage.checks(ports.shadow()));
         checks.addAll(ShadowRulesPage.checks(shadowRules));
         var snapshots = new Snapshots(ports.alerting(), ports.acks());
         var picker = new TeamPicker(ports.teamNames(), snapshots::labelValues);
-        var render = new Rendering(assets, new Banner(checks, ports.alerting()::now), picker);
+        var render =
+                new Rendering(
+                        assets,
+                        new Banner(checks, ports.alerting()::now),
+                        picker,
+                        editor.isPresent());
         var finder = new AlertFinder(snapshots, matchers, ports.outbox());
         var alertRules = new AlertRules(ports.rules(), ports.queries());
-        return List.of(
-                assets,
-                new BannerPage(render),
-                new TeamNarrowing(picker),
-                new TeamChoicePage(picker, render),
-                new ApiPage(render),
-                new RunbooksPage(render),
-                new ShadowPage(ports.shadow(), ports.alerting(), render),
-                new ShadowRulesPage(shadowRules, ports.alerting()::now, render),
-                new AlertsPage(finder, render),
-                new AlertPage(snapshots, alertRules, render),
-                new CompletionsResource(snapshots),
-                new ActionPage(
-                        new MessageActions(ports.alerting(), ports.acks(), ports.routes()),
-                        snapshots,
-                        render),
-                new AcksPage(ports.acks(), finder, render),
-                new RecurringPage(ports.silences(), ports.alerting(), finder, render),
-                new SilencesPage(ports.alerting(), ports.silences()::settings, finder, render),
-                new NotebooksPage(
-                        new ScopedNotebooks(ports.notebooks()),
-                        snapshots,
-                        alertRules,
-                        ports.alerting()::now,
-                        render),
-                new RulesPage(ports.rules(), ports.queries(), ports.alerting()::now, render),
-                new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
-                new ReplayPage(ports.replaying(), ports.alerting()::now, render),
-                new GraphPage(ports.queries(), ports.alerting()::now, render),
-                new WhyPage(ports.explain(), render),
-                new ExplainPage(ports.explain(), matchers, render),
-                new HistoryPage(ports.explain().source(), matchers, render),
-                new NoisePage(ports.explain().source(), render),
-                new RoutesPage(ports.routes(), matchers, render),
-                new TeamsPage(ports.teams(), ports.alerting()::now, render),
-                new ReceiverPage(ports.outbox(), render),
-                new StatusPages(
-                        ports.alerting(),
-                        () -> cluster.get().with(ports.peers().get()),
-                        ports.outbox(),
-                        ports.received(),
-                        ports.build(),
-                        snapshots,
-                        render));
+        List<Object> always =
+                List.of(
+                        assets,
+                        new BannerPage(render),
+                        new TeamNarrowing(picker),
+                        new TeamChoicePage(picker, render),
+                        new ApiPage(render),
+                        new RunbooksPage(render),
+                        new ShadowPage(ports.shadow(), ports.alerting(), render),
+                        new ShadowRulesPage(shadowRules, ports.alerting()::now, render),
+                        new AlertsPage(finder, render),
+                        new AlertPage(snapshots, alertRules, render),
+                        new CompletionsResource(snapshots),
+                        new ActionPage(
+                                new MessageActions(ports.alerting(), ports.acks(), ports.routes()),
+                                snapshots,
+                                render),
+                        new AcksPage(ports.acks(), finder, render),
+                        new RecurringPage(ports.silences(), ports.alerting(), finder, render),
+                        new SilencesPage(
+                                ports.alerting(), ports.silences()::settings, finder, render),
+                        new NotebooksPage(
+                                new ScopedNotebooks(ports.notebooks()),
+                                snapshots,
+                                alertRules,
+                                ports.alerting()::now,
+                                render),
+                        new RulesPage(
+                                ports.rules(), ports.queries(), ports.alerting()::now, render),
+                        new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
+                        new ReplayPage(ports.replaying(), ports.alerting()::now, render),
+                        new GraphPage(ports.queries(), ports.alerting()::now, render),
+                        new WhyPage(ports.explain(), render),
+                        new ExplainPage(ports.explain(), matchers, render),
+                        new HistoryPage(ports.explain().source(), matchers, render),
+                        new NoisePage(ports.explain().source(), render),
+                        new RoutesPage(ports.routes(), matchers, render),
+                        new TeamsPage(ports.teams(), ports.alerting()::now, render),
+                        new ReceiverPage(ports.outbox(), render),
+                        new StatusPages(
+                                ports.alerting(),
+                                () -> cluster.get().with(ports.peers().get()),
+                                ports.outbox(),
+                                ports.received(),
+                                ports.build(),
+                                snapshots,
+                                render));
+        return Stream.concat(
+                        always.stream(),
+                        editor.stream()
+                                .flatMap(
+                                        each -> each.pages(ports.alerting()::now, render).stream()))
+                .toList();
     }
 }

@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 ///
 /// @param direct the entries that are always visible
 record Navigation(List<Item> direct, List<Group> groups) {
+    static final String RULE_EDITOR = "rule-groups";
+
     record Item(String name, String path, boolean current) {}
 
     /// Entries that open under one heading.
@@ -31,6 +33,7 @@ record Navigation(List<Item> direct, List<Group> groups) {
                         group(
                                 "Configuration",
                                 item("Rules", "rules", current),
+                                item("Rule editor", RULE_EDITOR, current),
                                 item("Routes", "routes", current),
                                 item("Receivers", "receivers", current),
                                 item("Teams", "teams", current)),
@@ -62,7 +65,11 @@ record Navigation(List<Item> direct, List<Group> groups) {
 
     /// Without the pages that refuse users who have a scope.
     Navigation confined() {
-        Set<String> refused = Set.of("cluster", "shadow", "shadow/rules");
+        return without(Set.of("cluster", "shadow", "shadow/rules"));
+    }
+
+    /// Without the pages at some paths.
+    Navigation without(Set<String> refused) {
         return new Navigation(
                 direct,
                 groups.stream()

@@ -46,6 +46,7 @@ public final class Rendering {
     private final Assets assets;
     private final Banner banner;
     private final TeamPicker picker;
+    private final boolean hasRuleEditor;
 
     /// Renders pages with an empty banner.
     public Rendering(Assets assets) {
@@ -56,6 +57,12 @@ public final class Rendering {
     }
 
     public Rendering(Assets assets, Banner banner, TeamPicker picker) {
+        this(assets, banner, picker, false);
+    }
+
+    /// Renders pages that may link to the rule editor.
+    public Rendering(Assets assets, Banner banner, TeamPicker picker, boolean hasRuleEditor) {
+        this.hasRuleEditor = hasRuleEditor;
         this.picker = picker;
         this.banner = banner;
         this.assets = assets;
@@ -114,6 +121,7 @@ public final class Rendering {
             Callable<Banner.Notices> banner,
             Function<String, String> asset,
             boolean hasEditor,
+            boolean hasRuleEditor,
             String user,
             String role,
             String rights,
@@ -236,7 +244,9 @@ public final class Rendering {
             Callable<List<Banner.Notice>> notices,
             Callable<Optional<Picker>> teams) {
         boolean confined = TeamPicker.viewable().isPresent();
-        Navigation navigation = Navigation.of(page.section());
+        Navigation navigation =
+                Navigation.of(page.section())
+                        .without(hasRuleEditor ? Set.of() : Set.of(Navigation.RULE_EDITOR));
         String root = root(uri);
         return new Frame(
                 page.title(),
@@ -245,6 +255,7 @@ public final class Rendering {
                 () -> new Banner.Notices(notices.call()),
                 name -> root + assets.link(name),
                 assets.has("editor.js"),
+                hasRuleEditor,
                 caller.name(),
                 caller.role().word(),
                 rights(caller).word(),
