@@ -126,6 +126,47 @@ paths:
     get: {summary: Rules, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
   /rules/ledger:
     get: {summary: Rule evaluations, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
+  /rule-groups:
+    get:
+      summary: Stored rule groups
+      parameters:
+        - {name: tenant, in: query, description: "The tenant", schema: {type: string}}
+        - {name: search, in: query, description: "A part of the namespace or name", schema: {type: string}}
+        - {name: page, in: query, description: "The page number", schema: {type: string}}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /rule-groups/edit:
+    get:
+      summary: The rule editor
+      parameters:
+        - {name: tenant, in: query, description: "The tenant", schema: {type: string}}
+        - {name: namespace, in: query, description: "The namespace", schema: {type: string}, example: examples}
+        - {name: group, in: query, description: "The group's name; none for a new group", schema: {type: string}}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: "Check, replay, save, roll back or delete a rule group"
+      parameters:
+        - {name: version, in: query, description: "The version to roll back to", schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              required: [do, namespace]
+              properties:
+                do: {type: string, enum: [check, replay, expression, save, rollback, delete]}
+                tenant: {type: string}
+                namespace: {type: string}
+                group: {type: string}
+                base: {type: string}
+                text: {type: string}
+                rule: {type: string}
+                expression: {type: string}
+                last: {type: string}
+                zone: {type: string}
+                createdBy: {type: string}
+            example: {do: check, namespace: examples, text: "{name: draft, rules: [{alert: Down, expr: up == 0}]}"}
+      responses: {"200": {$ref: "#/components/responses/Page"}, "303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
   /rules/replay:
     get: {summary: Replay form, responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}}
     post:

@@ -66,6 +66,70 @@ paths:
       responses:
         "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/SilencePolicy"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/config/rules/versions:
+    get:
+      summary: List the versions of a stored rule group
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      parameters:
+        - {name: namespace, in: query, required: true, description: "The namespace", schema: {type: string}, example: examples}
+        - {name: group, in: query, required: true, description: "The group's name", schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ConfigVersions"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/config/rules/diff:
+    get:
+      summary: Compare two versions of a stored rule group
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      parameters:
+        - {name: namespace, in: query, required: true, description: "The namespace", schema: {type: string}, example: examples}
+        - {name: group, in: query, required: true, description: "The group's name", schema: {type: string}}
+        - {name: from, in: query, description: "The old version; defaults to the one before the new", schema: {type: string}}
+        - {name: to, in: query, description: "The new version; defaults to the current one", schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ConfigDifference"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/config/rules/rollback:
+    post:
+      summary: Restore a version of a stored rule group
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      parameters:
+        - {name: namespace, in: query, required: true, description: "The namespace", schema: {type: string}, example: examples}
+        - {name: group, in: query, required: true, description: "The group's name", schema: {type: string}}
+        - {name: version, in: query, required: true, description: "The version to restore", schema: {type: string}}
+        - {name: base, in: query, description: "The version that must still be current, or the response is 409", schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, required: [id], properties: {id: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/config/alertmanager/versions:
+    get:
+      summary: List the versions of the uploaded Alertmanager configuration
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      x-role: admin
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ConfigVersions"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/config/alertmanager/diff:
+    get:
+      summary: Compare two versions of the uploaded Alertmanager configuration
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      x-role: admin
+      parameters:
+        - {name: from, in: query, description: "The old version; defaults to the one before the new", schema: {type: string}}
+        - {name: to, in: query, description: "The new version; defaults to the current one", schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ConfigDifference"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/config/alertmanager/rollback:
+    post:
+      summary: Restore a version of the uploaded Alertmanager configuration
+      description: Needs --web.enable-config-api. X-Scope-OrgID names the tenant.
+      x-role: admin
+      parameters:
+        - {name: version, in: query, required: true, description: "The version to restore", schema: {type: string}}
+        - {name: base, in: query, description: "The version that must still be current, or the response is 409", schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, required: [id], properties: {id: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/cluster:
     get:
       summary: "Get members, clock skew and replication lag"
@@ -419,6 +483,31 @@ components:
       description: "400 or 422 for invalid input, 404 for an unknown object, 503 under overload"
       content: {application/json: {schema: {type: object, required: [error], properties: {error: {type: string}}}}, text/plain: {}}
   schemas:
+    ConfigVersions:
+      type: object
+      required: [versions]
+      properties:
+        versions:
+          type: array
+          description: Newest first
+          items:
+            type: object
+            required: [id, author, time, deleted, concurrent, text, templates]
+            properties:
+              id: {type: string}
+              author: {type: string}
+              time: {type: string, format: date-time}
+              deleted: {type: boolean}
+              concurrent: {type: boolean, description: Whether it was written without knowing the version before it}
+              text: {type: string}
+              templates: {type: object, additionalProperties: {type: string}}
+    ConfigDifference:
+      type: object
+      required: [from, to, diff]
+      properties:
+        from: {type: string}
+        to: {type: string}
+        diff: {type: string, description: In the unified format}
     RecurringSilence:
       type: object
       required: [name, matchers, timeIntervals, comment]
