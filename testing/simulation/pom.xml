@@ -22,5 +22,6 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>rule-evaluator</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>
