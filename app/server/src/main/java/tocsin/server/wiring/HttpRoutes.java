@@ -79,6 +79,7 @@ import tocsin.server.storages.Forwarding;
 import tocsin.server.ui.UserInterface;
 import tocsin.server.ui.actions.MessageActions;
 import tocsin.server.ui.actions.SlackResource;
+import tocsin.server.ui.editor.RuleEditor;
 import tocsin.server.ui.page.TeamPicker;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
@@ -110,6 +111,7 @@ record HttpRoutes(
         ConsolePart console,
         MemoryPart memory,
         TeamsPart teams,
+        StoredConfigsPart stored,
         Settings settings) {
 
     /// Settings from flags and configuration files.
@@ -149,6 +151,7 @@ record HttpRoutes(
         Forwarding forwarding = storages.forwarding();
         pages.add(forwarding);
         pages.addAll(prometheusApi(forwarding));
+        pages.addAll(stored.resources(rules::groups));
         pages.add(inbox);
         var making =
                 new MemberReplayFactory(
@@ -160,7 +163,9 @@ record HttpRoutes(
                         externalUrl);
         pages.addAll(
                 UserInterface.pages(
-                        shown(inbox, outbox, making), Optional.of(shadowRules.shadow())));
+                        shown(inbox, outbox, making),
+                        Optional.of(shadowRules.shadow()),
+                        ruleEditor(making)));
         pages.add(
                 new ClusterResource(
                         mesh::inDetail,
@@ -271,6 +276,14 @@ record HttpRoutes(
                         settings.adminApi(),
                         settings.otlp().isPresent()),
                 new PromStatusResource(settings.process(), store.store()));
+    }
+
+    private Optional<RuleEditor> ruleEditor(MemberReplayFactory making) {
+        var data =
+                new LoadedRuleSource(
+                        ruleStatus(), storages.consoleQueries(), config, alertmanagers);
+        var trials = new MemberTrials(config, data, store.metadata(), making);
+        return stored.api().map(configs -> new RuleEditor(configs, trials, replays));
     }
 
     private ExplainService explainService() {
