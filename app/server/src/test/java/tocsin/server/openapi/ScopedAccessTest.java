@@ -169,6 +169,9 @@ final class ScopedAccessTest {
         assertThat(b.send("POST", API + "/receivers/beta-central/test").statusCode())
                 .isEqualTo(403);
         assertThat(b.get("/receiver?name=beta-central")).doesNotContain("Send a test message");
+        assertThat(b.get("/receivers"))
+                .contains("receiver?name=beta-central", "<b>shared</b>")
+                .doesNotContain("receiver?name=shared");
         assertThat(b.json("/api/v2/status").at("/config/original").asText())
                 .startsWith("route:")
                 .contains("beta-central", "beta/b-routes/", "webhook_configs")
@@ -212,6 +215,17 @@ final class ScopedAccessTest {
                                 .findValuesAsText("team"))
                 .containsExactly(NAME);
         assertThat(a.get(API + "/acks")).doesNotContain("Mail");
+        succeeded(
+                root.submit(
+                        "/actions/silence?alerts="
+                                + new AlertReference.Listed(
+                                                Set.of(
+                                                        Fingerprint.parse(
+                                                                a.fire("Link", "'n':'3'"))))
+                                        .encode(),
+                        "duration=1h&comment=byLink"));
+        assertThat(a.json("/api/v2/silences?filter=team%3D" + NAME).findValuesAsText("comment"))
+                .contains("byLink");
     }
 
     private static String[] picking(String team) {

@@ -77,6 +77,15 @@ class PagesTest {
     }
 
     @Test
+    void withoutScopesTheHeaderHasNoTeamPickerAndIgnoresItsCookie() throws Exception {
+        fires("alertname", "DiskFull", "tenant", "a");
+
+        assertThat(get("/", "Cookie", "tocsin_team=team.62").body())
+                .contains("DiskFull")
+                .doesNotContain("id=\"team\"", "aside scope");
+    }
+
+    @Test
     void escapesLabelsAndAnnotations() throws Exception {
         fires(
                 Labels.of("alertname", "A", "q", "\"'><script>alert(1)</script>"),

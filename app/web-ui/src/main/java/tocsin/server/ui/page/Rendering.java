@@ -7,6 +7,8 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
+import org.jspecify.annotations.Nullable;
+
 import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
 import tocsin.labels.Scope;
@@ -134,8 +136,10 @@ public final class Rendering {
     /// @param scope that of the page, as a matcher; empty if it shows everything
     /// @param confined whether the user may view only some teams
     /// @param section where the picker returns to
+    /// @param picker gives null if there is no choice; a template takes a callable's empty optional
+    ///   for a value
     record Team(
-            String scope, boolean confined, String section, Callable<Optional<Picker>> picker) {}
+            String scope, boolean confined, String section, Callable<@Nullable Picker> picker) {}
 
     /// The teams to pick from.
     record Picker(List<TeamPicker.Option> options) {}
@@ -178,7 +182,7 @@ public final class Rendering {
 
     /// Responds without the user and the banner, so it is safe for unauthenticated requests.
     public Response answer(int status, Page page, UriInfo uri) {
-        return respond(status, page, frame(page, uri, ANONYMOUS, List::of, Optional::empty));
+        return respond(status, page, frame(page, uri, ANONYMOUS, List::of, () -> null));
     }
 
     /// Responds with a page that shows only an error message.
@@ -226,7 +230,8 @@ public final class Rendering {
                 () ->
                         Optional.of(picker.options(picker.narrowing(headers.getCookies())))
                                 .filter(options -> !options.isEmpty())
-                                .map(Picker::new));
+                                .map(Picker::new)
+                                .orElse(null));
     }
 
     /// Someone who views more teams than they may edit is offered changes once they pick their own.
@@ -242,7 +247,7 @@ public final class Rendering {
             UriInfo uri,
             Caller caller,
             Callable<List<Banner.Notice>> notices,
-            Callable<Optional<Picker>> teams) {
+            Callable<@Nullable Picker> teams) {
         boolean confined = TeamPicker.viewable().isPresent();
         Navigation navigation =
                 Navigation.of(page.section())

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.ws.rs.core.Cookie;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
 import tocsin.labels.Scope;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 /// Decides which teams the console shows. A browser keeps the user's choice in a cookie, which
@@ -25,6 +29,7 @@ import java.util.function.Supplier;
 public final class TeamPicker {
     static final String COOKIE = "tocsin_team";
 
+    private static final Logger LOG = LoggerFactory.getLogger(TeamPicker.class);
     private static final String ALL = "all";
     private static final String OWN = "own";
     private static final String TEAM = "team.";
@@ -127,7 +132,13 @@ public final class TeamPicker {
         if (viewable().isPresent()) {
             return Set.copyOf(viewable().get().values());
         }
-        var names = new HashSet<>(RequestScope.within(Optional.empty(), () -> alerts.of(label)));
+        var names = new HashSet<String>();
+        try {
+            names.addAll(RequestScope.within(Optional.empty(), () -> alerts.of(label)));
+        } catch (RejectedExecutionException e) {
+            // The status pages must open while the member is overloaded.
+            LOG.atDebug().addKeyValue("err", e).log("The team picker lists only configured teams");
+        }
         configured
                 .get()
                 .filter(teams -> teams.label().equals(label))

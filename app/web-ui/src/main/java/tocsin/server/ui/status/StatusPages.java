@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -126,10 +127,15 @@ public final class StatusPages {
         Map<String, List<NotificationGroup>> groups =
                 snapshots.latest().groups().stream()
                         .collect(Collectors.groupingBy(NotificationGroup::receiver));
+        Set<String> detailed =
+                outbox.receivers().stream().map(each -> each.name()).collect(Collectors.toSet());
         List<Receiver> receivers =
                 alerting.receivers().stream()
                         .map(view ->
-                                receiver(view.name(), groups.getOrDefault(view.name(), List.of())))
+                                receiver(
+                                        view.name(),
+                                        groups.getOrDefault(view.name(), List.of()),
+                                        detailed.contains(view.name())))
                         .toList();
         Instant now = alerting.now();
         List<Arrival> arrivals =
@@ -162,13 +168,16 @@ public final class StatusPages {
                         .orElse(""));
     }
 
-    private static Receiver receiver(String name, List<NotificationGroup> groups) {
+    /// @param detailed false for a receiver that a team shares with others, whose page it cannot
+    ///   see
+    private static Receiver receiver(
+            String name, List<NotificationGroup> groups, boolean detailed) {
         return new Receiver(
                 name,
                 groups.size(),
                 groups.stream().mapToInt(group -> group.alerts().size()).sum(),
                 Link.to("").with("receiver", name).toString(),
-                Link.to("receiver").with("name", name).toString());
+                detailed ? Link.to("receiver").with("name", name).toString() : "");
     }
 
     private static Arrival arrival(Received received, Instant now) {
