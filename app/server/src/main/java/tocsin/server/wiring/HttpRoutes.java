@@ -197,7 +197,7 @@ record HttpRoutes(
     }
 
     private Alerting alerting() {
-        return new ScopedAlerting(new PipelineAlerting(pipeline), routing());
+        return new ScopedAlerting(new PipelineAlerting(pipeline), routing(), teams.quotas());
     }
 
     private AckService acks() {
@@ -363,7 +363,7 @@ record HttpRoutes(
                 .documents()
                 .forEach(each ->
                         each.document().owner().ifPresent(owner -> names.addAll(owner.values())));
-        return names.isEmpty() && scopes.equals(Scopes.DEFAULT)
+        return names.isEmpty() && !scopes.enabled()
                 ? Optional.empty()
                 : Optional.of(new TeamPicker.Teams(scopes.label(), names));
     }

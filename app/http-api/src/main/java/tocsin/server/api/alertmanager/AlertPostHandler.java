@@ -99,7 +99,7 @@ public final class AlertPostHandler implements FastPathHandler {
         int leftOut = alerts.isEmpty() ? 0 : alerting.put(alerts);
         List<String> problems = posted.rejections().lines();
         if (leftOut > 0) {
-            problems.add(Rejections.overCapacity(leftOut, alerts));
+            problems.add(Rejections.overCapacity(leftOut, alerts, alerting.reachedLimits(alerts)));
         }
         if (!problems.isEmpty()) {
             throw ApiException.handler(leftOut > 0 ? 503 : 400, String.join("\n", problems));

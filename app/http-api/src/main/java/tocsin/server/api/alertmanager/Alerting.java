@@ -34,6 +34,11 @@ public interface Alerting {
     /// @return the number that a limit rejected
     int put(List<Alert> alerts) throws InterruptedException;
 
+    /// The messages of the limits that the teams of these alerts have reached since they were read.
+    default List<String> reachedLimits(List<Alert> posted) {
+        return List.of();
+    }
+
     /// Records that a posted alert was not accepted, or a whole request if there are no labels.
     default void rejected(Reason reason, Labels alert, String message) {}
 

@@ -70,7 +70,16 @@ final class Rejections {
     }
 
     /// The message for alerts that a capacity limit rejected.
-    static String overCapacity(int rejected, List<Alert> posted) {
+    ///
+    /// @param teamLimits the limits of teams that the request has reached
+    static String overCapacity(int rejected, List<Alert> posted, List<String> teamLimits) {
+        if (!teamLimits.isEmpty()) {
+            return "%d of %d alerts rejected: %s. Known alerts were updated"
+                    .formatted(
+                            rejected,
+                            posted.size(),
+                            Excerpts.cut(String.join("; ", teamLimits), CHARS));
+        }
         var counts = new TreeMap<String, Integer>();
         posted.forEach(alert -> counts.merge(alert.name(), 1, Integer::sum));
         String name = Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();

@@ -5,11 +5,13 @@ import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
+import tocsin.quota.Limit;
 import tocsin.reason.Reason;
 import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.BatchedList;
 import tocsin.server.http.RequestScope;
+import tocsin.server.teams.TeamQuotas;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +22,8 @@ import java.util.function.UnaryOperator;
 
 /// Confines alerts, silences, receivers and the configuration. A silence that is wider than the
 /// scope is visible while it mutes one of the scope's alerts, and cannot be changed.
-public record ScopedAlerting(Alerting all, TeamRouting routing) implements Alerting {
+public record ScopedAlerting(Alerting all, TeamRouting routing, TeamQuotas quotas)
+        implements Alerting {
     private static @Nullable Scope scope() {
         return RequestScope.current().orElse(null);
     }
@@ -54,6 +57,20 @@ public record ScopedAlerting(Alerting all, TeamRouting routing) implements Alert
             throw RequestScope.refusal("an alert is outside that scope");
         }
         return all.put(alerts);
+    }
+
+    @Override
+    public List<String> reachedLimits(List<Alert> posted) {
+        Instant read = posted.getFirst().updatedAt();
+        return posted.stream()
+                .flatMap(alert -> quotas.limitedTeam(alert.labels(), Limit.ALERTS).stream())
+                .distinct()
+                .filter(team ->
+                        quotas.record(team, Limit.ALERTS)
+                                .filter(reached -> !reached.last().isBefore(read))
+                                .isPresent())
+                .map(team -> Limit.ALERTS.exceeded(team, quotas.limitsOf(team).of(Limit.ALERTS)))
+                .toList();
     }
 
     /// An alert that names another team is recorded for its sender, and not for that team.

@@ -1,0 +1,84 @@
+package tocsin.server.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static tocsin.server.migration.Endpoint.eventually;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import tocsin.server.migration.Endpoint;
+import tocsin.server.migration.Installation;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+
+/// The settings of a team that apply when its alerts are posted.
+final class TeamAlertPostsTest {
+    @TempDir private Path folder;
+    @AutoClose private final HttpClient client = HttpClient.newHttpClient();
+
+    private HttpResponse<String> post(Endpoint member, String path, String body) throws Exception {
+        return client.send(
+                HttpRequest.newBuilder(URI.create(member.url() + path))
+                        .header("Content-Type", "application/json")
+                        .header("X-Scope-OrgID", "shop")
+                        .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static Duration lifetime(Endpoint member, String name) throws IOException {
+        JsonNode alert = member.json("/api/v2/alerts?filter=alertname%3D" + name).get(0);
+        return Duration.between(
+                Instant.parse(alert.path("updatedAt").asText()),
+                Instant.parse(alert.path("endsAt").asText()));
+    }
+
+    @Test
+    void aTenantHasItsOwnResolveTimeoutAndARefusalNamesItsLimit() throws Throwable {
+        try (var site = new Installation(folder)) {
+            Path own =
+                    Files.writeString(
+                            folder.resolve("tocsin.yml"),
+                            "scopes: {label: team, limits: {max_alerts: 1}}");
+            Endpoint member =
+                    site.tocsin("data", "--tocsin.config=" + own, "--web.enable-config-api");
+            String routing =
+                    "alertmanager_config: '{global: {resolve_timeout: 7h}, route: {receiver: r},"
+                            + " receivers: [{name: r}]}'";
+            eventually(() ->
+                    assertThat(post(member, "/mimir/api/v1/alerts", routing).statusCode())
+                            .isEqualTo(201));
+
+            eventually(() -> {
+                post(
+                        member,
+                        "/mimir/alertmanager/api/v2/alerts",
+                        "[{'labels':{'alertname':'Own'}}]");
+                assertThat(lifetime(member, "Own")).hasHours(7);
+            });
+            var response =
+                    post(
+                            member,
+                            "/api/v2/alerts",
+                            "[{'labels':{'alertname':'Second','team':'shop'}},{'labels':{'alertname':'Other','team':'cart'}}]");
+
+            assertThat(lifetime(member, "Other")).hasMinutes(5);
+            assertThat(response.statusCode()).isEqualTo(503);
+            assertThat(response.body())
+                    .contains("1 of 2 alerts rejected", "shop", "max_alerts of 1")
+                    .doesNotContain("cart");
+        }
+    }
+}
