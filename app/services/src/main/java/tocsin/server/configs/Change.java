@@ -19,7 +19,7 @@ public record Change(
         Instant at,
         Optional<Content> content) {
     /// An allowance for all but the content.
-    private static final int OVERHEAD_BYTES = 512;
+    private static final long OVERHEAD_BYTES = 512;
 
     long bytes() {
         return OVERHEAD_BYTES + content.map(Content::bytes).orElse(0);

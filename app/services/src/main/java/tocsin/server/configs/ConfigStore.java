@@ -46,9 +46,15 @@ public final class ConfigStore {
 
     private record Pending(DocumentKey key, Change change, CompletableFuture<Void> applied) {}
 
-    /// The limits in bytes. Each applies to current versions, and again to earlier ones.
+    /// The limits of current versions in bytes. Earlier versions, which are only text, may take
+    /// four times as much.
     public record Capacity(long ofTenant, long ofAll) {
-        public static final Capacity DEFAULT = new Capacity(16 << 20, 64 << 20);
+        private static final int EARLIER_FACTOR = 4;
+
+        /// A running rule takes many times the memory of its text.
+        public static Capacity ofHeap(long bytes) {
+            return new Capacity(bytes / 128, bytes / 64);
+        }
     }
 
     /// Opens the map. Call this on `loop`.
@@ -175,7 +181,7 @@ public final class ConfigStore {
     }
 
     /// What to merge into the history. If earlier versions have filled their room, this document
-    /// loses its own.
+    /// loses its oldest.
     private History fitted(Tenant tenant, History before, Change change) {
         var added = new History(List.of(change), before.floor());
         Usage growth = Usage.of(before.merge(added)).minus(Usage.of(before));
@@ -191,9 +197,18 @@ public final class ConfigStore {
                     "the cluster has reached the limit of %d bytes of stored configuration"
                             .formatted(capacity.ofAll()));
         }
-        boolean full = own.earlier() > capacity.ofTenant() || all.earlier() > capacity.ofAll();
-        return full && growth.earlier() > 0
-                ? new History(List.of(change), change.sequence())
-                : added;
+        long room =
+                Math.min(
+                        Capacity.EARLIER_FACTOR * capacity.ofTenant() - own.earlier(),
+                        Capacity.EARLIER_FACTOR * capacity.ofAll() - all.earlier());
+        long excess = Math.min(-room, growth.earlier());
+        List<Change> kept = before.merge(added).versions();
+        int oldest = kept.size() - 1;
+        while (excess > 0 && oldest > 0) {
+            excess -= kept.get(oldest--).bytes();
+        }
+        return oldest == kept.size() - 1
+                ? added
+                : new History(List.of(change), kept.get(oldest).sequence());
     }
 }

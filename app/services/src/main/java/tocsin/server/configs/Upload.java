@@ -42,7 +42,7 @@ public final class Upload {
     static void checkSize(long bytes) {
         if (bytes > Content.MAX_BYTES) {
             throw ConfigException.invalid(
-                    "the document is larger than the limit of " + Content.MAX_BYTES + " bytes");
+                    "the document is too large: the limit is " + Content.MAX_BYTES + " bytes");
         }
     }
 
