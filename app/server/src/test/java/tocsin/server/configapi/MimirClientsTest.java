@@ -431,9 +431,9 @@ class MimirClientsTest {
                         "{name: g, rules: [%s, %s, %s]}".formatted(rule, rule, rule),
                         "max_rules",
                         "name: g\n#" + "x".repeat(1 << 20),
-                        "larger than",
+                        "too large",
                         "{name: &a %s, x: [%s]}".formatted("x".repeat(100_000), "*a, ".repeat(20)),
-                        "larger than");
+                        "too large");
         for (Map.Entry<String, String> bad : groups.entrySet()) {
             assertThat(expect(400, client.post(path("n"), bad.getKey()))).contains(bad.getValue());
         }
