@@ -30,13 +30,21 @@ class EndpointRolesTest {
             DELETE /api/tocsin/v1/recurring-silences/{name} editor
             DELETE /api/tocsin/v1/replay/{id} editor
             DELETE /api/v2/silence/{id} editor
+            DELETE /mimir/api/v1/alerts admin
+            DELETE /mimir/prometheus/config/v1/rules/{namespace} editor
+            DELETE /mimir/prometheus/config/v1/rules/{namespace}/{group} editor
+            GET /api/tocsin/v1/config/alertmanager/diff admin
+            GET /api/tocsin/v1/config/alertmanager/versions admin
             GET /api/tocsin/v1/template/data editor
+            GET /mimir/api/v1/alerts admin
             POST /-/reload admin
             POST /actions/{action: acknowledge|silence} editor
             POST /alerts/{fingerprint}/acknowledgement editor
             POST /alerts/{fingerprint}/acknowledgement/end editor
             POST /api/tocsin/v1/acks editor
             POST /api/tocsin/v1/backup admin
+            POST /api/tocsin/v1/config/alertmanager/rollback admin
+            POST /api/tocsin/v1/config/rules/rollback editor
             POST /api/tocsin/v1/inbox editor
             POST /api/tocsin/v1/outbox/retry editor
             POST /api/tocsin/v1/outbox/{id}/retry editor
@@ -59,12 +67,15 @@ class EndpointRolesTest {
             POST /api/v1/series viewer
             POST /api/v1/write sender
             POST /api/v2/silences editor
+            POST /mimir/api/v1/alerts admin
+            POST /mimir/prometheus/config/v1/rules/{namespace} editor
             POST /notebooks/text viewer
             POST /notebooks/{id: [0-9a-f-]{36}} editor
             POST /notebooks/{id: [0-9a-f-]{36}}/delete editor
             POST /receiver editor
             POST /recurring-silences editor
             POST /recurring-silences/{name}/delete editor
+            POST /rule-groups/edit editor
             POST /rules/replay editor
             POST /scope viewer
             POST /silences/new editor

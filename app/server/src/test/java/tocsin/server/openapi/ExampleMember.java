@@ -34,6 +34,11 @@ final class ExampleMember implements AutoCloseable {
              "startsAt": "2030-01-01T00:00:00Z", "endsAt": "2100-01-01T00:00:00Z", "createdBy": "other"}
             """;
 
+    /// Only the configuration API reads it. The default tenant's upload would replace all routes.
+    static final String TENANT = "example";
+
+    private static final String UPLOAD =
+            "alertmanager_config: '{route: {receiver: a}, receivers: [{name: a}]}'";
     private static final String API = "/api/tocsin/v1";
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -100,6 +105,7 @@ final class ExampleMember implements AutoCloseable {
             "--web.external-url=http://" + address,
             "--web.enable-admin-api",
             "--web.enable-otlp-receiver",
+            "--web.enable-config-api",
             "--cluster.listen-address="
         };
     }
@@ -107,6 +113,7 @@ final class ExampleMember implements AutoCloseable {
     void awaitExamples() throws Exception {
         await(API + "/outbox", "/0/id");
         post("/api/v2/silences", SILENCE);
+        send(ADMIN, "POST", "/mimir/api/v1/alerts", "", UPLOAD);
     }
 
     /// Creates or finds the object that a parameter names. Add a case for a new kind of object.
@@ -115,6 +122,9 @@ final class ExampleMember implements AutoCloseable {
             return post(API + "/acks", "{\"matchers\": [\"alertname=DiskFull\"]}")
                     .at("/0/fingerprint")
                     .asText();
+        }
+        if (path.startsWith("/mimir/") || path.startsWith(API + "/config/")) {
+            return storedValue(path, parameter);
         }
         return switch (path.replaceFirst(".*/([^/]+)/\\{" + parameter + "}.*", "$1")) {
             case "silence", "silences" ->
@@ -131,6 +141,15 @@ final class ExampleMember implements AutoCloseable {
                             "Give `%s` of %s an example, or a case in ExampleMember.valueOf"
                                     .formatted(parameter, path));
         };
+    }
+
+    private String storedValue(String path, String parameter) throws Exception {
+        send(ADMIN, "POST", "/mimir/prometheus/config/v1/rules/examples", "", "name: examples");
+        return parameter.equals("version")
+                ? get(path.replace("rollback", "versions?namespace=examples&group=examples"))
+                        .at("/versions/0/id")
+                        .asText()
+                : "examples";
     }
 
     private String recurringSilence() throws Exception {
@@ -203,6 +222,7 @@ final class ExampleMember implements AutoCloseable {
                 HttpRequest.newBuilder(URI.create("http://" + address + path))
                         .header("Authorization", authorization)
                         .header("Sec-Fetch-Site", "same-origin")
+                        .header("X-Scope-OrgID", TENANT)
                         .method(method, HttpRequest.BodyPublishers.ofString(body));
         if (!type.isEmpty()) {
             request.header("Content-Type", type);

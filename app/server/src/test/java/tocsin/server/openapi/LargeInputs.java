@@ -132,6 +132,7 @@ final class LargeInputs {
         JsonNode schema = api.resolve(operation.body().path("schema"));
         switch (operation.bodyType()) {
             case "text/plain" -> TEMPLATES.forEach(text -> inputs.add(text.name(), text.of()));
+            case "application/yaml" -> inputs.addUploads();
             case "application/x-protobuf" -> inputs.addMessages();
             case ExampleMember.FORM -> {
                 inputs.add("many fields", size -> operation.exampleBody() + each(size, "&%d"));
@@ -152,6 +153,18 @@ final class LargeInputs {
 
     private void add(String name, IntFunction<String> body) {
         shapes.add(new Shape(name, size -> body.apply(size).getBytes(UTF_8)));
+    }
+
+    private void addUploads() {
+        add(ALIASES.name(), ALIASES.of());
+        if (operation.path().endsWith("/alerts")) {
+            CONFIGS.forEach(text ->
+                    add(
+                            "config of " + text.name(),
+                            size -> "alertmanager_config: |\n" + text.of().apply(size).indent(2)));
+        } else {
+            add("rules", size -> "name: g\nrules:\n" + each(size, "- {alert: A%d, expr: a > 5}\n"));
+        }
     }
 
     private void addFields(JsonNode schema) {

@@ -265,6 +265,7 @@ final class LargeRequestTest {
                         "Host: " + member.address().getAuthority(),
                         "Authorization: " + ExampleMember.ADMIN,
                         "Sec-Fetch-Site: same-origin",
+                        "X-Scope-OrgID: " + ExampleMember.TENANT,
                         "Content-Type: " + operation.bodyType(),
                         "Content-Length: " + body.length,
                         "Connection: close\r\n\r\n");

@@ -45,6 +45,7 @@ import java.util.stream.Stream;
 /// contain A's texts, and its status must be that for made-up names. Nothing of A may change.
 final class TeamIsolationTest {
     private static final String API = "/api/tocsin/v1";
+    private static final String GROUPS = "/mimir/prometheus/config/v1/rules";
     private static final String EVERYTHING = "{__name__=~\".+\"}";
     private static final String NOTEBOOK = "aaaaaaaa-0000-0000-0000-000000000001";
 
@@ -85,7 +86,10 @@ final class TeamIsolationTest {
                     "/rules",
                     "/history",
                     "/status",
-                    "/teams");
+                    "/teams",
+                    GROUPS,
+                    "/mimir/prometheus/api/v1/rules",
+                    "/rule-groups/edit?namespace=examples&group=" + NAME + "group");
 
     private final List<Operation> operations = ApiDescription.load().operations();
     private final Map<String, Optional<Scoping>> scoping = DeclaredRoutes.scoping();
@@ -124,6 +128,7 @@ final class TeamIsolationTest {
                     receiver,
                     "team",
                     "note",
+                    "examples",
                     "__name__");
         }
 
@@ -155,7 +160,7 @@ final class TeamIsolationTest {
                 case "file", "file[]" -> List.of(ruleFile);
                 case "metric" -> List.of(name + "_load");
                 case "label" -> List.of("note", "team");
-                case "search", "text" -> List.of(name);
+                case "search", "text", "tenant" -> List.of(name);
                 case "state" -> List.of("dead", "expired");
                 default -> List.of();
             };
@@ -251,6 +256,11 @@ final class TeamIsolationTest {
   'attributes':[{'key':'%2$s','value':{'stringValue':'%2$s'}}]}]}}]}]}]}
 """
                                 .formatted(name, text, Instant.now().toEpochMilli())));
+        succeeded(
+                user.post(
+                        GROUPS + "/examples",
+                        "{name: %sgroup, rules: [{record: stored, expr: %s}]}"
+                                .formatted(name, text)));
         String replay =
                 field(
                         "id",
@@ -326,6 +336,8 @@ final class TeamIsolationTest {
                 List.of(
                         API + "/acks",
                         API + "/inbox",
+                        GROUPS,
+                        "/mimir/api/v1/alerts",
                         "/api/v2/status",
                         "/api/v1/metadata",
                         "/api/v1/label/__name__/values",

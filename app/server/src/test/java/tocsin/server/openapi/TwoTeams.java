@@ -88,6 +88,7 @@ groups:
                         "--tocsin.config=" + folder.resolve("tocsin.yml"),
                         "--web.config.file=" + folder.resolve("web.yml"),
                         "--web.enable-admin-api",
+                        "--web.enable-config-api",
                         "--web.enable-otlp-receiver");
     }
 
