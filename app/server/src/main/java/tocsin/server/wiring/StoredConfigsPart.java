@@ -46,7 +46,8 @@ record StoredConfigsPart(Optional<ConfigService> api) {
                                                     mesh.replication(),
                                                     loop,
                                                     mesh.self(),
-                                                    ConfigStore.Capacity.DEFAULT);
+                                                    ConfigStore.Capacity.ofHeap(
+                                                            Runtime.getRuntime().maxMemory()));
                                     StoredDocuments.connect(opened, teams);
                                     return opened;
                                 })

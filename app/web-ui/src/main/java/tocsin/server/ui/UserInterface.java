@@ -128,58 +128,56 @@ public final class UserInterface {
                         editor.isPresent());
         var finder = new AlertFinder(snapshots, matchers, ports.outbox());
         var alertRules = new AlertRules(ports.rules(), ports.queries());
-        List<Object> always =
-                List.of(
-                        assets,
-                        new BannerPage(render),
-                        new TeamNarrowing(picker),
-                        new TeamChoicePage(picker, render),
-                        new ApiPage(render),
-                        new RunbooksPage(render),
-                        new ShadowPage(ports.shadow(), ports.alerting(), render),
-                        new ShadowRulesPage(shadowRules, ports.alerting()::now, render),
-                        new AlertsPage(finder, render),
-                        new AlertPage(snapshots, alertRules, render),
-                        new CompletionsResource(snapshots),
-                        new ActionPage(
-                                new MessageActions(ports.alerting(), ports.acks(), ports.routes()),
-                                snapshots,
-                                render),
-                        new AcksPage(ports.acks(), finder, render),
-                        new RecurringPage(ports.silences(), ports.alerting(), finder, render),
-                        new SilencesPage(
-                                ports.alerting(), ports.silences()::settings, finder, render),
-                        new NotebooksPage(
-                                new ScopedNotebooks(ports.notebooks()),
-                                snapshots,
-                                alertRules,
-                                ports.alerting()::now,
-                                render),
-                        new RulesPage(
-                                ports.rules(), ports.queries(), ports.alerting()::now, render),
-                        new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
-                        new ReplayPage(ports.replaying(), ports.alerting()::now, render),
-                        new GraphPage(ports.queries(), ports.alerting()::now, render),
-                        new WhyPage(ports.explain(), render),
-                        new ExplainPage(ports.explain(), matchers, render),
-                        new HistoryPage(ports.explain().source(), matchers, render),
-                        new NoisePage(ports.explain().source(), render),
-                        new RoutesPage(ports.routes(), matchers, render),
-                        new TeamsPage(ports.teams(), ports.alerting()::now, render),
-                        new ReceiverPage(ports.outbox(), render),
-                        new StatusPages(
-                                ports.alerting(),
-                                () -> cluster.get().with(ports.peers().get()),
-                                ports.outbox(),
-                                ports.received(),
-                                ports.build(),
-                                snapshots,
-                                render));
-        return Stream.concat(
-                        always.stream(),
-                        editor.stream()
-                                .flatMap(
-                                        each -> each.pages(ports.alerting()::now, render).stream()))
-                .toList();
+        List<Object> editing =
+                editor.map(each -> each.pages(ports.alerting()::now, render)).orElse(List.of());
+        return joined(
+                editing,
+                assets,
+                new BannerPage(render),
+                new TeamNarrowing(picker),
+                new TeamChoicePage(picker, render),
+                new ApiPage(render),
+                new RunbooksPage(render),
+                new ShadowPage(ports.shadow(), ports.alerting(), render),
+                new ShadowRulesPage(shadowRules, ports.alerting()::now, render),
+                new AlertsPage(finder, render),
+                new AlertPage(snapshots, alertRules, render),
+                new CompletionsResource(snapshots),
+                new ActionPage(
+                        new MessageActions(ports.alerting(), ports.acks(), ports.routes()),
+                        snapshots,
+                        render),
+                new AcksPage(ports.acks(), finder, render),
+                new RecurringPage(ports.silences(), ports.alerting(), finder, render),
+                new SilencesPage(ports.alerting(), ports.silences()::settings, finder, render),
+                new NotebooksPage(
+                        new ScopedNotebooks(ports.notebooks()),
+                        snapshots,
+                        alertRules,
+                        ports.alerting()::now,
+                        render),
+                new RulesPage(ports.rules(), ports.queries(), ports.alerting()::now, render),
+                new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
+                new ReplayPage(ports.replaying(), ports.alerting()::now, render),
+                new GraphPage(ports.queries(), ports.alerting()::now, render),
+                new WhyPage(ports.explain(), render),
+                new ExplainPage(ports.explain(), matchers, render),
+                new HistoryPage(ports.explain().source(), matchers, render),
+                new NoisePage(ports.explain().source(), render),
+                new RoutesPage(ports.routes(), matchers, render),
+                new TeamsPage(ports.teams(), ports.alerting()::now, render),
+                new ReceiverPage(ports.outbox(), render),
+                new StatusPages(
+                        ports.alerting(),
+                        () -> cluster.get().with(ports.peers().get()),
+                        ports.outbox(),
+                        ports.received(),
+                        ports.build(),
+                        snapshots,
+                        render));
+    }
+
+    private static List<Object> joined(List<Object> optional, Object... always) {
+        return Stream.concat(Stream.of(always), optional.stream()).toList();
     }
 }
