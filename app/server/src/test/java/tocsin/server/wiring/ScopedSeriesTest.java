@@ -6,6 +6,7 @@ import static tocsin.server.migration.Endpoint.eventually;
 import static tocsin.server.wiring.TeamClient.encode;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,9 +22,10 @@ import tocsin.server.migration.Installation;
 import tocsin.storage.codec.ProtoOut;
 import tocsin.storage.codec.internal.SeriesProto;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
 class ScopedSeriesTest {
     @TempDir static Path root;
     private static Installation site;
+    private static HttpServer refusing;
     private static TeamClient admin;
     private static TeamClient shop;
     private static TeamClient bank;
@@ -42,12 +45,28 @@ class ScopedSeriesTest {
     static void start() throws Throwable {
         site = new Installation(root);
         Files.writeString(root.resolve("web.yml"), TeamClient.WEB_CONFIG);
+        refusing = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        refusing.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        exchange.getRequestBody().readAllBytes();
+                        exchange.sendResponseHeaders(401, -1);
+                    }
+                });
+        refusing.start();
+        Path routing = root.resolve("alertmanager.yml");
         Files.writeString(
-                root.resolve("alertmanager.yml"),
-                """
-                inhibit_rules: [{source_matchers: [role=source], target_matchers: [role=target]}]
-                """,
-                StandardOpenOption.APPEND);
+                routing,
+                Files.readString(routing)
+                                .replace(
+                                        "routes: [",
+                                        "routes: [{matchers: [to=down], receiver: down}, ")
+                        + """
+                        - {name: down, webhook_configs: [{url: 'http://127.0.0.1:%d/'}]}
+                        inhibit_rules: [{source_matchers: [role=source], target_matchers: [role=target]}]
+                        """
+                                .formatted(refusing.getAddress().getPort()));
         Files.writeString(
                 root.resolve("tocsin.yml"),
                 """
@@ -101,6 +120,7 @@ class ScopedSeriesTest {
     @AfterAll
     static void stop() {
         site.close();
+        refusing.stop(0);
     }
 
     @ParameterizedTest
@@ -259,6 +279,26 @@ class ScopedSeriesTest {
         assertThat(shop.get("/alerts/" + foreign + "/why").status()).isEqualTo(404);
         assertThat(shop.text("/api/tocsin/v1/history?fingerprint=" + foreign).strip())
                 .isEqualTo("[]");
+    }
+
+    @Test
+    void theReplyToASharedNotificationIsHidden() throws Throwable {
+        admin.post(
+                        "/api/v2/alerts",
+                        """
+                        [{'labels':{'alertname':'Both','team':'shop','to':'down'}},{'labels':{'alertname':'Both','team':'bank','to':'down'}},
+                        {'labels':{'alertname':'Alone','team':'shop','to':'down'}}]\
+                        """)
+                .ok();
+        String shared = "/api/tocsin/v1/explain?filter=" + encode("alertname=Both");
+        String alone = "/api/tocsin/v1/explain?filter=" + encode("alertname=Alone");
+        eventually(() ->
+                assertThat(shop.get(alone).json().path("verdict").asText())
+                        .contains("status code 401"));
+        eventually(() -> assertThat(admin.text(shared)).contains("status code 401"));
+        assertThat(shop.text(shared))
+                .contains("Delivery to down")
+                .doesNotContain("status code 401");
     }
 
     @Test

@@ -16,9 +16,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// The alerts and history of one scope, for one request or replay. Not thread-safe.
 public final class ScopedExplainSource implements ExplainSource {
+    /// How the status of a failing integration starts.
+    private static final String FAILED = "Delivery to ";
+
     private final ExplainSource all;
     private final Scope scope;
     private final EventStore history;
@@ -59,7 +63,8 @@ public final class ScopedExplainSource implements ExplainSource {
     public Optional<Explanation> explain(Fingerprint alert, List<Event> events) {
         return all.explain(alert, events)
                 .filter(found -> scope.contains(found.alert().alert().labels()))
-                .map(this::withoutForeignInhibitors);
+                .map(this::withoutForeignInhibitors)
+                .map(found -> withoutSharedReplies(found, events));
     }
 
     private Explanation withoutForeignInhibitors(Explanation found) {
@@ -74,7 +79,9 @@ public final class ScopedExplainSource implements ExplainSource {
             return found;
         }
         List<Explanation.Way> routes =
-                found.ways().stream().map(ScopedExplainSource::anonymous).toList();
+                found.ways().stream()
+                        .map(route -> withTexts(route, each -> anonymous(each.why())))
+                        .toList();
         return new Explanation(
                 new AlertView(
                         view.alert(),
@@ -87,7 +94,50 @@ public final class ScopedExplainSource implements ExplainSource {
                 found.reason());
     }
 
-    private static Explanation.Way anonymous(Explanation.Way route) {
+    /// A provider's error is shown only if the history has it for a notification of this scope
+    /// alone.
+    private static Explanation withoutSharedReplies(Explanation found, List<Event> events) {
+        List<Explanation.Way> routes =
+                found.ways().stream()
+                        .map(route ->
+                                withTexts(
+                                        route,
+                                        each ->
+                                                each.why().startsWith(FAILED)
+                                                                && !failedAlone(route, each, events)
+                                                        ? FAILED
+                                                                + each.place()
+                                                                + " failed; its reply may concern"
+                                                                + " alerts outside your scope"
+                                                        : each.why()))
+                        .toList();
+        if (routes.equals(found.ways())) {
+            return found;
+        }
+        String verdict =
+                routes.stream()
+                        .flatMap(route -> route.ears().stream())
+                        .map(Explanation.Ear::why)
+                        .filter(text -> text.startsWith(FAILED))
+                        .findFirst()
+                        .orElseThrow();
+        return new Explanation(found.alert(), found.state(), routes, verdict, found.reason());
+    }
+
+    private static boolean failedAlone(
+            Explanation.Way route, Explanation.Ear integration, List<Event> events) {
+        return events.reversed().stream()
+                .filter(event ->
+                        event.kind().isFailure()
+                                && event.group().equals(route.groupKey())
+                                && event.receiver().equals(integration.place()))
+                .findFirst()
+                .filter(event -> !event.detail().endsWith(ScopedHistory.SHARED))
+                .isPresent();
+    }
+
+    private static Explanation.Way withTexts(
+            Explanation.Way route, Function<Explanation.Ear, String> text) {
         return new Explanation.Way(
                 route.routeId(),
                 route.receiver(),
@@ -101,7 +151,7 @@ public final class ScopedExplainSource implements ExplainSource {
                                 new Explanation.Ear(
                                         each.place(),
                                         each.lastTold(),
-                                        anonymous(each.why()),
+                                        text.apply(each),
                                         each.reason()))
                         .toList());
     }

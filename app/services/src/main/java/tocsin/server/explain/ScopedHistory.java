@@ -35,7 +35,9 @@ final class ScopedHistory {
     private static final int MAX_ALERTS = 200_000;
 
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{16}");
-    private static final String SHARED = "in a group with alerts outside your scope";
+
+    /// Ends the text of an event that also concerns other teams.
+    static final String SHARED = "in a group with alerts outside your scope";
 
     private final ExplainSource all;
     private final Scope scope;
