@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,6 +162,16 @@ class RemoteWriteSinkTest {
             }
         }
         return seen;
+    }
+
+    @Test
+    void aTenantKeepsItsShareWhenAnotherHasFilledTheQueue() {
+        statuses.addAll(Collections.nCopies(20, 503));
+        List<RemoteWriteSink> tenants = List.of(sink(8), sink(8));
+        tenants.forEach(each -> each.shareCapacity(tenants));
+
+        assertThat(append(tenants.getFirst(), 10)).hasSize(2);
+        assertThat(append(tenants.getLast(), 6)).hasSize(2);
     }
 
     @Test
