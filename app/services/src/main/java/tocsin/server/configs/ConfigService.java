@@ -1,8 +1,5 @@
 package tocsin.server.configs;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import tocsin.labels.Scope;
 import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.Rejection;
@@ -10,13 +7,11 @@ import tocsin.server.teams.TeamConfigs;
 
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -31,7 +26,6 @@ public final class ConfigService {
     /// Clients search for this text.
     public static final String NO_GROUP = "group does not exist";
 
-    private static final Logger LOG = LoggerFactory.getLogger(ConfigService.class);
     private static final int MAX_AUTHOR = 200;
     private static final Duration BUSY_AFTER = Duration.ofSeconds(30);
 
@@ -122,60 +116,65 @@ public final class ConfigService {
     ///
     /// @param key for a rule group, the one from [Upload#groupKey]
     public Change put(DocumentKey key, Content content, Edit edit) throws InterruptedException {
-        requireWritable();
         CompiledDocument compiled = compile(key, content);
-        Runnable fits =
-                () ->
-                        teams.check(compiled)
-                                .ifPresent(reason -> {
-                                    throw ConfigException.invalid(reason);
-                                });
-        return await(key, write(key, Optional.of(content), edit, fits));
+        return write(
+                Optional.of(content),
+                edit,
+                () -> {
+                    teams.check(compiled)
+                            .ifPresent(reason -> {
+                                throw ConfigException.invalid(reason);
+                            });
+                    return List.of(key);
+                });
     }
 
     /// Deletes a document. A rule group must exist.
     public Change delete(DocumentKey key, Edit edit) throws InterruptedException {
-        requireWritable();
-        Runnable exists =
+        return write(
+                Optional.empty(),
+                edit,
                 () -> {
                     if (key.isGroup() && store.history(key).content().isEmpty()) {
                         throw ConfigException.notFound(NO_GROUP);
                     }
-                };
-        return await(key, write(key, Optional.empty(), edit, exists));
+                    return List.of(key);
+                });
     }
 
-    /// Deletes the groups of a namespace, one after the other.
+    /// Deletes all groups of a namespace.
     public void deleteNamespace(Tenant tenant, String namespace, String author)
             throws InterruptedException {
-        requireWritable();
-        var deletions = new LinkedHashMap<DocumentKey, CompletableFuture<Change>>();
-        for (Map.Entry<DocumentKey, History> group : groups(tenant).entrySet()) {
-            DocumentKey key = group.getKey();
-            if (key.namespace().equals(namespace) && group.getValue().content().isPresent()) {
-                deletions.put(key, write(key, Optional.empty(), Edit.by(author), () -> {}));
-            }
-        }
-        if (deletions.isEmpty()) {
-            throw ConfigException.notFound("group namespace does not exist");
-        }
-        for (Map.Entry<DocumentKey, CompletableFuture<Change>> deletion : deletions.entrySet()) {
-            await(deletion.getKey(), deletion.getValue());
-        }
+        write(
+                Optional.empty(),
+                Edit.by(author),
+                () -> {
+                    List<DocumentKey> keys =
+                            store.histories(tenant)
+                                    .filter(each -> each.getValue().content().isPresent())
+                                    .map(Map.Entry::getKey)
+                                    .filter(key ->
+                                            key.isGroup() && key.namespace().equals(namespace))
+                                    .toList();
+                    if (keys.isEmpty()) {
+                        throw ConfigException.notFound("group namespace does not exist");
+                    }
+                    return keys;
+                });
     }
 
     /// Stores an earlier version again, as a new one.
     public Change rollBack(DocumentKey key, String version, Edit edit) throws InterruptedException {
         Optional<Content> content = history(key).find(version).content();
-        requireWritable();
         return content.isPresent()
                 ? put(key, content.get(), edit)
-                : await(key, write(key, content, edit, () -> {}));
+                : write(content, edit, () -> List.of(key));
     }
 
-    private CompletableFuture<Change> write(
-            DocumentKey key, Optional<Content> content, Edit edit, Runnable check)
+    /// @param targets checks the write while no other can start, and returns what it changes
+    private Change write(Optional<Content> content, Edit edit, Supplier<List<DocumentKey>> targets)
             throws InterruptedException {
+        requireWritable();
         String author =
                 edit.author()
                         .codePoints()
@@ -186,27 +185,16 @@ public final class ConfigService {
             throw ConfigException.unavailable(
                     "earlier writes are still waiting for the disk; try again later");
         }
+        ConfigStore.Write write;
         try {
-            check.run();
-            ConfigStore.Write write = store.write(key, content, author, edit.base());
+            write = store.write(targets.get(), content, author, edit.base());
             // Not interruptible: the next write must not be checked before this one is decided.
             write.applied().handle((_, _) -> true).join();
-            return write.acknowledged();
         } finally {
             writing.unlock();
         }
-    }
-
-    private static Change await(DocumentKey key, CompletableFuture<Change> write)
-            throws InterruptedException {
         try {
-            Change change = write.get();
-            LOG.atDebug()
-                    .addKeyValue("document", key)
-                    .addKeyValue("version", change.id())
-                    .addKeyValue("deleted", change.content().isEmpty())
-                    .log("Stored configuration was written");
-            return change;
+            return write.acknowledged().get();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ConfigException refused
                     ? refused

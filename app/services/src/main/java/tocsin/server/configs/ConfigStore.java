@@ -2,6 +2,7 @@ package tocsin.server.configs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Throwables;
 import com.google.common.hash.Hashing;
 
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
-import tocsin.replica.WriteResult;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -129,32 +129,56 @@ public final class ConfigStore {
     /// @param base the [History#version] that must still be current; empty to overwrite any
     public Write write(
             DocumentKey key, Optional<Content> content, String author, Optional<String> base) {
+        return write(List.of(key), content, author, base);
+    }
+
+    /// Makes the same change to one or more documents. The disk takes all or none.
+    Write write(
+            List<DocumentKey> keys,
+            Optional<Content> content,
+            String author,
+            Optional<String> base) {
         var applied = new CompletableFuture<Void>();
         CompletableFuture<Change> acknowledged =
                 loop.ask(
                                 () -> {
-                                    History before = history(key);
-                                    if (base.filter(version -> !version.equals(before.version()))
-                                            .isPresent()) {
-                                        throw new ConfigException(
-                                                ConfigException.Kind.CONFLICT,
-                                                "it has been changed meanwhile, to version "
-                                                        + before.version());
-                                    }
-                                    Change change = next(before, content, author);
-                                    History written = fitted(key.tenant(), before, change);
-                                    pending = new Pending(key, change, applied);
-                                    return map.write(key, written)
-                                            .thenApply(result -> stored(result, change));
+                                    ReplicatedMap.Writes<DocumentKey, History> batch = map.writes();
+                                    List<Change> changes =
+                                            keys.stream()
+                                                    .map(key ->
+                                                            add(batch, key, content, author, base))
+                                                    .toList();
+                                    pending =
+                                            new Pending(keys.getLast(), changes.getLast(), applied);
+                                    return batch.done()
+                                            .handle((_, failure) ->
+                                                    stored(changes.getLast(), failure));
                                 })
                         .thenCompose(stage -> stage);
-        return new Write(
-                applied.applyToEither(acknowledged.thenRun(() -> {}), done -> done), acknowledged);
+        return new Write(applied.runAfterEither(acknowledged, () -> {}), acknowledged);
     }
 
-    private static Change stored(WriteResult result, Change change) {
-        if (result instanceof WriteResult.Failed(String reason)) {
-            throw ConfigException.unavailable("writing to disk failed: " + reason);
+    private Change add(
+            ReplicatedMap.Writes<DocumentKey, History> batch,
+            DocumentKey key,
+            Optional<Content> content,
+            String author,
+            Optional<String> base) {
+        History before = history(key);
+        if (base.filter(version -> !version.equals(before.version())).isPresent()) {
+            throw new ConfigException(
+                    ConfigException.Kind.CONFLICT,
+                    "it has been changed meanwhile, to version " + before.version());
+        }
+        Change change = next(before, content, author);
+        batch.put(key, fitted(key.tenant(), before, change));
+        return change;
+    }
+
+    private static Change stored(Change change, @Nullable Throwable failure) {
+        if (failure != null) {
+            throw ConfigException.unavailable(
+                    "writing to disk failed: " + Throwables.getRootCause(failure).getMessage());
         }
         return change;
     }
