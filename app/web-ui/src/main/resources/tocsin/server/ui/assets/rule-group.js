@@ -9,7 +9,12 @@ const run = () => output.load("graph", { "g0.expr": expression.value, "g0.tab": 
 const chosen = () => rule.selectedOptions[0]?.dataset.expression ?? "";
 
 let submitted = false;
-form.addEventListener("submit", ({ submitter }) => (submitted = submitter?.value !== "rollback"));
+form.addEventListener("submit", (event) => {
+  const action = event.submitter?.value;
+  const leftOut = ["save", "check", "replay"].includes(action) && expression.value.trim() !== chosen().trim();
+  if (leftOut && !confirm("The changed expression has not been put into its rule. Continue without it?")) event.preventDefault();
+  else submitted = action !== "rollback";
+});
 addEventListener("beforeunload", (event) => {
   if (!submitted && (text.value !== text.defaultValue || "unsaved" in form.dataset)) event.preventDefault();
 });
