@@ -15,6 +15,12 @@ final class TeamUpdates implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TeamUpdates.class);
     private static final Duration DELAY = Duration.ofMillis(250);
 
+    /// Each update visits all rules. During a long sync, the thread therefore rests for a multiple
+    /// of the time that the last one took, so that evaluations and the sync itself can proceed.
+    private static final int REST_FACTOR = 4;
+
+    private static final Duration MAX_REST = Duration.ofSeconds(2);
+
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("teams").factory());
@@ -38,7 +44,15 @@ final class TeamUpdates implements AutoCloseable {
     private void run() {
         scheduled.set(false);
         try {
+            long started = System.nanoTime();
             apply.run();
+            Thread.sleep(
+                    Duration.ofNanos(
+                            Math.min(
+                                    REST_FACTOR * (System.nanoTime() - started),
+                                    MAX_REST.toNanos())));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             LOG.atError().setCause(e).log("Applying the configuration of teams failed");
         }
