@@ -20,7 +20,7 @@ import java.util.StringJoiner;
 
 /// Confines a request of the Prometheus API that a server without tenants will evaluate.
 ///
-/// The request is built anew from the parameters that are known not to select series, so the server
+/// The request is rebuilt from the parameters that are known not to select series, so the server
 /// never sees text that it could read differently.
 
 final class ScopedParameters {

@@ -91,8 +91,13 @@ public record RuleContext(
                 spec,
                 rules,
                 settings(),
-                new RuleGroup.Storage(expressions.expressionsOf(spec), sinkOf(spec, shadow)),
+                storageOf(spec, shadow),
                 shadow);
+    }
+
+    /// Where a group reads and writes now.
+    public RuleGroup.Storage storageOf(RuleGroupSpec spec, boolean shadow) {
+        return new RuleGroup.Storage(expressions.expressionsOf(spec), sinkOf(spec, shadow));
     }
 
     /// Where a group's results go now. In shadow mode, another rule engine writes the same series

@@ -131,12 +131,13 @@ public final class RuleGroup {
         return isShared() || rule.isAlerting();
     }
 
-    public boolean isSame(RuleGroup other) {
-        return withoutLines(spec).equals(withoutLines(other.spec))
-                && interval.equals(other.interval)
-                && queryOffset.equals(other.queryOffset)
-                && shadow == other.shadow
-                && storage.equals(other.storage);
+    /// Whether a reload would give this group again. Thread-safe.
+    public boolean isSame(RuleGroupSpec other, RuleSettings settings, Storage otherStorage, boolean otherShadow) {
+        return (spec.equals(other) || withoutLines(spec).equals(withoutLines(other)))
+                && interval.equals(other.interval().orElse(settings.interval()))
+                && queryOffset.equals(other.queryOffset().orElse(settings.queryOffset()))
+                && shadow == otherShadow
+                && storage.equals(otherStorage);
     }
 
     private static RuleGroupSpec withoutLines(RuleGroupSpec spec) {

@@ -1,5 +1,6 @@
 package tocsin.rules.internal.schedule;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,9 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
 
     private final Balancer balancer;
     private final ConfigDrift drift;
+    /// The groups of [#groups], for other threads. A map is not changed once it is set.
+    private volatile Map<String, RuleGroup> current = Map.of();
+
     private RuleGraph graph = RuleGraph.EMPTY;
     private boolean started;
     private boolean stopped;
@@ -164,15 +168,38 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
     @Override
     public CompletableFuture<Void> update(
             List<RuleGroupSpec> specs, RuleSettings settings, Predicate<RuleGroupSpec> shadow) {
-        Map<RuleGroupSpec, List<Rule>> compiled = new LinkedHashMap<>();
-        specs.forEach(spec ->
-                compiled.put(spec, Rule.compile(spec, context.expressions().expressionsOf(spec))));
+        // Compiling is slow, so it is kept off the loop, and done only for groups that changed.
+        var compiled = new HashMap<String, List<Rule>>();
+        for (RuleGroupSpec spec : specs) {
+            if (unchanged(spec, settings, shadow.test(spec)).isEmpty()) {
+                compiled.put(spec.key(), compile(spec));
+            }
+        }
         return context.loop()
                 .ask(() -> {
                     context.config().use(settings);
-                    replaceGroups(compiled, shadow);
+                    var loaded = new LinkedHashMap<String, RuleGroup>();
+                    specs.forEach(spec -> loaded.put(spec.key(), load(spec, compiled.get(spec.key()), settings, shadow.test(spec))));
+                    replaceGroups(loaded);
                     return null;
                 });
+    }
+
+    private Optional<RuleGroup> unchanged(RuleGroupSpec spec, RuleSettings settings, boolean shadow) {
+        return Optional.ofNullable(current.get(spec.key())).filter(group -> group.isSame(spec, settings, context.storageOf(spec, shadow), shadow));
+    }
+
+    private List<Rule> compile(RuleGroupSpec spec) {
+        return Rule.compile(spec, context.expressions().expressionsOf(spec));
+    }
+
+    /// An overlapping update may have replaced the running group since `compiled` was decided.
+    private RuleGroup load(RuleGroupSpec spec, @Nullable List<Rule> compiled, RuleSettings settings, boolean shadow) {
+        Optional<RuleGroup> running = unchanged(spec, settings, shadow);
+        if (running.isPresent() && compiled != null) {
+            compiled.forEach(rule -> rule.expression().close());
+        }
+        return running.orElseGet(() -> context.group(spec, compiled == null ? compile(spec) : compiled, shadow));
     }
 
     @Override
@@ -180,11 +207,8 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
         context.loop().surely(() -> context.alerting().inherit(timers));
     }
 
-    private void replaceGroups(
-            Map<RuleGroupSpec, List<Rule>> compiled, Predicate<RuleGroupSpec> shadow) {
-        var loaded = new LinkedHashMap<String, RuleGroup>();
-        compiled.forEach((spec, rules) ->
-                loaded.put(spec.key(), context.group(spec, rules, shadow.test(spec))));
+    private void replaceGroups(Map<String, RuleGroup> loaded) {
+        current = loaded;
         updateGraph(loaded);
         members.rulesLoaded(
                 loaded.values().stream()
@@ -247,8 +271,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
     /// @param starts receives what starts a new scheduler, to run when all groups are in place
     private GroupScheduler replace(
             @Nullable GroupScheduler running, RuleGroup group, List<Runnable> starts) {
-        if (running != null && running.group().isSame(group)) {
-            group.close();
+        if (running != null && running.group().equals(group)) {
             return running;
         }
         var scheduler = new GroupScheduler(group, shared);
@@ -311,6 +334,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
             });
         }
         groups.clear();
+        current = Map.of();
         shared.rewinder().rulesLoaded();
         return CompletableFuture.allOf(released.toArray(CompletableFuture<?>[]::new))
                 .thenRun(members::withdraw);

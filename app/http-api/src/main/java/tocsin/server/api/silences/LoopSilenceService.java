@@ -63,6 +63,9 @@ public final class LoopSilenceService implements SilenceService {
     public Optional<Rejection> save(RecurringSilence silence, boolean replace)
             throws InterruptedException {
         Optional<String> problem = problem(silence);
+        if (problem.isEmpty()) {
+            problem = await(loop.ask(() -> recurring.overTeamLimit(silence)));
+        }
         return problem.isPresent()
                 ? reject(400, problem.get())
                 : change(silence.name(), () -> recurring.save(silence, replace));
