@@ -67,7 +67,6 @@ final class TeamIsolationTest {
                     API + "/history",
                     API + "/history/events",
                     API + "/history/export",
-                    
                     API + "/explain?filter=alertname%3D" + NAME + "Down",
                     "/api/v1/rules",
                     "/api/v1/alerts",
@@ -114,7 +113,8 @@ final class TeamIsolationTest {
             String replay,
             String ruleFile) {
         /// Without that of the replay, which is short enough to occur by chance.
-List<String> ids() { return List.of(fingerprint, silence, notebook, outbox);
+        List<String> ids() {
+            return List.of(fingerprint, silence, notebook, outbox);
         }
 
         List<String> pathValues() {
@@ -195,13 +195,13 @@ List<String> ids() { return List.of(fingerprint, silence, notebook, outbox);
 
         var secrets = new ArrayList<>(ofA.ids());
         secrets.addAll(a.json("/api/v2/alerts").findValuesAsText("fingerprint"));
-secrets.addAll(List.of(NAME, TEXT, inhibitor, "a-rules", "a-routes", "a-broken"));
+        secrets.addAll(List.of(NAME, TEXT, inhibitor, "a-rules", "a-routes", "a-broken"));
         // Reading comes first, because B's later requests delete its own things.
         for (boolean reads : List.of(true, false)) {
             for (Operation operation : operations) {
                 if (operation.method().equals("GET") == reads) {
-// This fills the console's caches with A's things.
-a.get("/");
+                    // This fills the console's caches with A's things.
+                    a.get("/");
                     for (Call call : calls(operation, ofB)) {
                         check(operation, call, secrets);
                     }
@@ -296,7 +296,8 @@ a.get("/");
         paths.add("/alerts/" + ofA.fingerprint());
         paths.add("/notebooks/" + ofA.notebook());
         awaitShownToA(TEXT, paths);
-awaitShownToA(NAME, 
+        awaitShownToA(
+                NAME,
                 List.of(
                         API + "/outbox",
                         API + "/receivers",
@@ -304,25 +305,25 @@ awaitShownToA(NAME,
                         API + "/rules/evaluations",
                         "/receivers",
                         "/banner"));
-awaitShownToA(ofA.fingerprint(), List.of(API + "/history/alerts"));
+        awaitShownToA(ofA.fingerprint(), List.of(API + "/history/alerts"));
         eventually(() ->
                 assertThat(member.user("root").get("/api/v2/alerts?filter=alertname%3DbetaTarget"))
                         .containsPattern("inhibitedBy\":\\[\""));
     }
 
     private void awaitShownToA(String marker, List<String> paths) throws Throwable {
-var missing = new TreeSet<>(paths);
-eventually(() -> {
-for (String path : List.copyOf(missing)) {
-if (a.get(path).contains(marker)) {
-missing.remove(path);
-}
-}
-assertThat(missing).as("routes that do not show %s to its owner", marker).isEmpty();
-});
-}
+        var missing = new TreeSet<>(paths);
+        eventually(() -> {
+            for (String path : List.copyOf(missing)) {
+                if (a.get(path).contains(marker)) {
+                    missing.remove(path);
+                }
+            }
+            assertThat(missing).as("routes that do not show %s to its owner", marker).isEmpty();
+        });
+    }
 
-/// What A can see of its things, without what changes by itself.
+    /// What A can see of its things, without what changes by itself.
     private Map<String, Object> stateOfA() throws Exception {
         var state = new TreeMap<String, Object>();
         JsonNode alerts = a.json("/api/v2/alerts");
@@ -498,7 +499,8 @@ assertThat(missing).as("routes that do not show %s to its owner", marker).isEmpt
                         id,
                         "0123456789abcdef",
                         ofA.group().replace(NAME, "gamma"),
-                        "gamma/hook", "r999",
+                        "gamma/hook",
+                        "r999",
                         "gamma.yml");
         List<Call> real = calls(operation, ofA);
         List<Call> control = calls(operation, madeUp);
