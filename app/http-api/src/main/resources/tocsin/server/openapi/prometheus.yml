@@ -314,6 +314,7 @@ paths:
   /api/v1/write:
     post:
       summary: Ingest samples by remote write 1.0 or 2.0
+      x-role: sender
       requestBody: {required: true, description: A Snappy-compressed write request, content: {application/x-protobuf: {}}}
       responses: {"204": {description: OK}, default: {$ref: "#/components/responses/PrometheusError"}}
   /api/v1/read:
