@@ -182,6 +182,11 @@ public final class AtomixLinks implements Links, AutoCloseable {
         return wire.supports(peer, capability);
     }
 
+    /// Whether there is a connection to a peer, so that [#supports] knows its release.
+    public boolean isConnected(String peer) {
+        return wire.isConnected(peer);
+    }
+
     @Override
     public void watch(Runnable listener) {
         livePeers.watch(listener);

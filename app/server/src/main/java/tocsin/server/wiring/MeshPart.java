@@ -71,6 +71,7 @@ public final class MeshPart {
     private static final int ENOUGH_PEERS = 3;
 
     private final Links links;
+    private final PeersLacking withoutScopes;
     private final Mesh mesh;
     private final Options.Cluster options;
     private final String address;
@@ -85,6 +86,10 @@ public final class MeshPart {
             Map<String, DurableLog> logs) {
         this.logs = logs;
         this.links = links;
+        this.withoutScopes =
+                new PeersLacking(
+                        peer -> links.supports(peer, SCOPES),
+                        peer -> links instanceof AtomixLinks atomix && atomix.isConnected(peer));
         this.mesh = mesh;
         this.options = options;
         this.address = address;
@@ -345,10 +350,7 @@ public final class MeshPart {
 
     /// The live peers whose release does not know scopes.
     List<String> peersWithoutScopes() {
-        return links.peers().stream()
-                .map(peer -> peer.name())
-                .filter(peer -> !links.supports(peer, SCOPES))
-                .toList();
+        return withoutScopes.among(links.peers().stream().map(Links.Peer::name).toList());
     }
 
     /// The maps that members share.
