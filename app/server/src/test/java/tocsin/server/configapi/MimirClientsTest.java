@@ -233,16 +233,20 @@ class MimirClientsTest {
                                         .at("/data/result/0/metric/tenant")
                                         .asText())
                         .isEqualTo("grafana"));
-        assertThat(client.json("/mimir/prometheus/api/v1/alerts").findValuesAsText("activeAt"))
-                .as("the timer")
-                .containsExactlyElementsOf(since);
+        eventually(() ->
+                assertThat(
+                                client.json("/mimir/prometheus/api/v1/alerts")
+                                        .findValuesAsText("activeAt"))
+                        .as("the timer")
+                        .containsExactlyElementsOf(since));
         assertThat(
                         client.of("another")
                                 .json("/mimir/prometheus/api/v1/query?query=added")
                                 .at("/data/result"))
                 .isEmpty();
-        assertThat(client.json(rules).findValuesAsText("file"))
-                .containsExactly("my rules", "other");
+        eventually(() ->
+                assertThat(client.json(rules).findValuesAsText("file"))
+                        .containsExactly("my rules", "other"));
         assertThat(cluster.as("root").json(rules).findValuesAsText("name"))
                 .doesNotContain("from-file", "Waits");
         assertThat(cluster.as("root").json("/api/v1/rules").findValuesAsText("name"))
