@@ -141,7 +141,7 @@ public final class TeamConfigs {
                 for (TeamDocument document : documents) {
                     if (present.add(document.id()) && !isRunning(document)) {
                         files.ifPresent(kept -> restore(document, kept));
-                        changed.add(() -> offer(document, files));
+                        changed.add(() -> offer(source, document, files));
                     }
                 }
             }
@@ -180,7 +180,7 @@ public final class TeamConfigs {
         }
     }
 
-    private void offer(TeamDocument document, Optional<LastValidFiles> files) {
+    private void offer(TeamSource source, TeamDocument document, Optional<LastValidFiles> files) {
         CompiledDocument known = newest.get(document.id());
         CompiledDocument compiled =
                 known != null && known.document().equals(document) ? known : compile(document);
@@ -193,7 +193,7 @@ public final class TeamConfigs {
                 files.ifPresent(kept -> kept.write(document));
             }
         } else {
-            reject(document, reason);
+            reject(document, source.describe(document, reason));
         }
     }
 

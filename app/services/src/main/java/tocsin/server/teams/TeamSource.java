@@ -14,4 +14,9 @@ public interface TeamSource {
     /// It is empty for a source that stores only what [TeamConfigs#check] has accepted. The limits
     /// are then not checked again, so that lowering one removes nothing that runs.
     Optional<Path> lastValidFolder();
+
+    /// Rewrites why one of the last [#documents] was rejected, before that is logged or shown.
+    default String describe(TeamDocument document, String errors) {
+        return errors;
+    }
 }
