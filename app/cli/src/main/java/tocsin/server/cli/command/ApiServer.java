@@ -97,13 +97,19 @@ public final class ApiServer implements AutoCloseable {
         return send("Delete", path, null, "");
     }
 
-    Response postJson(String path, String body) {
+    /// Posts JSON.
+    public Response postJson(String path, String body) {
         return send("Post", path, "application/json", body);
     }
 
     /// Posts an encoded form.
     public Response postForm(String path, String body) {
         return send("Post", path, "application/x-www-form-urlencoded", body);
+    }
+
+    /// Sends a `GET` request, and streams a successful response that can pause for `extraTimeout`.
+    public Response follow(String path, Duration extraTimeout, OutputStream sink) {
+        return send("Get", path, null, "", timeout.plus(extraTimeout), sink);
     }
 
     /// Posts an empty request, and streams a successful response to `sink`.

@@ -2,11 +2,11 @@ package tocsin.server.cli.kubernetes;
 
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
+import tocsin.server.kubernetes.ObjectRef;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,16 +14,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 
 /// Keeps one rule file for each object. An invalid object keeps its last valid file, so that it
 /// cannot block the server's reloads. Other files in the directory are left alone.
 record RuleDirectory(Path directory, ExpressionSyntax syntax, PrintStream log) {
-    private static final String SUFFIX = ".k8s.yml";
-
-    /// Leaves room for a hash and the suffix within the 255 bytes of a file name.
-    private static final int MAX_NAME_LENGTH = 200;
-
     /// Writes changed files and deletes those without an object.
     ///
     /// @return whether all objects were valid
@@ -32,7 +26,7 @@ record RuleDirectory(Path directory, ExpressionSyntax syntax, PrintStream log) {
         var current = new HashSet<Path>();
         boolean valid = true;
         for (var spec : specs.entrySet()) {
-            Path file = fileOf(spec.getKey());
+            Path file = directory.resolve(ObjectRef.ruleFileName(spec.getKey()));
             current.add(file);
             if (!Files.exists(file) || !Files.readString(file).equals(spec.getValue())) {
                 valid &= writeIfValid(spec.getKey(), spec.getValue(), file);
@@ -40,17 +34,6 @@ record RuleDirectory(Path directory, ExpressionSyntax syntax, PrintStream log) {
         }
         deleteExcept(current);
         return valid;
-    }
-
-    /// Kubernetes names contain no underscore, so file names do not collide.
-    private Path fileOf(String object) {
-        String name = object.replace('/', '_');
-        if (name.length() > MAX_NAME_LENGTH) {
-            name =
-                    name.substring(0, MAX_NAME_LENGTH)
-                            + UUID.nameUUIDFromBytes(object.getBytes(StandardCharsets.UTF_8));
-        }
-        return directory.resolve(name + SUFFIX);
     }
 
     private boolean writeIfValid(String object, String spec, Path file) throws IOException {
@@ -73,7 +56,7 @@ record RuleDirectory(Path directory, ExpressionSyntax syntax, PrintStream log) {
     }
 
     private void deleteExcept(Set<Path> current) throws IOException {
-        try (var files = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
+        try (var files = Files.newDirectoryStream(directory, "*" + ObjectRef.RULE_FILE_SUFFIX)) {
             for (Path file : files) {
                 if (!current.contains(file)) {
                     Files.delete(file);

@@ -4,7 +4,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import tocsin.duration.GoDuration;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.rules.Features;
@@ -18,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/// `kubernetes sync-rules`. The chart runs it as a sidecar, so that the server neither holds a
-/// Kubernetes token nor depends on the API being available.
+/// `kubernetes sync-rules`: writes plain rule files, for `--rules`. [Sync] also confines rules, and
+/// reports invalid objects.
 @Command(name = "sync-rules", description = "Copy PrometheusRule objects into rule files.")
 public final class SyncRules implements Callable<Integer> {
     private final Globals globals;
@@ -51,8 +50,8 @@ public final class SyncRules implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Duration pause = parseInterval();
-        var objects = new RuleObjects(globals.server(url), namespaces, selector);
+        Duration pause = Sync.parseInterval(interval);
+        var objects = new RuleObjects(new KubernetesApi(globals.server(url)), namespaces, selector);
         var files =
                 new RuleDirectory(
                         directory,
@@ -64,14 +63,6 @@ public final class SyncRules implements Callable<Integer> {
                 return succeeded ? 0 : 1;
             }
             Thread.sleep(pause);
-        }
-    }
-
-    private Duration parseInterval() {
-        try {
-            return GoDuration.parse(interval);
-        } catch (IllegalArgumentException e) {
-            throw new CommandException("--interval: " + e.getMessage());
         }
     }
 

@@ -1,4 +1,4 @@
-/// Copies `PrometheusRule` objects from Kubernetes into rule files.
+/// Converts `PrometheusRule` and `AlertmanagerConfig` objects, from Kubernetes or from manifests.
 @NullMarked
 package tocsin.server.cli.kubernetes;
 

@@ -1,0 +1,83 @@
+package tocsin.server.cli.kubernetes;
+
+import tocsin.server.cli.command.ApiServer;
+import tocsin.server.cli.command.CommandException;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Notices that objects have changed, so that a change need not wait for the next interval. It
+/// reads nothing from the notifications, so a lost one only delays a change.
+final class ChangeWatch implements AutoCloseable {
+    /// Each new watch starts with all objects, and so causes one listing.
+    private static final Duration WATCH_TIME = Duration.ofMinutes(10);
+
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    private final AtomicBoolean changed = new AtomicBoolean();
+    private final List<Thread> threads = new ArrayList<>();
+    private final ApiServer server;
+    private final PrintStream log;
+
+    ChangeWatch(ApiServer server, PrintStream log) {
+        this.server = server;
+        this.log = log;
+    }
+
+    /// Starts to watch the objects at a path.
+    void add(String path, String query) {
+        String request = path + "?watch=true&timeoutSeconds=" + WATCH_TIME.toSeconds() + "&" + query;
+        threads.add(Thread.ofVirtual().name("watch").start(() -> follow(request)));
+    }
+
+    /// Whether anything has changed since the last call.
+    boolean takeChange() {
+        return changed.getAndSet(false);
+    }
+
+    private void follow(String request) {
+        String lastFailure = "";
+        try {
+            while (true) {
+                String failure = watch(request);
+                if (!failure.isEmpty() && lastFailure.isEmpty() && !Thread.currentThread().isInterrupted()) {
+                    log.println("Watching failed, so changes wait for the interval: " + failure);
+                }
+                lastFailure = failure;
+                Thread.sleep(RETRY);
+            }
+        } catch (InterruptedException _) {
+            // The command has ended.
+        }
+    }
+
+    private String watch(String request) {
+        var sink =
+                new OutputStream() {
+                    @Override
+                    public void write(int data) {
+                        changed.set(true);
+                    }
+
+                    @Override
+                    public void write(byte[] data, int offset, int length) {
+                        changed.set(true);
+                    }
+                };
+        try {
+            int status = server.follow(request, WATCH_TIME, sink).status();
+            return status == 200 ? "" : "status " + status + " for " + request;
+        } catch (CommandException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.forEach(Thread::interrupt);
+    }
+}

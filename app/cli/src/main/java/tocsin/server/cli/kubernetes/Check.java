@@ -1,0 +1,33 @@
+package tocsin.server.cli.kubernetes;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import tocsin.server.cli.command.Globals;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+
+/// `kubernetes check`: validates manifests without a cluster.
+@Command(name = "check", description = "Validate PrometheusRule and AlertmanagerConfig manifests.")
+public final class Check implements Callable<Integer> {
+    private final Globals globals;
+
+    @Mixin ManifestCheck manifests = new ManifestCheck();
+
+    @Option(
+            names = "--without-secrets",
+            description = "Assume that the referenced Secrets and ConfigMaps exist and are valid.")
+    boolean withoutSecrets;
+
+    public Check(Globals globals) {
+        this.globals = globals;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        manifests.run(globals, !withoutSecrets);
+        return 0;
+    }
+}

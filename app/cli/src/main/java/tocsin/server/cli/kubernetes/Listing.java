@@ -1,0 +1,171 @@
+package tocsin.server.cli.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import tocsin.server.kubernetes.ObjectDirectory.Snapshot;
+import tocsin.server.kubernetes.ObjectDocument;
+import tocsin.server.kubernetes.ObjectRef;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/// One attempt to read the selected objects of a kind. Where the API fails, the previous documents
+/// stay. A namespace that the sidecar may not read holds up no other.
+final class Listing {
+    private final KubernetesApi api;
+    private final Selection selection;
+    private final Conversion conversion;
+    private final Map<String, ObjectDocument> previous = new HashMap<>();
+    private final boolean neverListed;
+    private final boolean rereadsSecrets;
+    private final Map<String, ObjectDocument> documents = new TreeMap<>();
+    private final List<String> errors = new ArrayList<>();
+    private boolean unavailable;
+
+    /// Which objects to read.
+    ///
+    /// @param selector empty for none
+    /// @param namespaces empty for all
+    /// @param namespaceSelector narrows them
+    record Selection(
+            ObjectKind kind,
+            Optional<String> selector,
+            List<String> namespaces,
+            String namespaceSelector) {
+        /// The namespace of each request, where the empty one stands for all.
+        List<String> requests() {
+            if (selector.isEmpty()) {
+                return List.of();
+            }
+            return namespaces.isEmpty() ? List.of("") : namespaces;
+        }
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /// Prepares an attempt.
+    ///
+    /// @param rereadsSecrets whether unchanged objects are converted again
+    Listing(
+            KubernetesApi api,
+            Selection selection,
+            Conversion conversion,
+            Snapshot last,
+            boolean rereadsSecrets) {
+        this.api = api;
+        this.selection = selection;
+        this.conversion = conversion;
+        this.neverListed = last.incomplete();
+        this.rereadsSecrets = rereadsSecrets;
+        last.documents().forEach(document -> previous.put(document.object().id(), document));
+    }
+
+    Snapshot run(long intervalSeconds) {
+        attempt("namespaces", _ -> true, this::listSelected);
+        if (selection.kind() == ObjectKind.ROUTES) {
+            conversion
+                    .missingBase()
+                    .ifPresent(missing ->
+                            attempt(
+                                    "the base object",
+                                    ref -> ref.id().equals(missing.object().id()),
+                                    () -> findBase(missing)));
+        }
+        return new Snapshot(
+                List.copyOf(documents.values()),
+                errors,
+                neverListed && unavailable,
+                intervalSeconds);
+    }
+
+    private void listSelected() throws IOException {
+        Predicate<String> selected =
+                selection.namespaceSelector().isEmpty()
+                        ? _ -> true
+                        : Set.copyOf(api.namespaces(selection.namespaceSelector()))::contains;
+        for (String namespace : selection.requests()) {
+            if (namespace.isEmpty() || selected.test(namespace)) {
+                attempt(
+                        selection.kind().title()
+                                + " objects"
+                                + (namespace.isEmpty() ? "" : " in " + namespace),
+                        ref -> namespace.isEmpty() || ref.namespace().equals(namespace),
+                        () -> list(namespace, selected));
+            }
+        }
+    }
+
+    private void list(String namespace, Predicate<String> selected) throws IOException {
+        for (JsonNode object :
+                api.list(selection.kind(), namespace, selection.selector().orElseThrow())) {
+            if (selected.test(selection.kind().ref(object).namespace())) {
+                add(object);
+            }
+        }
+    }
+
+    private void findBase(ObjectDocument missing) throws IOException {
+        ObjectRef base = missing.object();
+        Optional<JsonNode> object = api.find(selection.kind(), base.namespace(), base.name());
+        if (object.isPresent()) {
+            add(object.get());
+        } else {
+            documents.put(base.id(), missing);
+        }
+    }
+
+    private void add(JsonNode object) throws IOException {
+        ObjectRef ref = selection.kind().ref(object);
+        if (ref.namespace().isEmpty()) {
+            throw new IOException("the response has an object without a namespace");
+        }
+        ObjectDocument known = previous.get(ref.id());
+        boolean current =
+                !rereadsSecrets
+                        && known != null
+                        && known.object().equals(ref)
+                        && known.error().isEmpty();
+        documents.put(
+                ref.id(),
+                known != null && current
+                        ? known
+                        : conversion.convert(selection.kind(), object, this::reference));
+    }
+
+    private Optional<JsonNode> reference(String kind, String namespace, String name)
+            throws IOException {
+        return api.get(
+                "/api/v1/namespaces/%s/%ss/%s"
+                        .formatted(
+                                KubernetesApi.encode(namespace),
+                                kind.toLowerCase(Locale.ROOT),
+                                name));
+    }
+
+    /// After one outage the other steps are skipped, because each could take a whole timeout.
+    private void attempt(String what, Predicate<ObjectRef> covered, Step step) {
+        if (!unavailable) {
+            try {
+                step.run();
+                return;
+            } catch (IOException e) {
+                unavailable = !(e instanceof KubernetesApi.RefusedException);
+                errors.add("cannot read " + what + ": " + e.getMessage());
+            }
+        }
+        previous.values().stream()
+                .filter(document -> covered.test(document.object()))
+                .forEach(document -> documents.putIfAbsent(document.object().id(), document));
+    }
+}
