@@ -28,6 +28,9 @@ import tocsin.server.cli.config.RoutesShow;
 import tocsin.server.cli.config.RoutesTest;
 import tocsin.server.cli.config.TemplateRenderCommand;
 import tocsin.server.cli.export.ExportCommand;
+import tocsin.server.cli.kubernetes.Check;
+import tocsin.server.cli.kubernetes.Convert;
+import tocsin.server.cli.kubernetes.Sync;
 import tocsin.server.cli.kubernetes.SyncRules;
 import tocsin.server.cli.outbox.OutboxCommands;
 import tocsin.server.cli.outbox.ReceiverCommands;
@@ -88,7 +91,7 @@ public final class Cli {
                     entry("export", ExportCommand::new),
                     entry("history", HistoryCommand::new),
                     entry("noise", NoiseCommand::new),
-                    entry("kubernetes", g -> group(new SyncRules(g))),
+                    entry("kubernetes", g -> group(new Sync(g), new Check(g), new Convert(g), new SyncRules(g))),
                     entry("outbox", OutboxCommands::all),
                     entry("promql", g -> group(new PromqlFormat(g))),
                     entry("query", Cli::query),

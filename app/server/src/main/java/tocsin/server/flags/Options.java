@@ -22,6 +22,7 @@ import java.util.Set;
 /// @param tocsinConfig `tocsin.yml`, if given
 /// @param reloadInterval how often to check the files for changes; zero for never
 /// @param rules rule file globs, in addition to those in `tocsin.yml`
+/// @param kubernetes the directories with converted Kubernetes objects
 /// @param alertmanagers the queue limits for external Alertmanagers
 /// @param matchers the syntax of matchers and label names
 /// @param flags all values as text, by flag name without dashes
@@ -30,6 +31,7 @@ public record Options(
         Optional<Path> tocsinConfig,
         Duration reloadInterval,
         List<String> rules,
+        List<Path> kubernetes,
         Alerting alerting,
         Storage storage,
         Replication replication,

@@ -42,6 +42,12 @@ public class ServerFlags {
     List<String> rules = new ArrayList<>();
 
     @Option(
+            names = "--kubernetes.directory",
+            paramLabel = "DIRECTORY",
+            description = "Where 'kubernetes sync' or 'convert' writes objects. May be repeated.")
+    List<String> kubernetes = new ArrayList<>();
+
+    @Option(
             names = "--config.auto-reload-interval",
             description = "How often to check configuration files for changes; 0s for never.")
     Duration reloadInterval = Duration.ZERO;
@@ -152,6 +158,7 @@ public class ServerFlags {
                 path(tocsinConfig),
                 reloadInterval,
                 List.copyOf(rules),
+                kubernetes.stream().map(Path::of).toList(),
                 alerting.alerting(),
                 storage.storage(),
                 replication.options(),

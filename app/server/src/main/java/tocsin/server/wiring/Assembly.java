@@ -28,6 +28,7 @@ import tocsin.server.http.WebSecurity;
 import tocsin.server.http.security.LiveWebConfig;
 import tocsin.server.http.security.ProbeServer;
 import tocsin.server.http.security.SecurityEnvironment;
+import tocsin.server.kubernetes.DirectoryWatch;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.lifecycle.StartException;
 import tocsin.server.metrics.GaugeReading;
@@ -108,6 +109,7 @@ public final class Assembly {
         DataDirectory home = lifecycle.opened("home", DataDirectory.open(options.storage().path()));
         var config = new ConfigPart(options, external, network, process);
         TocsinFile.Read own = config.accept(config.read()).own();
+        lifecycle.opened("kubernetes", DirectoryWatch.open(options.kubernetes(), config.teams()));
         var budget = new MemoryBudget(options.memory().budget(), options.memory().limits());
         StorePart store = StorePart.open(options, home, budget, lifecycle, registry);
         MeshPart mesh = MeshPart.open(options, home, lifecycle, registry);
