@@ -43,10 +43,29 @@ prometheusRules:
   selector: ""            # as in kubectl, such as "team=platform,tier in (a,b)"; empty selects all
   namespaces: []          # default: the release's namespace
   allNamespaces: false
-  interval: 30s
+  # These two also apply to AlertmanagerConfig objects, which the same sidecar reads.
+  interval: 30s           # how often it reads Secrets and namespaces again; changed objects apply at once
   resources:
     requests: {cpu: 10m, memory: 128Mi}
     limits: {memory: 256Mi}
+
+# The following values have the Prometheus Operator's names and meanings. A selector has matchLabels and matchExpressions,
+# and {} selects everything. Without a namespace selector or a list, only the release's namespace is read.
+ruleSelector: null                          # instead of prometheusRules.enabled and .selector
+ruleNamespaceSelector: null
+# Confines each PrometheusRule to the series in which this label is its namespace. It is also the default of tocsin.scopes.label.
+enforcedNamespaceLabel: ""
+excludedFromEnforcement: []                 # - {namespace: monitoring, name: cluster-rules}; without a name, all of the namespace
+
+# Loads AlertmanagerConfig objects, and makes `namespace` the default of tocsin.scopes.label.
+alertmanagerConfigSelector: null
+alertmanagerConfigNamespaceSelector: null   # without the list below, the sidecar may read every Secret of the cluster
+alertmanagerConfigMatcherStrategy:
+  type: OnNamespace                         # or OnNamespaceExceptForAlertmanagerNamespace, or None
+alertmanagerConfiguration:
+  name: ""                                  # an object in the release's namespace that replaces the routing of `alertmanager`
+# Not in the Operator: reads only these namespaces, with a Role in each.
+alertmanagerConfigNamespaces: []
 
 otlp:
   enabled: true
@@ -133,7 +152,7 @@ containerSecurityContext: {}
 # Leaves the user and groups to OpenShift. `auto` does so if the cluster has OpenShift's API.
 openShift: auto
 
-# Pods get no API token from it. It is also created if it has annotations, or for prometheusRules, unless it has a name.
+# Pods get no API token from it. It is also created if it has annotations, or for the sidecar, unless it has a name.
 serviceAccount:
   create: false
   name: ""                # default: the release's name if it is created

@@ -50,7 +50,7 @@
 {{/* Not empty if the chart creates the ServiceAccount. */}}
 {{- define "tocsin.createsServiceAccount" -}}
 {{- $account := .Values.serviceAccount | default dict }}
-{{- if or $account.create (and (not $account.name) (or $account.annotations (.Values.prometheusRules).enabled)) }}true{{ end }}
+{{- if or $account.create (and (not $account.name) (or $account.annotations (include "tocsin.syncs" .))) }}true{{ end }}
 {{- end }}
 
 {{/* Empty for the namespace's default account. */}}

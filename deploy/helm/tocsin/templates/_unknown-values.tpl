@@ -14,7 +14,9 @@ A line for each value that the chart does not read. The schema cannot reject the
   "preStopSeconds" "resources" "extraArgs" "javaOptions" "extraEnv" "extraEnvFrom" "extraContainers" "extraInitContainers"
   "extraVolumes" "extraVolumeMounts" "podAnnotations" "podLabels" "priorityClassName" "runtimeClassName" "schedulerName"
   "terminationGracePeriodSeconds" "dnsPolicy" "dnsConfig" "hostAliases" "nodeSelector" "tolerations" "affinity"
-  "topologySpreadConstraints" "podSecurityContext" "containerSecurityContext" "openShift" }}
+  "topologySpreadConstraints" "podSecurityContext" "containerSecurityContext" "openShift" "ruleSelector" "ruleNamespaceSelector"
+  "enforcedNamespaceLabel" "excludedFromEnforcement" "alertmanagerConfigSelector" "alertmanagerConfigNamespaceSelector"
+  "alertmanagerConfigNamespaces" "alertmanagerConfigMatcherStrategy" "alertmanagerConfiguration" }}
 {{- $unknown := list }}
 {{- range $key, $value := .Values }}
   {{- if hasKey $known $key }}

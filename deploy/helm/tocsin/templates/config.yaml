@@ -9,7 +9,7 @@ stringData:
   alertmanager.yml: |
     {{- toYaml .Values.alertmanager | nindent 4 }}
   tocsin.yml: |
-    {{- toYaml .Values.tocsin | nindent 4 }}
+    {{- include "tocsin.ownConfig" . | nindent 4 }}
   {{- with .Values.webConfig }}
   web.yml: |
     {{- toYaml . | nindent 4 }}

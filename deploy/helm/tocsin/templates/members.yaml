@@ -1,6 +1,6 @@
 {{- $flags := join " " .Values.extraArgs }}
 {{- $meshSecret := include "tocsin.meshSecret" . }}
-{{- $syncRules := (.Values.prometheusRules).enabled }}
+{{- $syncs := include "tocsin.syncs" . }}
 {{- $webConfig := or .Values.webConfig ((.Values.existingSecrets).web).name }}
 {{- /* The kubelet has no credentials, so with a web configuration it probes a separate port. */}}
 {{- $secured := or (not (empty $webConfig)) (contains "--web.config.file" $flags) }}
@@ -74,8 +74,11 @@ spec:
             {{- if ((.Values.existingSecrets).tocsin).name }}
             - --rules=/etc/tocsin-rules/*
             {{- end }}
-            {{- if $syncRules }}
-            - --rules=/data/kubernetes-rules/*.yml
+            {{- if include "tocsin.syncsRules" . }}
+            - --kubernetes.directory=/data/kubernetes-rules
+            {{- end }}
+            {{- if include "tocsin.syncsRoutes" . }}
+            - --kubernetes.directory=/run/kubernetes-routes
             {{- end }}
             - --config.auto-reload-interval={{ .Values.reloadInterval }}
             - --storage.path=/data
@@ -144,6 +147,9 @@ spec:
             - {name: data, mountPath: /data}
             - {name: config, mountPath: /etc/tocsin}
             - {name: rules, mountPath: /etc/tocsin-rules}
+            {{- if include "tocsin.syncsRoutes" . }}
+            - {name: kubernetes-routes, mountPath: /run/kubernetes-routes}
+            {{- end }}
             {{- if $meshSecret }}
             - {name: cluster, mountPath: /etc/tocsin-cluster, readOnly: true}
             {{- end }}
@@ -158,7 +164,7 @@ spec:
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
-        {{- if $syncRules }}
+        {{- if $syncs }}
         {{- include "tocsin.ruleSyncContainer" . | nindent 8 }}
         {{- end }}
         {{- with .Values.extraContainers }}
@@ -184,7 +190,7 @@ spec:
           secret: {secretName: {{ $secret.name }}}
         {{- end }}
         {{- end }}
-        {{- if $syncRules }}
+        {{- if $syncs }}
         {{- include "tocsin.ruleSyncVolume" . | nindent 8 }}
         {{- end }}
         {{- with .Values.extraVolumes }}

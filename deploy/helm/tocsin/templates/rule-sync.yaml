@@ -1,4 +1,4 @@
-{{- if (.Values.prometheusRules).enabled }}
+{{- if include "tocsin.syncs" . }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -10,27 +10,26 @@ data:
     authorization: {credentials_file: /etc/kubernetes-api/token}
     tls_config: {ca_file: /etc/kubernetes-api/ca.crt}
 {{- $name := printf "%s:%s:rule-sync" .Release.Namespace .Release.Name }}
-{{- /* The empty namespace stands for the whole cluster. */}}
-{{- range include "tocsin.ruleNamespaces" . | fromJsonArray | default (list "") }}
-{{- $kind := empty . | ternary "ClusterRole" "Role" }}
+{{- range $namespace, $rules := include "tocsin.syncPermissions" . | fromJson }}
+{{- $kind := empty $namespace | ternary "ClusterRole" "Role" }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: {{ $kind }}
 metadata:
   name: {{ $name }}
-  {{- with . }}
+  {{- with $namespace }}
   namespace: {{ . | quote }}
   {{- end }}
   labels:
     {{- include "tocsin.labels" $ | nindent 4 }}
 rules:
-  - {apiGroups: [monitoring.coreos.com], resources: [prometheusrules], verbs: [list]}
+  {{- toYaml $rules | nindent 2 }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: {{ $kind }}Binding
 metadata:
   name: {{ $name }}
-  {{- with . }}
+  {{- with $namespace }}
   namespace: {{ . | quote }}
   {{- end }}
   labels:
