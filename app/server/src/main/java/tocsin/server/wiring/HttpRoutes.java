@@ -97,6 +97,7 @@ record HttpRoutes(
         Replays replays,
         ConsolePart console,
         MemoryPart memory,
+        TeamsPart teams,
         Settings settings) {
 
     /// Settings from flags and configuration files.
@@ -291,7 +292,7 @@ record HttpRoutes(
                 () -> PeerProgress.of(mesh.inDetail()),
                 ruleStatus(),
                 new ReplayPage.Replaying(replays, making),
-                storages.consoleQueries(),
+                storages.consoleQueries().forRequests(),
                 explainService(),
                 new PipelineAckService(pipeline),
                 () -> pipeline.config().pipeline().route(),
@@ -302,6 +303,7 @@ record HttpRoutes(
                         settings.process().started(), versions, config::refused, memory::problems),
                 silences.service(),
                 console.notebooks(),
+                teams,
                 console.checks());
     }
 
