@@ -13,6 +13,23 @@
 {{- include "tocsin.syncsRules" . }}{{ include "tocsin.syncsRoutes" . }}
 {{- end }}
 
+{{/* Not empty for an image from before `kubernetes sync`, as after a rollback. */}}
+{{- define "tocsin.syncsRuleFiles" -}}
+{{- if has (toString .Values.image.tag) (list "0.1.0" "0.2.0") }}true{{ end }}
+{{- end }}
+
+{{- define "tocsin.ruleFileArgs" -}}
+{{- if or (include "tocsin.syncsRoutes" .) .Values.enforcedNamespaceLabel .Values.ruleSelector .Values.ruleNamespaceSelector }}
+  {{- fail "AlertmanagerConfig objects, enforcedNamespaceLabel and the Operator's selectors need an image newer than 0.2.0" }}
+{{- end }}
+{{- $args := list (print "--interval=" (.Values.prometheusRules.interval | default "30s")) }}
+{{- with .Values.prometheusRules.selector }}{{ $args = append $args (print "--selector=" .) }}{{ end }}
+{{- range include "tocsin.ruleNamespaces" . | fromJsonArray }}{{ $args = append $args (print "--namespace=" .) }}{{ end }}
+{{- /* That sidecar validates rules itself, with the server's PromQL features. */}}
+{{- with regexFindAll "promql-[a-z-]+" (join " " .Values.extraArgs) -1 }}{{ $args = append $args (print "--enable-feature=" (join "," .)) }}{{ end }}
+{{- append $args "/data/kubernetes-rules" | toJson }}
+{{- end }}
+
 {{/* A LabelSelector in the syntax of kubectl. */}}
 {{- define "tocsin.labelSelector" -}}
 {{- $terms := list }}
@@ -72,7 +89,7 @@
   {{- end }}
 {{- end }}
 {{- if include "tocsin.syncsRoutes" . }}
-  {{- $args = append $args "--routes.directory=/run/kubernetes-routes" }}
+  {{- $args = concat $args (list "--routes.directory=/run/kubernetes-routes" "--routes.last-valid-directory=/data/kubernetes-routes") }}
   {{- if kindIs "map" .Values.alertmanagerConfigSelector }}
     {{- with include "tocsin.labelSelector" .Values.alertmanagerConfigSelector }}{{ $args = append $args (print "--routes.selector=" .) }}{{ end }}
     {{- with include "tocsin.labelSelector" .Values.alertmanagerConfigNamespaceSelector }}{{ $args = append $args (print "--routes.namespace-selector=" .) }}{{ end }}
@@ -87,22 +104,21 @@
 {{- end }}
 
 {{- define "tocsin.ruleSyncContainer" -}}
+{{- $files := not (empty (include "tocsin.syncsRuleFiles" .)) -}}
 - name: rule-sync
   {{- include "tocsin.container" . | nindent 2 }}
   args:
     - kubernetes
-    - sync
+    - {{ ternary "sync-rules" "sync" $files }}
     - --kubernetes.url=https://kubernetes.default.svc
     - --http.config.file=/etc/kubernetes-api/http.yml
-    {{- include "tocsin.syncArgs" . | fromJsonArray | toYaml | nindent 4 }}
+    {{- include (ternary "tocsin.ruleFileArgs" "tocsin.syncArgs" $files) . | fromJsonArray | toYaml | nindent 4 }}
   env:
     - {name: TOCSIN_JAVA_OPTS, value: "-XX:TieredStopAtLevel=1"}
   resources:
     {{- toYaml (.Values.prometheusRules).resources | nindent 4 }}
   volumeMounts:
-    {{- if include "tocsin.syncsRules" . }}
     - {name: data, mountPath: /data}
-    {{- end }}
     {{- if include "tocsin.syncsRoutes" . }}
     - {name: kubernetes-routes, mountPath: /run/kubernetes-routes}
     {{- end }}

@@ -74,7 +74,9 @@ spec:
             {{- if ((.Values.existingSecrets).tocsin).name }}
             - --rules=/etc/tocsin-rules/*
             {{- end }}
-            {{- if include "tocsin.syncsRules" . }}
+            {{- if and $syncs (include "tocsin.syncsRuleFiles" .) }}
+            - --rules=/data/kubernetes-rules/*.yml
+            {{- else if include "tocsin.syncsRules" . }}
             - --kubernetes.directory=/data/kubernetes-rules
             {{- end }}
             {{- if include "tocsin.syncsRoutes" . }}

@@ -44,13 +44,14 @@ final class ExamplesTest {
     @TempDir Path folder;
 
     /// `SecurityManualTest` loads the web configurations, which need certificates, and the chart's
-    /// tests load its values.
+    /// tests load its values and the Kubernetes manifests.
     static Stream<Example> files() {
         return Manual.examples()
                 .filter(each ->
                         each.language().equals("yaml")
                                 && !each.page().equals("docs/security.md")
                                 && !each.text().startsWith("# values.yaml")
+                                && !each.text().startsWith("# manifests/")
                                 && !isIncluded(each));
     }
 

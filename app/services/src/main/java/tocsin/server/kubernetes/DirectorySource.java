@@ -6,6 +6,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.server.kubernetes.ObjectDirectory.Rejected;
 import tocsin.server.kubernetes.ObjectDirectory.Snapshot;
+import tocsin.server.kubernetes.ObjectDirectory.Verdict;
 import tocsin.server.teams.Rejection;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// The documents of one [ObjectDirectory]. Whatever goes wrong with the sidecar or the directory,
 /// the last documents stay, and a rejected document without an owner reports the cause.
@@ -49,7 +51,7 @@ final class DirectorySource implements TeamSource {
     private String writeError = "";
     private List<String> offeredErrors = List.of();
     private @Nullable Snapshot offered;
-    private @Nullable List<Rejected> reported;
+    private @Nullable Verdict reported;
 
     private record Offer(List<TeamDocument> documents, Map<String, ObjectDocument> objects) {}
 
@@ -91,7 +93,7 @@ final class DirectorySource implements TeamSource {
         poll();
     }
 
-    /// Passes on changes, and writes the rejections back.
+    /// Passes on changes, and writes the verdict back.
     void poll() {
         read();
         List<String> errors = errors();
@@ -99,6 +101,7 @@ final class DirectorySource implements TeamSource {
             if (offered == null || offered.documents().isEmpty()) {
                 adoptRuleFiles();
             }
+            restoreLastValid(errors);
             offered = snapshot;
             offeredErrors = errors;
             offer(snapshot.documents(), errors);
@@ -150,6 +153,21 @@ final class DirectorySource implements TeamSource {
         teams.update();
     }
 
+    /// A new pod has an empty directory. Offering the earlier versions first gives it the same
+    /// routes as its peers, if the current ones are invalid.
+    private void restoreLastValid(List<String> errors) {
+        var earlier = new HashMap<String, ObjectDocument>();
+        snapshot.lastValid().forEach(object -> earlier.put(object.object().id(), object));
+        teams.inForce().documents().forEach(running -> earlier.remove(running.document().id()));
+        if (!earlier.isEmpty()) {
+            offer(
+                    snapshot.documents().stream()
+                            .map(object -> earlier.getOrDefault(object.object().id(), object))
+                            .toList(),
+                    errors);
+        }
+    }
+
     /// `kubernetes sync-rules` kept the last valid version of each object as a rule file. Offering
     /// those first keeps the rules of an object that is invalid during the upgrade.
     private void adoptRuleFiles() {
@@ -180,19 +198,22 @@ final class DirectorySource implements TeamSource {
     }
 
     private void report() {
+        var accepted = new TreeMap<>(offer.objects());
         var rejected = new ArrayList<Rejected>();
         for (Rejection rejection : teams.inForce().rejections()) {
-            ObjectDocument object = offer.objects().get(rejection.id());
+            ObjectDocument object = accepted.remove(rejection.id());
             if (object != null) {
                 rejected.add(
                         new Rejected(
                                 object.object(), rejection.reason(), rejection.lastValidRuns()));
             }
         }
+        var verdict =
+                new Verdict(accepted.values().stream().map(ObjectDocument::object).toList(), rejected);
         try {
-            if (!rejected.equals(reported)) {
-                directory.reject(rejected);
-                reported = rejected;
+            if (!verdict.equals(reported)) {
+                directory.write(verdict);
+                reported = verdict;
                 writeError = "";
             }
         } catch (IOException e) {

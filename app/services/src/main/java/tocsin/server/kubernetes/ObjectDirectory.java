@@ -26,12 +26,12 @@ import java.util.Optional;
 ///
 /// - `objects.json`, by the sidecar: the converted objects, with their secrets.
 /// - `heartbeat`, by the sidecar: changes after each attempt to list them.
-/// - `rejections.json`, by the server: the objects that it does not accept.
+/// - `verdict.json`, by the server: which objects it accepts.
 /// - `last-valid/`, by the server: the versions in force.
 public record ObjectDirectory(Path path) {
     private static final String OBJECTS = "objects.json";
     private static final String HEARTBEAT = "heartbeat";
-    private static final String REJECTIONS = "rejections.json";
+    private static final String VERDICT = "verdict.json";
     private static final ObjectMapper JSON =
             JsonMapper.builder()
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -42,26 +42,38 @@ public record ObjectDirectory(Path path) {
 
     /// All objects.
     ///
+    /// @param lastValid earlier versions, for a server that has not seen them
     /// @param errors why some documents may be missing or out of date
     /// @param incomplete whether some objects have never been read, because the API was unavailable
     /// @param intervalSeconds how often the heartbeat changes; 0 if there is no sidecar
     public record Snapshot(
             List<ObjectDocument> documents,
+            List<ObjectDocument> lastValid,
             List<String> errors,
             boolean incomplete,
             long intervalSeconds) {
         /// The state before the first listing.
-        public static final Snapshot NONE = new Snapshot(List.of(), List.of(), true, 0);
+        public static final Snapshot NONE = new Snapshot(List.of(), List.of(), List.of(), true, 0);
 
         /// Copies the lists.
         public Snapshot {
             documents = List.copyOf(documents);
+            lastValid = List.copyOf(lastValid);
             errors = List.copyOf(errors);
         }
     }
 
     /// An object that the server does not accept.
     public record Rejected(ObjectRef object, String reason, boolean lastValidRuns) {}
+
+    /// What the server makes of the objects.
+    public record Verdict(List<ObjectRef> accepted, List<Rejected> rejected) {
+        /// Copies the lists.
+        public Verdict {
+            accepted = List.copyOf(accepted);
+            rejected = List.copyOf(rejected);
+        }
+    }
 
     /// The objects; empty if none have been written.
     public Optional<Snapshot> snapshot() throws IOException {
@@ -73,14 +85,14 @@ public record ObjectDirectory(Path path) {
         replace(OBJECTS, snapshot);
     }
 
-    /// The server's last verdict.
-    public List<Rejected> rejections() throws IOException {
-        return read(REJECTIONS, Rejected[].class).map(List::of).orElse(List.of());
+    /// Replaces the verdict.
+    public void write(Verdict verdict) throws IOException {
+        replace(VERDICT, verdict);
     }
 
-    /// Replaces the rejections.
-    public void reject(List<Rejected> rejections) throws IOException {
-        replace(REJECTIONS, rejections);
+    /// The server's last verdict; an empty one before the first.
+    public Verdict verdict() throws IOException {
+        return read(VERDICT, Verdict.class).orElseGet(() -> new Verdict(List.of(), List.of()));
     }
 
     /// Shows that the sidecar is running.

@@ -29,6 +29,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 import tocsin.config.TocsinFile;
 import tocsin.jepsen.process.Commands;
+import tocsin.server.cli.Cli;
 import tocsin.server.flags.CommandLineReader;
 import tocsin.server.flags.CommandLineReader.Request;
 import tocsin.version.Version;
@@ -287,10 +288,12 @@ class ChartTest {
 
     @Test
     void theManualsValuesAreValid() throws IOException {
-        String page =
-                Files.readString(Path.of(System.getProperty("tocsin.root"), "deploy/README.md"));
-        int start = page.indexOf("# values.yaml");
-        assertValidArguments(member(render(page.substring(start, page.indexOf("```", start)))));
+        for (String name : List.of("deploy/README.md", "docs/kubernetes-objects.md")) {
+            String page = Files.readString(DEPLOY.resolveSibling(name));
+            int start = page.indexOf("# values.yaml");
+            assertThat(sidecarArguments(render(page.substring(start, page.indexOf("```", start)))))
+                    .contains("sync");
+        }
     }
 
     @Test
@@ -389,6 +392,116 @@ class ChartTest {
                                 render("prometheusRules: {enabled: true, allNamespaces: true}"),
                                 "ClusterRoleBinding"))
                 .hasSize(1);
+    }
+
+    private static List<String> sidecarArguments(List<Object> objects) {
+        List<String> arguments = pods(objects).getSpec().getContainers().get(1).getArgs();
+        Cli.definition("tocsin").parseArgs(arguments.toArray(String[]::new));
+        assertValidArguments(member(objects));
+        return arguments;
+    }
+
+    /// `namespace resource` for each grant, with `*` for the whole cluster.
+    private static List<String> grants(List<Object> objects) {
+        var grants = new ArrayList<String>();
+        for (JsonNode role : only(objects, JsonNode.class)) {
+            String namespace = role.at("/metadata/namespace").asText("*");
+            for (JsonNode resources : role.path("rules").findValues("resources")) {
+                resources.forEach(resource -> grants.add(namespace + " " + resource.asText()));
+            }
+        }
+        return grants;
+    }
+
+    @Test
+    void theOperatorsValuesReachTheSidecar() throws IOException {
+        List<Object> objects =
+                render(
+                        """
+                        ruleSelector: {matchLabels: {a: b}}
+                        ruleNamespaceSelector: {}
+                        enforcedNamespaceLabel: team
+                        excludedFromEnforcement:
+                          - {namespace: ops}
+                          - {namespace: shop, name: all, resource: prometheusrules}
+                          - {namespace: bank, resource: servicemonitors}
+                        alertmanagerConfigSelector:
+                          matchExpressions: [{key: a, operator: NotIn, values: [b, c]}, {key: d, operator: Exists}]
+                        alertmanagerConfigNamespaceSelector: {matchExpressions: [{key: e, operator: DoesNotExist}]}
+                        alertmanagerConfigMatcherStrategy: {type: None}
+                        alertmanagerConfiguration: {name: base}
+                        """);
+        assertThat(sidecarArguments(objects))
+                .endsWith(
+                        "--own-namespace=default",
+                        "--rules.directory=/data/kubernetes-rules",
+                        "--rules.selector=a=b",
+                        "--enforced-namespace-label=team",
+                        "--excluded-from-enforcement=ops",
+                        "--excluded-from-enforcement=shop/all",
+                        "--routes.directory=/run/kubernetes-routes",
+                        "--routes.last-valid-directory=/data/kubernetes-routes",
+                        "--routes.selector=a notin (b,c),d",
+                        "--routes.namespace-selector=!e",
+                        "--matcher-strategy=None",
+                        "--base-object=base");
+        assertThat(grants(objects)).contains("* namespaces", "* secrets", "* prometheusrules");
+    }
+
+    @Test
+    void secretsAreReadOnlyInTheChosenNamespacesAndKeptInMemory() throws IOException {
+        List<Object> objects =
+                render(
+                        """
+                        alertmanagerConfigSelector: {}
+                        alertmanagerConfigNamespaces: [shop]
+                        alertmanagerConfigNamespaceSelector: {matchLabels: {a: b}}
+                        prometheusRules: {enabled: true, allNamespaces: true}
+                        """);
+        assertThat(sidecarArguments(objects)).contains("--routes.namespace=shop");
+        assertThat(grants(objects))
+                .filteredOn(grant -> grant.endsWith("secrets"))
+                .containsExactly("shop secrets");
+        assertThat(pods(objects).getSpec().getVolumes())
+                .filteredOn("name", "kubernetes-routes")
+                .extracting("emptyDir.medium")
+                .containsExactly("Memory");
+        assertThat(sidecarArguments(render("alertmanagerConfigSelector: {}")))
+                .contains("--routes.namespace=default");
+        assertThat(sidecarArguments(render("alertmanagerConfiguration: {name: base}")))
+                .contains("--routes.base-only");
+        assertThat(grants(render("prometheusRules: {enabled: true}")))
+                .containsOnly("default prometheusrules", "default events");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    prometheusRules: {enabled: true}                                     | tenant
+                    alertmanagerConfigSelector: {}                                       | namespace
+                    {ruleSelector: {}, enforcedNamespaceLabel: team}                     | team
+                    {alertmanagerConfigSelector: {}, tocsin: {scopes: {label: own}}}     | own
+                    {alertmanagerConfigSelector: {}, tocsin: {scopes: {limits: {max_rules: 1}}}} | namespace
+                    """)
+    void confinedNamespacesAreTheTeams(String values, String label) throws IOException {
+        String text = only(render(values), Secret.class).getFirst().getStringData().get("tocsin.yml");
+        var problems = new Problems();
+        assertThat(TocsinFile.read(Path.of("tocsin.yml"), text, problems).scopes().label())
+                .isEqualTo(label);
+        assertThat(problems.report()).isEmpty();
+    }
+
+    @Test
+    void anOlderImageKeepsItsSidecar() throws IOException {
+        String image = "image: {tag: 0.2.0}\n";
+        List<Object> objects = render(image + "prometheusRules: {enabled: true, selector: a=b}");
+        assertThat(sidecarArguments(objects))
+                .contains("sync-rules", "--selector=a=b", "/data/kubernetes-rules");
+        assertThat(member(objects).getArgs()).contains("--rules=/data/kubernetes-rules/*.yml");
+        assertThatThrownBy(() -> render(image + "alertmanagerConfigSelector: {}"))
+                .hasMessageContaining("newer than 0.2.0");
     }
 
     @Test
@@ -533,6 +646,8 @@ class ChartTest {
     @Test
     void invalidValuesAreRejectedByName() {
         assertThatThrownBy(() -> render("replicas: three")).hasMessageContaining("replicas");
+        assertThatThrownBy(() -> render("alertmanagerConfigSelector: {team: a}"))
+                .hasMessageContaining("team");
         assertThatThrownBy(() -> render("ingress: {enable: true}")).hasMessageContaining("enable");
         assertThatThrownBy(() -> render("ingress: {enabled: true}"))
                 .hasMessageContaining("ingress.host");

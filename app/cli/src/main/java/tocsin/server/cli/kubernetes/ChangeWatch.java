@@ -18,6 +18,9 @@ final class ChangeWatch implements AutoCloseable {
 
     private static final Duration RETRY = Duration.ofSeconds(5);
 
+    /// Each watch holds a connection, and the listings need some too.
+    private static final int MAX_WATCHES = 200;
+
     private final AtomicBoolean changed = new AtomicBoolean();
     private final List<Thread> threads = new ArrayList<>();
     private final ApiServer server;
@@ -30,6 +33,10 @@ final class ChangeWatch implements AutoCloseable {
 
     /// Starts to watch the objects at a path.
     void add(String path, String query) {
+        if (threads.size() == MAX_WATCHES) {
+            log.println("Too many namespaces to watch, so changes wait for the interval: " + path);
+            return;
+        }
         String request = path + "?watch=true&timeoutSeconds=" + WATCH_TIME.toSeconds() + "&" + query;
         threads.add(Thread.ofVirtual().name("watch").start(() -> follow(request)));
     }

@@ -24,9 +24,11 @@ final class Listing {
     private final Selection selection;
     private final Conversion conversion;
     private final Map<String, ObjectDocument> previous = new HashMap<>();
+    private final Optional<LastValidObjects> kept;
     private final boolean neverListed;
     private final boolean rereadsSecrets;
     private final Map<String, ObjectDocument> documents = new TreeMap<>();
+    private final Map<String, ObjectDocument> lastValid = new TreeMap<>();
     private final List<String> errors = new ArrayList<>();
     private boolean unavailable;
 
@@ -61,14 +63,17 @@ final class Listing {
             KubernetesApi api,
             Selection selection,
             Conversion conversion,
+            Optional<LastValidObjects> kept,
             Snapshot last,
             boolean rereadsSecrets) {
         this.api = api;
         this.selection = selection;
         this.conversion = conversion;
+        this.kept = kept;
         this.neverListed = last.incomplete();
         this.rereadsSecrets = rereadsSecrets;
         last.documents().forEach(document -> previous.put(document.object().id(), document));
+        last.lastValid().forEach(document -> lastValid.put(document.object().id(), document));
     }
 
     Snapshot run(long intervalSeconds) {
@@ -82,8 +87,11 @@ final class Listing {
                                     ref -> ref.id().equals(missing.object().id()),
                                     () -> findBase(missing)));
         }
+        lastValid.keySet().retainAll(documents.keySet());
+        lastValid.values().removeIf(document -> !document.error().isEmpty());
         return new Snapshot(
                 List.copyOf(documents.values()),
+                List.copyOf(lastValid.values()),
                 errors,
                 neverListed && unavailable,
                 intervalSeconds);
@@ -131,16 +139,23 @@ final class Listing {
             throw new IOException("the response has an object without a namespace");
         }
         ObjectDocument known = previous.get(ref.id());
-        boolean current =
-                !rereadsSecrets
-                        && known != null
-                        && known.object().equals(ref)
-                        && known.error().isEmpty();
-        documents.put(
-                ref.id(),
-                known != null && current
-                        ? known
-                        : conversion.convert(selection.kind(), object, this::reference));
+        kept.ifPresent(objects -> objects.listed(ref, object));
+        if (!rereadsSecrets && known != null && known.object().equals(ref) && known.error().isEmpty()) {
+            documents.put(ref.id(), known);
+            return;
+        }
+        ObjectDocument document = convert(object);
+        JsonNode earlier = kept.flatMap(objects -> objects.before(ref)).orElse(null);
+        if (earlier == null) {
+            lastValid.remove(ref.id());
+        } else {
+            lastValid.put(ref.id(), convert(earlier));
+        }
+        documents.put(ref.id(), document);
+    }
+
+    private ObjectDocument convert(JsonNode object) throws IOException {
+        return conversion.convert(selection.kind(), object, this::reference);
     }
 
     private Optional<JsonNode> reference(String kind, String namespace, String name)

@@ -4,11 +4,14 @@ import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.kubernetes.Listing.Selection;
 import tocsin.server.kubernetes.ObjectDirectory;
 import tocsin.server.kubernetes.ObjectDirectory.Snapshot;
+import tocsin.server.kubernetes.ObjectDirectory.Verdict;
+import tocsin.server.kubernetes.ObjectDocument;
 
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /// Keeps a directory equal to the selected objects of one kind, and returns the server's
 /// rejections as events.
@@ -20,6 +23,7 @@ final class Mirror implements AutoCloseable {
     private final Selection selection;
     private final Conversion conversion;
     private final ObjectDirectory directory;
+    private final Optional<LastValidObjects> kept;
     private final Duration interval;
     private final PrintStream log;
     private final Events events;
@@ -36,12 +40,14 @@ final class Mirror implements AutoCloseable {
             Selection selection,
             Conversion conversion,
             ObjectDirectory directory,
+            Optional<LastValidObjects> kept,
             Duration interval,
             PrintStream log) {
         this.api = api;
         this.selection = selection;
         this.conversion = conversion;
         this.directory = directory;
+        this.kept = kept;
         this.interval = interval;
         this.log = log;
         this.events = new Events(api, log);
@@ -78,7 +84,11 @@ final class Mirror implements AutoCloseable {
                 list(full, now);
                 lastFileError = "";
             }
-            events.record(directory.rejections(), now);
+            Verdict verdict = directory.verdict();
+            events.record(verdict.rejected(), now);
+            if (kept.isPresent()) {
+                kept.get().keep(verdict.accepted());
+            }
         } catch (IOException e) {
             String error = CommandFiles.describe(e);
             if (!error.equals(lastFileError)) {
@@ -93,7 +103,7 @@ final class Mirror implements AutoCloseable {
 
     private void list(boolean full, Instant now) throws IOException {
         long seconds = Math.ceilDiv(interval.toMillis(), 1000);
-        Snapshot listed = new Listing(api, selection, conversion, written, full).run(seconds);
+        Snapshot listed = new Listing(api, selection, conversion, kept, written, full).run(seconds);
         if (full) {
             nextFullListing = now.plus(listed.incomplete() ? FIRST_RETRY : interval);
         }
@@ -103,6 +113,9 @@ final class Mirror implements AutoCloseable {
             written = listed;
         }
         directory.beat(now);
+        if (kept.isPresent() && !listed.incomplete()) {
+            kept.get().retain(listed.documents().stream().map(ObjectDocument::object).toList());
+        }
     }
 
     private void describe(Snapshot listed) {

@@ -75,6 +75,9 @@ record ReceiverConversion(ReferencedValues values) {
     private static final Map<String, String> OVERRIDDEN_BY =
             Map.of("httpConfig.proxyUrl", "proxyURL", "webhookConfigs.url", "urlSecret");
 
+    private static final Map<String, String> PEM_BLOCKS =
+            Map.of("ca", "CERTIFICATE", "cert", "CERTIFICATE", "key", "PRIVATE KEY");
+
     Converted convert(Field receiver) {
         var entries = new LinkedHashMap<String, Converted>();
         String[] keys =
@@ -106,9 +109,24 @@ record ReceiverConversion(ReferencedValues values) {
             }
         }
         if (parent.equals("tlsConfig") && values.areMadeUp()) {
-            entries.keySet().removeAll(Set.of("ca", "cert", "key"));
+            entries.keySet().removeAll(PEM_BLOCKS.keySet());
+        } else if (parent.equals("tlsConfig")) {
+            checkPem(entries);
         }
         return new Converted.Mapping(mapping, entries);
+    }
+
+    /// Only a running server loads TLS material, so this is what a check of manifests finds.
+    private static void checkPem(Map<String, Converted> tls) {
+        tls.forEach((key, value) -> {
+            String block = PEM_BLOCKS.get(key);
+            if (block != null
+                    && value instanceof Converted.Scalar pem
+                    && !pem.text().isEmpty()
+                    && !pem.text().contains(block + "-----")) {
+                pem.origin().error("expected a " + block + " block in PEM format");
+            }
+        });
     }
 
     private static boolean isSet(String place, Field field, Field parent) {

@@ -75,6 +75,12 @@ public final class Sync implements Callable<Integer> {
     @Nullable Path routes;
 
     @Option(
+            names = "--routes.last-valid-directory",
+            paramLabel = "DIRECTORY",
+            description = "A lasting place for their last valid versions, without secrets.")
+    @Nullable Path lastValidRoutes;
+
+    @Option(
             names = "--routes.selector",
             paramLabel = "SELECTOR",
             description = "Their labels, as in kubectl (default: all).")
@@ -160,6 +166,8 @@ public final class Sync implements Callable<Integer> {
                 selection,
                 conversion,
                 new ObjectDirectory(directory),
+                Optional.ofNullable(selection.kind() == ObjectKind.ROUTES ? lastValidRoutes : null)
+                        .map(folder -> new LastValidObjects(folder, globals.streams().err())),
                 pause,
                 globals.streams().err());
     }
