@@ -91,7 +91,14 @@ public final class Cli {
                     entry("export", ExportCommand::new),
                     entry("history", HistoryCommand::new),
                     entry("noise", NoiseCommand::new),
-                    entry("kubernetes", g -> group(new Sync(g), new Check(g), new Convert(g), new SyncRules(g))),
+                    entry(
+                            "kubernetes",
+                            g ->
+                                    group(
+                                            new Sync(g),
+                                            new Check(g),
+                                            new Convert(g),
+                                            new SyncRules(g))),
                     entry("outbox", OutboxCommands::all),
                     entry("promql", g -> group(new PromqlFormat(g))),
                     entry("query", Cli::query),

@@ -122,7 +122,9 @@ final class DirectorySource implements TeamSource {
         } else if (interval.isPositive()
                 && clock.instant()
                         .isAfter(
-                                lastHeartbeat.plus(interval.multipliedBy(3)).plus(HEARTBEAT_GRACE))) {
+                                lastHeartbeat
+                                        .plus(interval.multipliedBy(3))
+                                        .plus(HEARTBEAT_GRACE))) {
             errors.add("the sidecar has stopped, so changes of objects are not applied");
         }
         return errors;
@@ -209,7 +211,8 @@ final class DirectorySource implements TeamSource {
             }
         }
         var verdict =
-                new Verdict(accepted.values().stream().map(ObjectDocument::object).toList(), rejected);
+                new Verdict(
+                        accepted.values().stream().map(ObjectDocument::object).toList(), rejected);
         try {
             if (!verdict.equals(reported)) {
                 directory.write(verdict);

@@ -160,7 +160,7 @@ public final class TeamConfigs {
         return known != null
                 && known.document().equals(document)
                 && running.containsKey(document.id())
- && !rejections.containsKey(document.id());
+                && !rejections.containsKey(document.id());
     }
 
     private void retain(Set<String> present) {

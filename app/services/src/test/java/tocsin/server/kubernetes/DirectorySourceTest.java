@@ -166,7 +166,9 @@ class DirectorySourceTest {
         assertThat(source.read()).isFalse();
         assertThat(reasons()).singleElement().asString().contains("check the sidecar");
 
-        directory.write(new Snapshot(List.of(rule("a", "up")), List.of(), List.of("status 503"), false, 30));
+        directory.write(
+                new Snapshot(
+                        List.of(rule("a", "up")), List.of(), List.of("status 503"), false, 30));
         source.poll();
         assertThat(reasons()).containsExactly("status 503");
         assertThat(teams.inForce().rejections().getFirst().owner()).isEmpty();

@@ -486,7 +486,8 @@ class ChartTest {
                     {alertmanagerConfigSelector: {}, tocsin: {scopes: {limits: {max_rules: 1}}}} | namespace
                     """)
     void confinedNamespacesAreTheTeams(String values, String label) throws IOException {
-        String text = only(render(values), Secret.class).getFirst().getStringData().get("tocsin.yml");
+        String text =
+                only(render(values), Secret.class).getFirst().getStringData().get("tocsin.yml");
         var problems = new Problems();
         assertThat(TocsinFile.read(Path.of("tocsin.yml"), text, problems).scopes().label())
                 .isEqualTo(label);

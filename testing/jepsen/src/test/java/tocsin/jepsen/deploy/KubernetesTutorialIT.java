@@ -79,8 +79,7 @@ final class KubernetesTutorialIT {
         String page =
                 Files.readString(ROOT.resolve("docs/kubernetes-teams.md"))
                         .replaceAll("(127.0.0.1|tocsin-0.tocsin.monitoring):9093", address);
-        String launcher =
-                Launcher.command().stream().collect(Collectors.joining("' '", "'", "'"));
+        String launcher = Launcher.command().stream().collect(Collectors.joining("' '", "'", "'"));
         var script = new StringBuilder(STAND_INS.formatted(launcher));
         for (MatchResult block : FENCE.matcher(page).results().toList()) {
             String text = block.group(2);

@@ -37,7 +37,8 @@ final class ChangeWatch implements AutoCloseable {
             log.println("Too many namespaces to watch, so changes wait for the interval: " + path);
             return;
         }
-        String request = path + "?watch=true&timeoutSeconds=" + WATCH_TIME.toSeconds() + "&" + query;
+        String request =
+                path + "?watch=true&timeoutSeconds=" + WATCH_TIME.toSeconds() + "&" + query;
         threads.add(Thread.ofVirtual().name("watch").start(() -> follow(request)));
     }
 
@@ -51,7 +52,9 @@ final class ChangeWatch implements AutoCloseable {
         try {
             while (true) {
                 String failure = watch(request);
-                if (!failure.isEmpty() && lastFailure.isEmpty() && !Thread.currentThread().isInterrupted()) {
+                if (!failure.isEmpty()
+                        && lastFailure.isEmpty()
+                        && !Thread.currentThread().isInterrupted()) {
                     log.println("Watching failed, so changes wait for the interval: " + failure);
                 }
                 lastFailure = failure;

@@ -38,7 +38,9 @@ public final class Convert implements Callable<Integer> {
     public Integer call() {
         try {
             new ObjectDirectory(directory)
-                    .write(new Snapshot(manifests.run(globals, true), List.of(), List.of(), false, 0));
+                    .write(
+                            new Snapshot(
+                                    manifests.run(globals, true), List.of(), List.of(), false, 0));
             return 0;
         } catch (IOException e) {
             throw new CommandException("cannot write the objects: " + CommandFiles.describe(e));

@@ -107,7 +107,8 @@ final class Events {
         String reasons =
                 rejected.reason()
                         .lines()
-                        .map(line -> line.startsWith(prefix) ? line.substring(prefix.length()) : line)
+                        .map(line ->
+                                line.startsWith(prefix) ? line.substring(prefix.length()) : line)
                         .collect(Collectors.joining("; "));
         return Ascii.truncate(
                 (rejected.lastValidRuns()

@@ -48,7 +48,8 @@ record Field(JsonNode value, String path, Set<String> errors) {
     List<Field> items() {
         var items = new ArrayList<Field>();
         if (value.isArray()) {
-            value.forEach(item -> items.add(new Field(item, path + "[" + items.size() + "]", errors)));
+            value.forEach(
+                    item -> items.add(new Field(item, path + "[" + items.size() + "]", errors)));
         } else if (!isAbsent()) {
             error("expected a list");
         }

@@ -79,7 +79,8 @@ final class LastValidObjects {
             JsonNode object = Json.MAPPER.readTree(Files.readString(file(ref)));
             ObjectRef old = ObjectKind.ROUTES.ref(object);
             return Optional.of(object)
-                    .filter(_ -> old.uid().equals(ref.uid()) && old.generation() < ref.generation());
+                    .filter(_ ->
+                            old.uid().equals(ref.uid()) && old.generation() < ref.generation());
         } catch (IOException e) {
             log.println("The last valid version of " + ref.id() + " cannot be read: " + e);
             return Optional.empty();

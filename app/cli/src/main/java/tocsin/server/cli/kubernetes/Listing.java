@@ -140,7 +140,10 @@ final class Listing {
         }
         ObjectDocument known = previous.get(ref.id());
         kept.ifPresent(objects -> objects.listed(ref, object));
-        if (!rereadsSecrets && known != null && known.object().equals(ref) && known.error().isEmpty()) {
+        if (!rereadsSecrets
+                && known != null
+                && known.object().equals(ref)
+                && known.error().isEmpty()) {
             documents.put(ref.id(), known);
             return;
         }

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -65,7 +66,7 @@ final class Manifests implements References {
         } catch (IOException e) {
             throw new CommandException(CommandFiles.describe(e));
         } catch (UncheckedIOException e) {
-            throw new CommandException(CommandFiles.describe(e.getCause()));
+            throw new CommandException(CommandFiles.describe(Objects.requireNonNull(e.getCause())));
         }
     }
 

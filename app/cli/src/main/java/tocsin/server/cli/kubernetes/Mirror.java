@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Keeps a directory equal to the selected objects of one kind, and returns the server's
-/// rejections as events.
+/// Keeps a directory equal to the selected objects of one kind, and returns the server's rejections
+/// as events.
 final class Mirror implements AutoCloseable {
     /// While the server waits for the first listing, a failed one is retried sooner.
     private static final Duration FIRST_RETRY = Duration.ofSeconds(2);

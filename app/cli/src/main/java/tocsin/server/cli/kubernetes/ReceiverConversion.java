@@ -12,8 +12,20 @@ import java.util.stream.Stream;
 record ReceiverConversion(ReferencedValues values) {
     private static final List<String> KINDS =
             List.of(
-                    "discord", "email", "msteams", "msteamsv2", "opsgenie", "pagerduty", "pushover",
-                    "rocketchat", "slack", "sns", "telegram", "victorops", "webex", "webhook",
+                    "discord",
+                    "email",
+                    "msteams",
+                    "msteamsv2",
+                    "opsgenie",
+                    "pagerduty",
+                    "pushover",
+                    "rocketchat",
+                    "slack",
+                    "sns",
+                    "telegram",
+                    "victorops",
+                    "webex",
+                    "webhook",
                     "wechat");
 
     private static final Set<String> SECRETS =
@@ -56,10 +68,12 @@ record ReceiverConversion(ReferencedValues values) {
                     "victoropsConfigs.customFields");
 
     /// Mappings whose keys the author chooses.
-    private static final Set<String> MAPS = Set.of("oauth2.endpointParams", "snsConfigs.attributes");
+    private static final Set<String> MAPS =
+            Set.of("oauth2.endpointParams", "snsConfigs.attributes");
 
     /// An empty text turns the default off.
-    private static final Set<String> MAY_BE_EMPTY = Set.of("emailConfigs.html", "emailConfigs.text");
+    private static final Set<String> MAY_BE_EMPTY =
+            Set.of("emailConfigs.html", "emailConfigs.text");
 
     private static final Map<String, String> RENAMED =
             Map.of(
@@ -132,7 +146,8 @@ record ReceiverConversion(ReferencedValues values) {
     private static boolean isSet(String place, Field field, Field parent) {
         String winner = OVERRIDDEN_BY.get(place);
         return (winner == null || parent.get(winner).isAbsent())
-                && (!field.isAbsent() || (MAY_BE_EMPTY.contains(place) && field.value().isTextual()));
+                && (!field.isAbsent()
+                        || (MAY_BE_EMPTY.contains(place) && field.value().isTextual()));
     }
 
     private Converted value(String place, String name, Field field) {

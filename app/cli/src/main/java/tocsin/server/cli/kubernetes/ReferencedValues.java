@@ -55,7 +55,10 @@ final class ReferencedValues {
         }
         return set.entrySet().stream()
                 .findFirst()
-                .map(one -> value(one.getKey().equals("secret") ? SECRET : "ConfigMap", one.getValue()));
+                .map(one ->
+                        value(
+                                one.getKey().equals("secret") ? SECRET : "ConfigMap",
+                                one.getValue()));
     }
 
     private Converted.Scalar value(String kind, Field reference) {

@@ -68,7 +68,8 @@ record RoutingConversion(ReceiverConversion receivers, boolean beta) {
         return mapping(
                 rule,
                 (key, field) ->
-                        Converted.each(field, key.equals("equal") ? Converted::copy : this::matcher),
+                        Converted.each(
+                                field, key.equals("equal") ? Converted::copy : this::matcher),
                 "sourceMatch",
                 "targetMatch",
                 "equal");

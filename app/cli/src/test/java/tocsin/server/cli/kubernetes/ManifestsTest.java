@@ -107,7 +107,12 @@ class ManifestsTest {
                                         base.fragments().orElseThrow()))
                         .flatMap(document -> document.routing().stream())
                         .toList();
-        return base.withFragments(fragments, Scopes.DEFAULT).pipeline().route().match(Labels.of(labels)).stream()
+        return base
+                .withFragments(fragments, Scopes.DEFAULT)
+                .pipeline()
+                .route()
+                .match(Labels.of(labels))
+                .stream()
                 .map(Route::receiver)
                 .toList();
     }
@@ -122,7 +127,8 @@ class ManifestsTest {
     @Test
     void tlsMaterialIsInlined() throws IOException {
         String material =
-                SECRET.replace("pem: hunter2", "crt: \"CERTIFICATE-----\\n\", key: PRIVATE KEY-----");
+                SECRET.replace(
+                        "pem: hunter2", "crt: \"CERTIFICATE-----\\n\", key: PRIVATE KEY-----");
         String spec =
                 """
                 {receivers: [{name: a, webhookConfigs: [{url: 'https://a', httpConfig: {tlsConfig: {
@@ -181,7 +187,8 @@ class ManifestsTest {
         String team = routes("shop", "b", CHAT);
         assertThat(receivers(convert(team + routes("ops", "a", CHAT), flags), "namespace", "shop"))
                 .containsExactly("shop/b/chat");
-        assertThat(run("check", team, flags).out()).contains("ops/a: the base object does not exist");
+        assertThat(run("check", team, flags).out())
+                .contains("ops/a: the base object does not exist");
     }
 
     @Test

@@ -113,7 +113,9 @@ class SyncTest {
     }
 
     private static String texts(Snapshot snapshot) {
-        return snapshot.documents().stream().map(ObjectDocument::text).collect(Collectors.joining());
+        return snapshot.documents().stream()
+                .map(ObjectDocument::text)
+                .collect(Collectors.joining());
     }
 
     @Test
@@ -209,7 +211,9 @@ class SyncTest {
         String broken = list("shop").replace("\"s\"", "\"typo\"").replace(": 1}", ": 2}");
         responses.put(ALL, broken);
         setSecret("shop", "http://shop/two");
-        assertThat(sync(flag).lastValid()).singleElement().matches(old -> old.text().contains("shop/two"));
+        assertThat(sync(flag).lastValid())
+                .singleElement()
+                .matches(old -> old.text().contains("shop/two"));
 
         responses.put(ALL, broken.replace("u1", "recreated"));
         assertThat(sync(flag).lastValid()).isEmpty();
@@ -222,9 +226,15 @@ class SyncTest {
     void allMembersTogetherRecordOneEventForEachReason() throws IOException {
         var object = sync().documents().getLast().object();
         var directory = new ObjectDirectory(folder);
-        directory.write(new Verdict(List.of(), List.of(new Rejected(object, object.id() + ": spec: wrong", true))));
+        directory.write(
+                new Verdict(
+                        List.of(),
+                        List.of(new Rejected(object, object.id() + ": spec: wrong", true))));
         sync();
-        directory.write(new Verdict(List.of(), List.of(new Rejected(object, object.id() + ": spec: wrong", false))));
+        directory.write(
+                new Verdict(
+                        List.of(),
+                        List.of(new Rejected(object, object.id() + ": spec: wrong", false))));
         assertThat(run().err()).isEmpty();
         assertThat(events.values())
                 .singleElement()
