@@ -63,7 +63,7 @@ public record ObjectDocument(
     }
 
     /// Rewrites errors in the text, which the author has never seen, as errors in the object. The
-    /// result contains no secret.
+    /// result contains no secret, and nothing that a terminal would act on.
     public String describe(TeamDocument document, String errors) {
         if (!error.isEmpty()) {
             return errors;
@@ -97,6 +97,7 @@ public record ObjectDocument(
                                                     + message.replaceFirst("[\"'`].*", "<secret>")
                                             : message);
                 })
+                .map(line -> line.replaceAll("\\p{Cc}", "?"))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -104,19 +104,23 @@ final class Conversion {
                 !enforcedLabel.isEmpty()
                         && !excluded.contains(ref.namespace())
                         && !excluded.contains(ref.namespace() + "/" + ref.name());
+        boolean fits = !Nesting.isExcessive(object);
         return new ObjectDocument(
                 ref,
                 Kind.RULE_FILE,
                 ruleLabel(),
                 confined,
-                RuleObjects.text(object),
-                "",
+                fits ? RuleObjects.text(object) : "",
+                fits ? "" : ref.id() + ": " + Nesting.ERROR,
                 Map.of(),
                 Map.of());
     }
 
     private ObjectDocument routes(JsonNode object, References references) {
         ObjectRef ref = ObjectKind.ROUTES.ref(object);
+        if (Nesting.isExcessive(object)) {
+            return invalid(ref, List.of(Nesting.ERROR));
+        }
         var errors = new LinkedHashSet<String>();
         var receivers = new ReceiverConversion(new ReferencedValues(references, ref.namespace()));
         var yaml =

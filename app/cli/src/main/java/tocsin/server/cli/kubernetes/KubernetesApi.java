@@ -1,11 +1,13 @@
 package tocsin.server.cli.kubernetes;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 
 import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
-import tocsin.server.cli.output.Json;
 
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -19,6 +21,18 @@ import java.util.function.Supplier;
 record KubernetesApi(ApiServer server) {
     private static final int PAGE_SIZE = 25;
 
+    /// Reads whatever the API server stores, so that one odd object does not fail a whole list.
+    private static final ObjectMapper JSON =
+            new ObjectMapper(
+                    JsonFactory.builder()
+                            .streamReadConstraints(
+                                    StreamReadConstraints.builder()
+                                            .maxNestingDepth(Integer.MAX_VALUE)
+                                            .maxNameLength(Integer.MAX_VALUE)
+                                            .build())
+                            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                            .build());
+
     /// An answer that a retry will not change, unlike the other failures.
     static final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
@@ -28,28 +42,38 @@ record KubernetesApi(ApiServer server) {
         }
     }
 
-    /// The objects of a kind. Never returns a partial list.
+    /// Takes the items of a list one by one, so that only a page of them is in memory.
+    @FunctionalInterface
+    interface Items {
+        void add(JsonNode item) throws IOException;
+    }
+
+    /// Lists the objects of a kind. It can fail after some of them.
     ///
     /// @param namespace empty for all
-    List<JsonNode> list(ObjectKind kind, String namespace, String selector) throws IOException {
-        return list(kind.path(namespace), "labelSelector=" + encode(selector), kind.missing());
+    void list(ObjectKind kind, String namespace, String selector, Items items) throws IOException {
+        list(kind.path(namespace), "labelSelector=" + encode(selector), kind.missing(), items);
     }
 
     /// One object. It needs only the permission to list.
     Optional<JsonNode> find(ObjectKind kind, String namespace, String name) throws IOException {
+        var found = new ArrayList<JsonNode>();
         String query = "fieldSelector=" + encode("metadata.name=" + name);
-        return list(kind.path(namespace), query, kind.missing()).stream().findFirst();
+        list(kind.path(namespace), query, kind.missing(), found::add);
+        return found.stream().findFirst();
     }
 
     List<String> namespaces(String selector) throws IOException {
-        return list("/api/v1/namespaces", "labelSelector=" + encode(selector), "no such API")
-                .stream()
-                .map(namespace -> namespace.at("/metadata/name").asText())
-                .toList();
+        var names = new ArrayList<String>();
+        list(
+                "/api/v1/namespaces",
+                "labelSelector=" + encode(selector),
+                "this is not a Kubernetes API",
+                namespace -> names.add(namespace.at("/metadata/name").asText()));
+        return names;
     }
 
-    private List<JsonNode> list(String path, String query, String missing) throws IOException {
-        var items = new ArrayList<JsonNode>();
+    private void list(String path, String query, String missing, Items items) throws IOException {
         String next = "";
         do {
             JsonNode page =
@@ -58,10 +82,11 @@ record KubernetesApi(ApiServer server) {
             if (!page.path("items").isArray()) {
                 throw new IOException("the response is not a Kubernetes list");
             }
-            page.path("items").forEach(items::add);
+            for (JsonNode item : page.path("items")) {
+                items.add(item);
+            }
             next = page.at("/metadata/continue").asText("");
         } while (!next.isEmpty());
-        return items;
     }
 
     /// An object or a list; empty if it does not exist.
@@ -74,7 +99,7 @@ record KubernetesApi(ApiServer server) {
             throw failure(response);
         }
         try {
-            return Optional.of(Json.MAPPER.readTree(response.body()));
+            return Optional.of(JSON.readTree(response.body()));
         } catch (JacksonException _) {
             // The parser's message can quote a Secret.
             throw new IOException("the response is not JSON");
@@ -110,7 +135,7 @@ record KubernetesApi(ApiServer server) {
 
     private static String reason(String body) {
         try {
-            return Json.MAPPER.readTree(body).path("message").asText(body);
+            return JSON.readTree(body).path("message").asText(body);
         } catch (JacksonException _) {
             return body;
         }

@@ -115,12 +115,11 @@ final class Listing {
     }
 
     private void list(String namespace, Predicate<String> selected) throws IOException {
-        for (JsonNode object :
-                api.list(selection.kind(), namespace, selection.selector().orElseThrow())) {
+        api.list(selection.kind(), namespace, selection.selector().orElseThrow(), object -> {
             if (selected.test(selection.kind().ref(object).namespace())) {
                 add(object);
             }
-        }
+        });
     }
 
     private void findBase(ObjectDocument missing) throws IOException {

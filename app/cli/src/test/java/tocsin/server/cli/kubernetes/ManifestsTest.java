@@ -278,6 +278,11 @@ class ManifestsTest {
     }
 
     @Test
+    void anErrorHasNoControlCharacters() throws IOException {
+        assertRejected("{route: {receiver: \"\\e[2J\"}}", "spec.route.receiver: undefined receiver \"?[2J");
+    }
+
+    @Test
     void anErrorInARuleNamesItsField() throws IOException {
         assertThat(run("check", rules("shop", "a", "sum(")).out())
                 .startsWith("PrometheusRule/shop/a: spec.groups[0].rules[0].expr: ");

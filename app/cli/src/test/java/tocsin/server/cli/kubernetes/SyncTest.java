@@ -142,6 +142,21 @@ class SyncTest {
     }
 
     @Test
+    void anOddObjectHoldsUpNoOther() throws IOException {
+        String deep = "{\"routes\": [".repeat(4000) + "]}".repeat(4000);
+        String wide = "{\"" + "k".repeat(100_000) + "\": [" + "1,".repeat(100_000) + "1]}";
+        for (String route : List.of(deep, wide)) {
+            responses.put(
+                    ALL,
+                    list("shop", "bank")
+                            .replaceFirst("\"receivers", "\"route\": " + route + ", \"receivers"));
+            Snapshot snapshot = sync();
+            assertThat(texts(snapshot)).contains("bank/one");
+            assertThat(snapshot.documents().getLast().error()).contains("nested too deeply");
+        }
+    }
+
+    @Test
     void anOutageKeepsTheDocumentsAndIsReported() throws IOException {
         List<ObjectDocument> before = sync().documents();
         for (String path : List.of(secret("shop"), ALL)) {
