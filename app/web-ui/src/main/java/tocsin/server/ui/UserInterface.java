@@ -10,6 +10,7 @@ import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.PeerProgress;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.explain.ExplainService;
+import tocsin.server.http.RequestScope;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.server.shadow.rules.RuleShadow;
@@ -23,6 +24,7 @@ import tocsin.server.ui.alerts.AlertRules;
 import tocsin.server.ui.alerts.AlertsPage;
 import tocsin.server.ui.alerts.CompletionsResource;
 import tocsin.server.ui.alerts.Snapshots;
+import tocsin.server.ui.editor.RuleEditor;
 import tocsin.server.ui.explain.ExplainPage;
 import tocsin.server.ui.explain.HistoryPage;
 import tocsin.server.ui.explain.NoisePage;
@@ -30,11 +32,15 @@ import tocsin.server.ui.explain.WhyPage;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.notebooks.NotebooksPage;
+import tocsin.server.ui.notebooks.ScopedNotebooks;
 import tocsin.server.ui.openapi.ApiPage;
 import tocsin.server.ui.page.Assets;
 import tocsin.server.ui.page.Banner;
 import tocsin.server.ui.page.BannerPage;
 import tocsin.server.ui.page.Rendering;
+import tocsin.server.ui.page.TeamChoicePage;
+import tocsin.server.ui.page.TeamNarrowing;
+import tocsin.server.ui.page.TeamPicker;
 import tocsin.server.ui.page.TypedMatchers;
 import tocsin.server.ui.rules.EvaluationsPage;
 import tocsin.server.ui.rules.ReplayPage;
@@ -58,6 +64,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// All pages, as resources for the HTTP server.
 public final class UserInterface {
@@ -67,6 +74,7 @@ public final class UserInterface {
     ///
     /// @param received the notifications of the built-in receiver, newest first
     /// @param matchers parses a list of matchers, or throws IllegalArgumentException
+    /// @param teamNames empty if the configuration has no teams
     /// @param checks further conditions to show in the banner
     public record Ports(
             Alerting alerting,
@@ -86,15 +94,17 @@ public final class UserInterface {
             SilenceService silences,
             NotebookStore notebooks,
             TeamStatus teams,
+            Supplier<Optional<TeamPicker.Teams>> teamNames,
             List<Banner.Check> checks) {}
-
-    /// Creates the pages.
-    public static List<Object> pages(Ports ports) {
-        return pages(ports, Optional.empty());
-    }
 
     /// Creates the pages, with that of shadow mode for rules.
     public static List<Object> pages(Ports ports, Optional<RuleShadow> shadowRules) {
+        return pages(ports, shadowRules, Optional.empty());
+    }
+
+    /// Creates the pages, with the rule editor if the configuration API is enabled.
+    public static List<Object> pages(
+            Ports ports, Optional<RuleShadow> shadowRules, Optional<RuleEditor> editor) {
         var assets = new Assets();
         var matchers = new TypedMatchers(ports.matchers());
         Supplier<ClusterOverview> cluster =
@@ -104,15 +114,28 @@ public final class UserInterface {
                         new HealthChecks(ports.outbox(), ports.rules(), ports.build(), cluster)
                                 .all());
         checks.addAll(ports.checks());
+        checks.add(
+                new Banner.Confined(() -> TeamsPage.notice(ports.teams(), RequestScope.current())));
         checks.addAll(0, ShadowPage.checks(ports.shadow()));
         checks.addAll(ShadowRulesPage.checks(shadowRules));
-        var render = new Rendering(assets, new Banner(checks, ports.alerting()::now));
         var snapshots = new Snapshots(ports.alerting(), ports.acks());
+        var picker = new TeamPicker(ports.teamNames(), snapshots::labelValues);
+        var render =
+                new Rendering(
+                        assets,
+                        new Banner(checks, ports.alerting()::now),
+                        picker,
+                        editor.isPresent());
         var finder = new AlertFinder(snapshots, matchers, ports.outbox());
         var alertRules = new AlertRules(ports.rules(), ports.queries());
-        return List.of(
+        List<Object> editing =
+                editor.map(each -> each.pages(ports.alerting()::now, render)).orElse(List.of());
+        return joined(
+                editing,
                 assets,
                 new BannerPage(render),
+                new TeamNarrowing(picker),
+                new TeamChoicePage(picker, render),
                 new ApiPage(render),
                 new RunbooksPage(render),
                 new ShadowPage(ports.shadow(), ports.alerting(), render),
@@ -128,7 +151,11 @@ public final class UserInterface {
                 new RecurringPage(ports.silences(), ports.alerting(), finder, render),
                 new SilencesPage(ports.alerting(), ports.silences()::settings, finder, render),
                 new NotebooksPage(
-                        ports.notebooks(), snapshots, alertRules, ports.alerting()::now, render),
+                        new ScopedNotebooks(ports.notebooks()),
+                        snapshots,
+                        alertRules,
+                        ports.alerting()::now,
+                        render),
                 new RulesPage(ports.rules(), ports.queries(), ports.alerting()::now, render),
                 new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
                 new ReplayPage(ports.replaying(), ports.alerting()::now, render),
@@ -148,5 +175,9 @@ public final class UserInterface {
                         ports.build(),
                         snapshots,
                         render));
+    }
+
+    private static List<Object> joined(List<Object> optional, Object... always) {
+        return Stream.concat(Stream.of(always), optional.stream()).toList();
     }
 }

@@ -29,7 +29,7 @@ public final class AlertPostHandler implements FastPathHandler {
                     PATH,
                     Set.of("POST"),
                     Role.SENDER,
-                    Scoping.REFUSED,
+                    Scoping.CONFINED,
                     new Conventions(),
                     /* priority= */ true);
 
@@ -84,7 +84,7 @@ public final class AlertPostHandler implements FastPathHandler {
                     AlertPosts.read(
                             body,
                             alerting::now,
-                            alerting.resolveTimeout(),
+                            alerting.admission(),
                             names,
                             bounds,
                             pool,
@@ -99,7 +99,7 @@ public final class AlertPostHandler implements FastPathHandler {
         int leftOut = alerts.isEmpty() ? 0 : alerting.put(alerts);
         List<String> problems = posted.rejections().lines();
         if (leftOut > 0) {
-            problems.add(Rejections.overCapacity(leftOut, alerts));
+            problems.add(Rejections.overCapacity(leftOut, alerts, alerting.reachedLimits(alerts)));
         }
         if (!problems.isEmpty()) {
             throw ApiException.handler(leftOut > 0 ? 503 : 400, String.join("\n", problems));

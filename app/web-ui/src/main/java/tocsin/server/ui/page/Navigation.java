@@ -1,11 +1,15 @@
 package tocsin.server.ui.page;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The menu, as one page shows it. A page selects its entry by name.
 ///
 /// @param direct the entries that are always visible
 record Navigation(List<Item> direct, List<Group> groups) {
+    static final String RULE_EDITOR = "rule-groups";
+
     record Item(String name, String path, boolean current) {}
 
     /// Entries that open under one heading.
@@ -29,6 +33,7 @@ record Navigation(List<Item> direct, List<Group> groups) {
                         group(
                                 "Configuration",
                                 item("Rules", "rules", current),
+                                item("Rule editor", RULE_EDITOR, current),
                                 item("Routes", "routes", current),
                                 item("Receivers", "receivers", current),
                                 item("Teams", "teams", current)),
@@ -46,5 +51,34 @@ record Navigation(List<Item> direct, List<Group> groups) {
 
     private static Group group(String heading, Item... items) {
         return new Group(heading, List.of(items));
+    }
+
+    /// The path of the selected entry, or of the first page.
+    String currentPath() {
+        return Stream.concat(
+                        direct.stream(), groups.stream().flatMap(each -> each.items().stream()))
+                .filter(Item::current)
+                .map(Item::path)
+                .findFirst()
+                .orElse("");
+    }
+
+    /// Without the pages that refuse users who have a scope.
+    Navigation confined() {
+        return without(Set.of("cluster", "shadow", "shadow/rules"));
+    }
+
+    /// Without the pages at some paths.
+    Navigation without(Set<String> refused) {
+        return new Navigation(
+                direct,
+                groups.stream()
+                        .map(each ->
+                                new Group(
+                                        each.heading(),
+                                        each.items().stream()
+                                                .filter(item -> !refused.contains(item.path()))
+                                                .toList()))
+                        .toList());
     }
 }

@@ -7,9 +7,14 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
+import org.jspecify.annotations.Nullable;
+
+import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
+import tocsin.labels.Scope;
 import tocsin.metering.internal.RequestMemory;
 import tocsin.server.http.Caller;
+import tocsin.server.http.RequestScope;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -18,6 +23,8 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
@@ -40,13 +47,25 @@ public final class Rendering {
     private final DefaultMustacheFactory templates = new Escaping();
     private final Assets assets;
     private final Banner banner;
+    private final TeamPicker picker;
+    private final boolean hasRuleEditor;
 
     /// Renders pages with an empty banner.
     public Rendering(Assets assets) {
-        this(assets, new Banner(List.of(), () -> Instant.EPOCH));
+        this(
+                assets,
+                new Banner(List.of(), () -> Instant.EPOCH),
+                new TeamPicker(Optional::empty, _ -> Set.of()));
     }
 
-    public Rendering(Assets assets, Banner banner) {
+    public Rendering(Assets assets, Banner banner, TeamPicker picker) {
+        this(assets, banner, picker, false);
+    }
+
+    /// Renders pages that may link to the rule editor.
+    public Rendering(Assets assets, Banner banner, TeamPicker picker, boolean hasRuleEditor) {
+        this.hasRuleEditor = hasRuleEditor;
+        this.picker = picker;
         this.banner = banner;
         this.assets = assets;
         templates.setRecursionLimit(8);
@@ -95,6 +114,7 @@ public final class Rendering {
     /// @param root the relative path to `/`, which works behind any proxy
     /// @param asset turns `{{#asset}}NAME{{/asset}}` into the asset's URL
     /// @param user empty without authentication
+    /// @param rights the role in the scope of this page, which decides the buttons that it offers
     /// @param refreshSeconds the polling interval of the live part; 0 for none
     record Frame(
             String title,
@@ -103,10 +123,26 @@ public final class Rendering {
             Callable<Banner.Notices> banner,
             Function<String, String> asset,
             boolean hasEditor,
+            boolean hasRuleEditor,
             String user,
             String role,
+            String rights,
             boolean hasSession,
+            Team scoping,
             int refreshSeconds) {}
+
+    /// What the header shows about scopes.
+    ///
+    /// @param scope that of the page, as a matcher; empty if it shows everything
+    /// @param confined whether the user may view only some teams
+    /// @param section where the picker returns to
+    /// @param picker gives null if there is no choice; a template takes a callable's empty optional
+    ///   for a value
+    record Team(
+            String scope, boolean confined, String section, Callable<@Nullable Picker> picker) {}
+
+    /// The teams to pick from.
+    record Picker(List<TeamPicker.Option> options) {}
 
     /// A page to render.
     ///
@@ -129,7 +165,7 @@ public final class Rendering {
     /// Responds with the page, or with its live part if the request asks for that.
     public Response answer(Page page, UriInfo uri, HttpHeaders headers) {
         boolean live = "1".equals(headers.getHeaderString(LIVE));
-        Frame frame = frame(page, uri, Caller.of(headers), banner::notices);
+        Frame frame = frame(page, uri, headers);
         byte[] body = render(page.template() + (live ? "-live" : ""), frame, page);
         var tag = new EntityTag(hash(body));
         String known = headers.getHeaderString(HttpHeaders.IF_NONE_MATCH);
@@ -141,12 +177,12 @@ public final class Rendering {
 
     /// Responds with an error status, for example with a form that failed validation.
     public Response answer(int status, Page page, UriInfo uri, HttpHeaders headers) {
-        return respond(status, page, frame(page, uri, Caller.of(headers), banner::notices));
+        return respond(status, page, frame(page, uri, headers));
     }
 
     /// Responds without the user and the banner, so it is safe for unauthenticated requests.
     public Response answer(int status, Page page, UriInfo uri) {
-        return respond(status, page, frame(page, uri, ANONYMOUS, List::of));
+        return respond(status, page, frame(page, uri, ANONYMOUS, List::of, () -> null));
     }
 
     /// Responds with a page that shows only an error message.
@@ -185,19 +221,55 @@ public final class Rendering {
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
+    private Frame frame(Page page, UriInfo uri, HttpHeaders headers) {
+        return frame(
+                page,
+                uri,
+                Caller.current(),
+                () -> banner.notices(TeamPicker.viewable().isEmpty()),
+                () ->
+                        Optional.of(picker.options(picker.narrowing(headers.getCookies())))
+                                .filter(options -> !options.isEmpty())
+                                .map(Picker::new)
+                                .orElse(null));
+    }
+
+    /// Someone who views more teams than they may edit is offered changes once they pick their own.
+    private static Role rights(Caller caller) {
+        var needed = new Grant(Role.EDITOR, RequestScope.current());
+        return caller.grant(Role.EDITOR).filter(held -> held.includes(needed)).isPresent()
+                ? caller.role()
+                : Role.VIEWER;
+    }
+
     private Frame frame(
-            Page page, UriInfo uri, Caller caller, Callable<List<Banner.Notice>> notices) {
+            Page page,
+            UriInfo uri,
+            Caller caller,
+            Callable<List<Banner.Notice>> notices,
+            Callable<@Nullable Picker> teams) {
+        boolean confined = TeamPicker.viewable().isPresent();
+        Navigation navigation =
+                Navigation.of(page.section())
+                        .without(hasRuleEditor ? Set.of() : Set.of(Navigation.RULE_EDITOR));
         String root = root(uri);
         return new Frame(
                 page.title(),
                 root,
-                Navigation.of(page.section()),
+                confined ? navigation.confined() : navigation,
                 () -> new Banner.Notices(notices.call()),
                 name -> root + assets.link(name),
                 assets.has("editor.js"),
+                hasRuleEditor,
                 caller.name(),
                 caller.role().word(),
+                rights(caller).word(),
                 caller.method() == Caller.Method.SESSION,
+                new Team(
+                        RequestScope.current().map(Scope::toString).orElse(""),
+                        confined,
+                        page.section(),
+                        teams),
                 page.refreshSeconds());
     }
 
