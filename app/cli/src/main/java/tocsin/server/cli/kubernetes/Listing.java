@@ -115,11 +115,15 @@ final class Listing {
     }
 
     private void list(String namespace, Predicate<String> selected) throws IOException {
-        api.list(selection.kind(), namespace, selection.selector().orElseThrow(), object -> {
-            if (selected.test(selection.kind().ref(object).namespace())) {
-                add(object);
-            }
-        });
+        api.list(
+                selection.kind(),
+                namespace,
+                selection.selector().orElseThrow(),
+                object -> {
+                    if (selected.test(selection.kind().ref(object).namespace())) {
+                        add(object);
+                    }
+                });
     }
 
     private void findBase(ObjectDocument missing) throws IOException {

@@ -18,13 +18,17 @@ record RuleObjects(KubernetesApi api, List<String> namespaces, String selector) 
     Map<String, String> list() throws IOException {
         var specs = new TreeMap<String, String>();
         for (String namespace : namespaces.isEmpty() ? List.of("") : namespaces) {
-            api.list(ObjectKind.RULES, namespace, selector, item -> {
-                ObjectRef object = ObjectKind.RULES.ref(item);
-                if (Nesting.isExcessive(item)) {
-                    throw new IOException(object.id() + ": " + Nesting.ERROR);
-                }
-                specs.put(object.namespace() + "/" + object.name(), text(item));
-            });
+            api.list(
+                    ObjectKind.RULES,
+                    namespace,
+                    selector,
+                    item -> {
+                        ObjectRef object = ObjectKind.RULES.ref(item);
+                        if (Nesting.isExcessive(item)) {
+                            throw new IOException(object.id() + ": " + Nesting.ERROR);
+                        }
+                        specs.put(object.namespace() + "/" + object.name(), text(item));
+                    });
         }
         return specs;
     }

@@ -279,7 +279,9 @@ class ManifestsTest {
 
     @Test
     void anErrorHasNoControlCharacters() throws IOException {
-        assertRejected("{route: {receiver: \"\\e[2J\"}}", "spec.route.receiver: undefined receiver \"?[2J");
+        assertRejected(
+                "{route: {receiver: \"\\e[2J\"}}",
+                "spec.route.receiver: undefined receiver \"?[2J");
     }
 
     @Test
