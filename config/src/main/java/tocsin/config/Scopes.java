@@ -47,9 +47,9 @@ public record Scopes(
         }
     }
 
-    /// These settings, for an installation that has teams even if the section is missing.
-    public Scopes enable() {
-        return new Scopes(label, limits, teams, inhibitOthers, true);
+    /// The settings of an installation that has teams, although the section is missing.
+    public static Scopes implied(String label) {
+        return new Scopes(label, Limits.NONE, Map.of(), List.of(), true);
     }
 
     /// Matches the alerts that must not inhibit those of other teams; empty without teams.

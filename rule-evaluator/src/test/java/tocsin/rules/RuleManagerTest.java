@@ -9,6 +9,7 @@ import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.yaml.Problems;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +46,21 @@ class RuleManagerTest {
     }
 
     /// Otherwise its alerts would expire and be notified as resolved.
+    @Test
+    void aReloadCompilesOnlyTheGroupsThatChanged() {
+        String groups =
+                "groups: [{name: a, rules: [{record: a, expr: x}]}, {name: b, rules: [{record: b,"
+                        + " expr: %s}]}]";
+        world.run(groups.formatted("y"));
+        List<RuleGroupSpec> changed =
+                RuleFile.read("rules.yml", "\n" + groups.formatted("z"), _ -> {}, new Problems());
+        world.compiled.clear();
+        world.run(changed.toArray(RuleGroupSpec[]::new));
+        assertThat(world.compiled).containsExactly("z");
+        pass(120);
+        assertThat(world.evaluated).contains("x", "z");
+    }
+
     @Test
     void aFailingRuleKeepsResendingItsAlerts() {
         world.result("up == 0", NODE, 0);

@@ -38,6 +38,7 @@ final class World implements Expressions, SampleSink, Replication {
     final Map<String, String> failures = new HashMap<>();
     final List<Sample> written = new ArrayList<>();
     final List<Alert> alerts = new ArrayList<>();
+    final List<String> compiled = new ArrayList<>();
     final List<String> evaluated = new ArrayList<>();
     private final Map<String, ReplicatedMap<?, ?>> maps = new HashMap<>();
     private HomeReplication home = new HomeReplication("a");
@@ -191,6 +192,7 @@ final class World implements Expressions, SampleSink, Replication {
 
     @Override
     public Expression compile(String text) {
+        compiled.add(text);
         if (text.contains("((")) {
             throw new IllegalArgumentException("1:1: parse error: unclosed left parenthesis");
         }

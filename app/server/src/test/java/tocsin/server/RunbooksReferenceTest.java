@@ -24,7 +24,8 @@ class RunbooksReferenceTest {
                 manual.split("\n## Runbooks\n\n", -1)[1]
                         .replace("### ", "## ")
                         // A member does not serve the rest of the manual.
-                        .replaceAll("\\[([^]]+)]\\(([^)]+)\\)", "$1 (`docs/$2`)");
+                        .replaceAll("\\[([^]]+)]\\(([^)]+)\\)", "$1 (`docs/guides/$2`)")
+                        .replace("docs/guides/../", "docs/");
         Path served =
                 ROOT.resolve("app/web-ui/src/main/resources/tocsin/server/ui/status/runbooks.md");
         if (Boolean.getBoolean("tocsin.update")) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A validated web configuration.
 ///
@@ -72,6 +73,27 @@ public record WebConfig(
     /// A password user's role and scope.
     public Grant grant(String user) {
         return new Grant(role(user), Optional.ofNullable(scopes.get(user)));
+    }
+
+    /// The label that all scopes use; empty if no role has a scope.
+    public Optional<String> scopeLabel() {
+        Stream<Scope> ofGroups =
+                Stream.concat(
+                                authentication.oidc().map(Authentication.Oidc::roles).stream(),
+                                authentication
+                                        .proxy()
+                                        .map(Authentication.TrustedProxy::roles)
+                                        .stream())
+                        .flatMap(mapping ->
+                                Stream.concat(
+                                        mapping.scopes().values().stream(),
+                                        mapping.defaultScope().stream()));
+        Stream<Scope> ofTokens =
+                authentication.tokens().stream().flatMap(token -> token.scope().stream());
+        return Stream.of(scopes.values().stream(), ofTokens, ofGroups)
+                .flatMap(each -> each)
+                .map(Scope::label)
+                .findFirst();
     }
 
     /// The `tls_server_config` section, with Java's names for protocols, ciphers and groups.

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 @Order(Integer.MAX_VALUE - 1)
 @Execution(ExecutionMode.SAME_THREAD)
 final class TutorialsIT {
-    private static final Path DOCS = Path.of(System.getProperty("tocsin.root"), "docs");
+    private static final Path DOCS = Path.of(System.getProperty("tocsin.root"), "docs/tutorials");
     private static final Pattern FENCE = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
 
     @TempDir Path folder;

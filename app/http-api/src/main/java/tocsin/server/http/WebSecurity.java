@@ -4,6 +4,7 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// TLS and authentication for every route.
 public interface WebSecurity {
@@ -45,6 +46,9 @@ public interface WebSecurity {
 
     /// Whether requests must be authenticated now.
     boolean requiresAuthentication();
+
+    /// Reports the label of the roles' scopes, if they have any, now and after each change.
+    default void watchScopes(Consumer<String> watcher) {}
 
     /// Counts a request that was rejected before authentication, if there are such metrics.
     default void countForbidden() {}

@@ -66,9 +66,11 @@ public final class ConfigPart {
     private final Network network;
     private final Quarantine ruleFiles;
     private final boolean watches;
-    private volatile boolean hasTenants;
     private final TeamFiles teamFiles;
     private volatile @Nullable TeamConfigs teams;
+
+    /// Stands for a missing section `scopes`, once anything has a scope.
+    private volatile Scopes implied;
 
     /// The current configuration without that of teams.
     private volatile @Nullable Loaded files;
@@ -111,7 +113,8 @@ public final class ConfigPart {
         this.ruleGlobs = options.rules();
         this.globs = List.of();
         this.watches = !options.reloadInterval().isZero();
-        this.hasTenants = options.web().configApi();
+        this.implied =
+                options.web().configApi() ? Scopes.implied(Scopes.DEFAULT.label()) : Scopes.DEFAULT;
         this.alerting = options.alerting();
         this.syntax = QueryPart.syntax(options.query());
         this.metrics = metrics;
@@ -207,7 +210,8 @@ public final class ConfigPart {
     /// @return the same, with the rules and routes of teams added
     public Loaded accept(Loaded loaded) {
         network.use(loaded.own().outgoing().destinations());
-        var server = new TeamConfigs.Server(loaded.routing(), loaded.rules(), scopes(loaded));
+        var server =
+                new TeamConfigs.Server(loaded.routing(), loaded.rules(), loaded.own().scopes());
         if (teams == null) {
             var first =
                     new TeamConfigs(
@@ -230,11 +234,14 @@ public final class ConfigPart {
 
     private Loaded merge(TeamConfigs.InForce added) {
         Loaded own = Objects.requireNonNull(files);
-        // A member without the API must keep tenants apart as its peers do.
-        hasTenants |=
-                added.documents().stream()
-                        .map(CompiledDocument::document)
-                        .anyMatch(StoredDocuments::isOfTenant);
+        for (CompiledDocument each : added.documents()) {
+            // A member without the API must keep tenants apart as its peers do.
+            if (StoredDocuments.isOfTenant(each.document())) {
+                implied = Scopes.implied(Scopes.DEFAULT.label());
+            } else if (!implied.enabled()) {
+                each.document().scope().ifPresent(scope -> implied = Scopes.implied(scope.label()));
+            }
+        }
         String routes =
                 added.documents().stream()
                         .filter(each -> each.routing().isPresent())
@@ -268,7 +275,24 @@ public final class ConfigPart {
     }
 
     private Scopes scopes(Loaded loaded) {
-        return hasTenants ? loaded.own().scopes().enable() : loaded.own().scopes();
+        return loaded.own().scopes().enabled() ? loaded.own().scopes() : implied;
+    }
+
+    /// Notes the label that scopes have in the web configuration. Its holders are teams, which must
+    /// not inhibit each other even if `tocsin.yml` does not mention them.
+    public void rolesHaveScopes(String label) {
+        if (!implied.enabled()) {
+            implied = Scopes.implied(label);
+            teams().changed();
+        }
+        if (!scopes().label().equals(label)) {
+            LOG.atWarn()
+                    .addKeyValue("web", label)
+                    .addKeyValue("scopes.label", scopes().label())
+                    .log(
+                            "Roles and teams use different labels, so these roles have no limits or"
+                                    + " tenants; set scopes.label");
+        }
     }
 
     /// The configuration of teams. It exists once a configuration has been accepted.

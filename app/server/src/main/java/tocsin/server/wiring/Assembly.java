@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.config.Scopes;
 import tocsin.config.TocsinFile;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
@@ -110,6 +109,7 @@ public final class Assembly {
         DataDirectory home = lifecycle.opened("home", DataDirectory.open(options.storage().path()));
         var config = new ConfigPart(options, external, network, process);
         TocsinFile.Read own = config.accept(config.read()).own();
+        security.watchScopes(config::rolesHaveScopes);
         lifecycle.opened("kubernetes", DirectoryWatch.open(options.kubernetes(), config.teams()));
         var budget = new MemoryBudget(options.memory().budget(), options.memory().limits());
         StorePart store = StorePart.open(options, home, budget, lifecycle, registry);
@@ -465,9 +465,13 @@ public final class Assembly {
         loading.lock();
         try {
             ConfigPart.Loaded before = config.current().orElseThrow();
-            Scopes scopes = config.scopes();
             ConfigPart.Loaded after = config.updateTeams();
-            boolean rerouted = after.hash() != before.hash() || !scopes.equals(config.scopes());
+            boolean rerouted =
+                    after.hash() != before.hash()
+                            || !after.routing()
+                                    .pipeline()
+                                    .inhibitRules()
+                                    .equals(before.routing().pipeline().inhibitRules());
             if (rerouted) {
                 pipeline.use(after.routing());
             }

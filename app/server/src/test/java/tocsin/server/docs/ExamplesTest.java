@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 import tocsin.config.AlertmanagerFile;
+import tocsin.config.RoutingFragment;
 import tocsin.config.TocsinFile;
 import tocsin.config.prometheus.PrometheusFile;
 import tocsin.config.rules.RuleTemplates;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -56,7 +58,7 @@ final class ExamplesTest {
     }
 
     private static boolean isIncluded(Example example) {
-        return example.text().startsWith("# teams/");
+        return example.text().matches("(?s)# teams/\\w+\\.yml\n.*");
     }
 
     @BeforeEach
@@ -87,7 +89,18 @@ final class ExamplesTest {
                             PrometheusFile.Depth.SYNTAX,
                             PrometheusFile.Mode.SERVER,
                             problems);
-            case "rules.yml" ->
+            case "teams/shop/routes.yml" ->
+                    alertmanager()
+                            .read(folder.resolve("alertmanager.yml"), withRoute(""), problems)
+                            .flatMap(AlertmanagerFile.Read::fragments)
+                            .orElseThrow()
+                            .read(
+                                    new RoutingFragment.Source(
+                                            name, "shop/", Optional.empty(), false),
+                                    text,
+                                    Map.of(),
+                                    problems);
+            case "rules.yml", "teams/shop/rules/targets.yml" ->
                     RuleFile.read(
                             name,
                             text,

@@ -21,8 +21,12 @@ final class LinksTest {
     }
 
     @Test
-    void theReadmeListsEveryPage() {
-        assertThat(Manual.read(Manual.ROOT.resolve("README.md")))
+    void theReadmeOrTheManualsIndexListsEveryPage() {
+        Path index = Manual.ROOT.resolve("docs/README.md");
+        String readme = Manual.read(Manual.ROOT.resolve("README.md"));
+        String listed = readme + Manual.read(index).replace("](", "](docs/");
+        assertThat(readme).contains("docs/README.md");
+        assertThat(listed)
                 .contains(
                         Manual.pages()
                                 .map(page -> Manual.ROOT.relativize(page).toString())

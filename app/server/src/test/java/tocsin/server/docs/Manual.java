@@ -25,7 +25,15 @@ final class Manual {
     private Manual() {}
 
     static Stream<Path> pages() {
-        return Stream.of("", "docs", "docs/adr", "docs/reference", "deploy", "benchmarks")
+        return Stream.of(
+                        "",
+                        "docs",
+                        "docs/adr",
+                        "docs/guides",
+                        "docs/reference",
+                        "docs/tutorials",
+                        "deploy",
+                        "benchmarks")
                 .flatMap(directory -> Stream.of(ROOT.resolve(directory).toFile().listFiles()))
                 .map(File::toPath)
                 .filter(file -> file.toString().endsWith(".md"))

@@ -46,6 +46,34 @@ final class TeamAlertPostsTest {
     }
 
     @Test
+    void aScopeInTheWebConfigurationAloneKeepsTeamsFromInhibitingEachOther() throws Throwable {
+        try (var site = new Installation(folder)) {
+            Files.writeString(
+                    folder.resolve("alertmanager.yml"),
+                    "{route: {receiver: r}, receivers: [{name: r}], inhibit_rules:"
+                            + " [{source_matchers: [alertname=Source], target_matchers:"
+                            + " [alertname=Target]}]}");
+            Path web =
+                    Files.writeString(
+                            folder.resolve("web.yml"),
+                            "trusted_proxy: {addresses: [127.0.0.1], user_header: X-Scope-OrgID,"
+                                + " default_role: {role: editor, scope: {team: [shop, bank]}}}");
+            Endpoint member = site.tocsin("data", "--web.config.file=" + web);
+            post(
+                    member,
+                    "/api/v2/alerts",
+                    "[{'labels':{'alertname':'Source','team':'shop'}},{'labels':{'alertname':'Target','team':'shop'}},{'labels':{'alertname':'Target','team':'bank'}}]");
+            var inhibited =
+                    HttpRequest.newBuilder(URI.create(member.url() + "/api/v2/alerts?active=false"))
+                            .header("X-Scope-OrgID", "user")
+                            .build();
+            assertThat(client.send(inhibited, HttpResponse.BodyHandlers.ofString()).body())
+                    .contains("shop")
+                    .doesNotContain("bank");
+        }
+    }
+
+    @Test
     void aTenantHasItsOwnResolveTimeoutAndARefusalNamesItsLimit() throws Throwable {
         try (var site = new Installation(folder)) {
             Path own =

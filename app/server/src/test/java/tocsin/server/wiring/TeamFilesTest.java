@@ -36,7 +36,7 @@ class TeamFilesTest {
                         scopes:
                           label: team
                           teams:
-                            shop: {rule_files: [shop-rules.yml], route_files: [shop.yml], limits: {max_series: 2}}
+                            shop: {rule_files: [shop-rules.yml], route_files: [shop.yml], limits: {max_series: 2, max_silences: 1}}
                             bank: {rule_files: [bank-rules.yml]}
                         """);
         return site.tocsin("data", "--tocsin.config=" + file);
@@ -75,6 +75,17 @@ class TeamFilesTest {
                                     "tocsin_team_usage{limit=\"max_alerts\",scope=\"shop\"} 1.0",
                                     "tocsin_team_usage{limit=\"max_rules\",scope=\"shop\"} 4.0",
                                     "tocsin_team_limit{limit=\"max_series\",scope=\"shop\"} 2.0"));
+            String recurring =
+                    "{'name':'%s','matchers':['team=shop','a=b'],'createdBy':'me','comment':'c','timeIntervals':[{'weekdays':['monday']}]}";
+            member.send("POST", "/api/tocsin/v1/recurring-silences", recurring.formatted("first"));
+            assertThatIOException()
+                    .as("a recurring silence beyond max_silences")
+                    .isThrownBy(() ->
+                            member.send(
+                                    "POST",
+                                    "/api/tocsin/v1/recurring-silences",
+                                    recurring.formatted("second")))
+                    .withMessageContaining("400");
             assertThat(member.get("/teams")).contains("2 of 2", "limit reached");
             assertThat(member.get("/api/v1/rules") + member.get("/api/tocsin/v1/history"))
                     .contains("has reached its limit max_series of 2");

@@ -87,12 +87,7 @@ public record RuleContext(
 
     /// A group with the current settings and storages.
     public RuleGroup group(RuleGroupSpec spec, List<Rule> rules, boolean shadow) {
-        return new RuleGroup(
-                spec,
-                rules,
-                settings(),
-                storageOf(spec, shadow),
-                shadow);
+        return new RuleGroup(spec, rules, settings(), storageOf(spec, shadow), shadow);
     }
 
     /// Where a group reads and writes now.

@@ -132,7 +132,8 @@ public final class RuleGroup {
     }
 
     /// Whether a reload would give this group again. Thread-safe.
-    public boolean isSame(RuleGroupSpec other, RuleSettings settings, Storage otherStorage, boolean otherShadow) {
+    public boolean isSame(
+            RuleGroupSpec other, RuleSettings settings, Storage otherStorage, boolean otherShadow) {
         return (spec.equals(other) || withoutLines(spec).equals(withoutLines(other)))
                 && interval.equals(other.interval().orElse(settings.interval()))
                 && queryOffset.equals(other.queryOffset().orElse(settings.queryOffset()))

@@ -1,6 +1,5 @@
 package tocsin.rules.internal.schedule;
 
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +36,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -56,6 +56,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
 
     private final Balancer balancer;
     private final ConfigDrift drift;
+
     /// The groups of [#groups], for other threads. A map is not changed once it is set.
     private volatile Map<String, RuleGroup> current = Map.of();
 
@@ -179,14 +180,24 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
                 .ask(() -> {
                     context.config().use(settings);
                     var loaded = new LinkedHashMap<String, RuleGroup>();
-                    specs.forEach(spec -> loaded.put(spec.key(), load(spec, compiled.get(spec.key()), settings, shadow.test(spec))));
+                    specs.forEach(spec ->
+                            loaded.put(
+                                    spec.key(),
+                                    load(
+                                            spec,
+                                            compiled.get(spec.key()),
+                                            settings,
+                                            shadow.test(spec))));
                     replaceGroups(loaded);
                     return null;
                 });
     }
 
-    private Optional<RuleGroup> unchanged(RuleGroupSpec spec, RuleSettings settings, boolean shadow) {
-        return Optional.ofNullable(current.get(spec.key())).filter(group -> group.isSame(spec, settings, context.storageOf(spec, shadow), shadow));
+    private Optional<RuleGroup> unchanged(
+            RuleGroupSpec spec, RuleSettings settings, boolean shadow) {
+        return Optional.ofNullable(current.get(spec.key()))
+                .filter(group ->
+                        group.isSame(spec, settings, context.storageOf(spec, shadow), shadow));
     }
 
     private List<Rule> compile(RuleGroupSpec spec) {
@@ -194,12 +205,17 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
     }
 
     /// An overlapping update may have replaced the running group since `compiled` was decided.
-    private RuleGroup load(RuleGroupSpec spec, @Nullable List<Rule> compiled, RuleSettings settings, boolean shadow) {
+    private RuleGroup load(
+            RuleGroupSpec spec,
+            @Nullable List<Rule> compiled,
+            RuleSettings settings,
+            boolean shadow) {
         Optional<RuleGroup> running = unchanged(spec, settings, shadow);
         if (running.isPresent() && compiled != null) {
             compiled.forEach(rule -> rule.expression().close());
         }
-        return running.orElseGet(() -> context.group(spec, compiled == null ? compile(spec) : compiled, shadow));
+        return running.orElseGet(
+                () -> context.group(spec, compiled == null ? compile(spec) : compiled, shadow));
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /// The current web configuration. Each request and connection checks the files for changes, so
 /// users and certificates change without a restart.
@@ -38,6 +39,8 @@ public final class LiveWebConfig implements WebSecurity {
     private final String externalUrl;
     private final AtomicReference<String> fileError = new AtomicReference<>("");
     private final AtomicReference<String> tlsError = new AtomicReference<>("");
+
+    private volatile Consumer<String> scopeWatcher = _ -> {};
 
     private record Snapshot(String fileVersion, WebConfig config) {}
 
@@ -93,6 +96,7 @@ public final class LiveWebConfig implements WebSecurity {
             if (snapshot.compareAndSet(previous, new Snapshot(fileVersion, config))) {
                 logReload(previous.config(), config);
                 warnings.forEach(LiveWebConfig::warn);
+                config.scopeLabel().ifPresent(scopeWatcher);
             }
             return config;
         } catch (BadFileException e) {
@@ -111,7 +115,8 @@ public final class LiveWebConfig implements WebSecurity {
                 config.users(),
                 config.roles(),
                 config.rateLimit(),
-                config.authentication());
+                config.authentication(),
+                config.scopes());
     }
 
     private void logReload(WebConfig before, WebConfig now) {
@@ -167,6 +172,12 @@ public final class LiveWebConfig implements WebSecurity {
     @Override
     public boolean requiresAuthentication() {
         return config().requiresAuthentication();
+    }
+
+    @Override
+    public void watchScopes(Consumer<String> watcher) {
+        scopeWatcher = watcher;
+        config().scopeLabel().ifPresent(watcher);
     }
 
     @Override

@@ -163,6 +163,15 @@ class WebSecurityTest {
     }
 
     @Test
+    void aReloadThatDropsAUsersScopeIsRejected() throws Exception {
+        start(users(HASH) + "roles: {alice: {role: viewer, scope: {team: shop}}}\n");
+        assertThat(plain(basic("alice", "wonder")).statusCode()).isEqualTo(403);
+
+        write(users(HASH) + "roles: {alice: {role: viewer}}\n");
+        assertThat(plain(basic("alice", "wonder")).statusCode()).isEqualTo(403);
+    }
+
+    @Test
     void usersAreReloadedUnlessTheFileIsInvalid() throws Exception {
         start(users(HASH));
         assertThat(plain(basic("alice", "wonder")).statusCode()).isEqualTo(200);
