@@ -25,7 +25,7 @@ tests:
         eval_time: 16m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing keeps restarting.", runbook: "docs/monitoring.md#tocsinmemberrestarting"}
+            exp_annotations: {summary: "failing keeps restarting.", runbook: "docs/guides/monitoring.md#tocsinmemberrestarting"}
 
   - interval: 1m
     input_series:
@@ -37,7 +37,7 @@ tests:
         eval_time: 26m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing cannot reach all of its peers.", runbook: "docs/monitoring.md#tocsinpeerunreachable"}
+            exp_annotations: {summary: "failing cannot reach all of its peers.", runbook: "docs/guides/monitoring.md#tocsinpeerunreachable"}
 
   - interval: 1m
     input_series:
@@ -49,7 +49,7 @@ tests:
         eval_time: 21m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing has changes that a peer has not acknowledged.", runbook: "docs/monitoring.md#tocsinreplicationlagging"}
+            exp_annotations: {summary: "failing has changes that a peer has not acknowledged.", runbook: "docs/guides/monitoring.md#tocsinreplicationlagging"}
 
   - interval: 1m
     input_series:
@@ -61,7 +61,7 @@ tests:
         eval_time: 46m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing lacks samples that its peers have.", runbook: "docs/monitoring.md#tocsinsamplesincomplete"}
+            exp_annotations: {summary: "failing lacks samples that its peers have.", runbook: "docs/guides/monitoring.md#tocsinsamplesincomplete"}
 
   - interval: 1m
     input_series:
@@ -73,7 +73,7 @@ tests:
         eval_time: 26m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing has an invalid configuration or rule file.", runbook: "docs/monitoring.md#tocsinreloadfailed"}
+            exp_annotations: {summary: "failing has an invalid configuration or rule file.", runbook: "docs/guides/monitoring.md#tocsinreloadfailed"}
 
   - interval: 1m
     input_series:
@@ -85,7 +85,7 @@ tests:
         eval_time: 26m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing has an invalid configuration or rule file.", runbook: "docs/monitoring.md#tocsinreloadfailed"}
+            exp_annotations: {summary: "failing has an invalid configuration or rule file.", runbook: "docs/guides/monitoring.md#tocsinreloadfailed"}
 
   - interval: 1m
     input_series:
@@ -97,7 +97,7 @@ tests:
         eval_time: 36m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: warning}
-            exp_annotations: {summary: "failing has a different configuration than a peer.", runbook: "docs/monitoring.md#tocsinconfigmismatch"}
+            exp_annotations: {summary: "failing has a different configuration than a peer.", runbook: "docs/guides/monitoring.md#tocsinconfigmismatch"}
 
   - interval: 1m
     input_series:
@@ -113,7 +113,7 @@ tests:
         eval_time: 26m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, integration: slack, severity: critical}
-            exp_annotations: {summary: "failing fails to deliver to slack.", runbook: "docs/monitoring.md#tocsinnotificationsfailing"}
+            exp_annotations: {summary: "failing fails to deliver to slack.", runbook: "docs/guides/monitoring.md#tocsinnotificationsfailing"}
 
   - interval: 1m
     input_series:
@@ -125,7 +125,7 @@ tests:
         eval_time: 21m
         exp_alerts:
           - exp_labels: {job: tocsin, receiver: team, severity: critical}
-            exp_annotations: {summary: "Notifications to team were not delivered.", runbook: "docs/monitoring.md#tocsindeadletters"}
+            exp_annotations: {summary: "Notifications to team were not delivered.", runbook: "docs/guides/monitoring.md#tocsindeadletters"}
 
   - interval: 1m
     input_series:
@@ -137,7 +137,7 @@ tests:
         eval_time: 16m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: critical}
-            exp_annotations: {summary: "failing is rejecting new alerts.", runbook: "docs/monitoring.md#tocsinalertsrejected"}
+            exp_annotations: {summary: "failing is rejecting new alerts.", runbook: "docs/guides/monitoring.md#tocsinalertsrejected"}
 
   - interval: 1m
     input_series:
@@ -149,7 +149,7 @@ tests:
         eval_time: 31m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, rule_group: node, severity: critical}
-            exp_annotations: {summary: "failing fails to evaluate node.", runbook: "docs/monitoring.md#tocsinrulefailures"}
+            exp_annotations: {summary: "failing fails to evaluate node.", runbook: "docs/guides/monitoring.md#tocsinrulefailures"}
 
   - interval: 1m
     input_series:
@@ -161,7 +161,7 @@ tests:
         eval_time: 31m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, rule_group: node, severity: warning}
-            exp_annotations: {summary: "failing skips evaluations of node.", runbook: "docs/monitoring.md#tocsinruleevaluationsmissed"}
+            exp_annotations: {summary: "failing skips evaluations of node.", runbook: "docs/guides/monitoring.md#tocsinruleevaluationsmissed"}
 
   - interval: 1m
     input_series:
@@ -175,7 +175,7 @@ tests:
         eval_time: 31m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, use: series, severity: warning}
-            exp_annotations: {summary: "failing is near its memory limit for series.", runbook: "docs/monitoring.md#tocsinmemorynearlimit"}
+            exp_annotations: {summary: "failing is near its memory limit for series.", runbook: "docs/guides/monitoring.md#tocsinmemorynearlimit"}
 
   - interval: 1m
     input_series:
@@ -187,7 +187,7 @@ tests:
         eval_time: 18m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: critical}
-            exp_annotations: {summary: "failing cannot write to its data directory.", runbook: "docs/monitoring.md#tocsindiskwritesfailing"}
+            exp_annotations: {summary: "failing cannot write to its data directory.", runbook: "docs/guides/monitoring.md#tocsindiskwritesfailing"}
 
   - interval: 1m
     input_series:
@@ -199,7 +199,7 @@ tests:
         eval_time: 18m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, severity: critical}
-            exp_annotations: {summary: "failing cannot write to its data directory.", runbook: "docs/monitoring.md#tocsindiskwritesfailing"}
+            exp_annotations: {summary: "failing cannot write to its data directory.", runbook: "docs/guides/monitoring.md#tocsindiskwritesfailing"}
 
   - interval: 1m
     input_series:
@@ -211,7 +211,7 @@ tests:
         eval_time: 31m
         exp_alerts:
           - exp_labels: {job: tocsin, instance: failing, loop: pipeline, severity: warning}
-            exp_annotations: {summary: "failing has a saturated pipeline loop.", runbook: "docs/monitoring.md#tocsineventloopsaturated"}
+            exp_annotations: {summary: "failing has a saturated pipeline loop.", runbook: "docs/guides/monitoring.md#tocsineventloopsaturated"}
 
   # The heartbeat stops when samples from other jobs do.
   - interval: 1m
@@ -234,10 +234,10 @@ tests:
         eval_time: 16m
         exp_alerts:
           - exp_labels: {job: tocsin, scope: shop, severity: warning}
-            exp_annotations: {summary: "Rules or routes of shop were rejected.", runbook: "docs/monitoring.md#tocsinteamconfigrejected"}
+            exp_annotations: {summary: "Rules or routes of shop were rejected.", runbook: "docs/guides/monitoring.md#tocsinteamconfigrejected"}
       - {alertname: TocsinTeamLimitReached, eval_time: 19m, exp_alerts: []}
       - alertname: TocsinTeamLimitReached
         eval_time: 21m
         exp_alerts:
           - exp_labels: {job: tocsin, scope: shop, limit: max_series, severity: warning}
-            exp_annotations: {summary: "shop has reached its limit max_series.", runbook: "docs/monitoring.md#tocsinteamlimitreached"}
+            exp_annotations: {summary: "shop has reached its limit max_series.", runbook: "docs/guides/monitoring.md#tocsinteamlimitreached"}

@@ -8,14 +8,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot be scraped."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinmemberdown'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinmemberdown'
 
       - alert: TocsinMemberRestarting
         expr: changes(process_start_time_seconds{job="tocsin"}[30m]) > 3
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} keeps restarting."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinmemberrestarting'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinmemberrestarting'
 
       - alert: TocsinPeerUnreachable
         expr: alertmanager_cluster_failed_peers{job="tocsin"} > 0
@@ -23,7 +23,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot reach all of its peers."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinpeerunreachable'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinpeerunreachable'
 
       - alert: TocsinReplicationLagging
         expr: max without (map) (tocsin_mesh_replication_lag_seconds{job="tocsin"}) > 30
@@ -31,7 +31,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has changes that a peer has not acknowledged."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinreplicationlagging'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinreplicationlagging'
 
       - alert: TocsinSamplesIncomplete
         expr: tocsin_sample_replication_complete{job="tocsin"} == 0
@@ -39,7 +39,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} lacks samples that its peers have."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinsamplesincomplete'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinsamplesincomplete'
 
       - alert: TocsinReloadFailed
         expr: alertmanager_config_last_reload_successful{job="tocsin"} == 0 or tocsin_rule_files_quarantined{job="tocsin"} > 0
@@ -47,7 +47,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has an invalid configuration or rule file."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinreloadfailed'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinreloadfailed'
 
       - alert: TocsinConfigMismatch
         expr: max without (config) (tocsin_cluster_config_mismatch_peers{job="tocsin"}) > 0
@@ -55,7 +55,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has a different configuration than a peer."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinconfigmismatch'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinconfigmismatch'
 
       - alert: TocsinNotificationsFailing
         expr: |
@@ -66,7 +66,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} fails to deliver to {{ $labels.integration }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinnotificationsfailing'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinnotificationsfailing'
 
       - alert: TocsinDeadLetters
         expr: max by (job, namespace, receiver) (tocsin_outbox_entries{job="tocsin", state="dead"}) > 0
@@ -74,14 +74,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Notifications to {{ $labels.receiver }} were not delivered."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsindeadletters'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsindeadletters'
 
       - alert: TocsinAlertsRejected
         expr: increase(tocsin_alerts_limited_total{job="tocsin"}[10m]) > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} is rejecting new alerts."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinalertsrejected'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinalertsrejected'
 
       - alert: TocsinRuleFailures
         expr: increase(prometheus_rule_evaluation_failures_total{job="tocsin"}[5m]) > 0
@@ -89,7 +89,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} fails to evaluate {{ $labels.rule_group }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinrulefailures'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinrulefailures'
 
       - alert: TocsinRuleEvaluationsMissed
         expr: increase(prometheus_rule_group_iterations_missed_total{job="tocsin"}[5m]) > 0
@@ -97,7 +97,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} skips evaluations of {{ $labels.rule_group }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinruleevaluationsmissed'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinruleevaluationsmissed'
 
       - alert: TocsinTeamConfigRejected
         expr: max without (instance, pod) (tocsin_team_documents_rejected{job="tocsin"}) > 0
@@ -105,14 +105,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Rules or routes of {{ or $labels.scope \"a team\" }} were rejected."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinteamconfigrejected'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinteamconfigrejected'
 
       - alert: TocsinTeamLimitReached
         expr: sum without (instance, pod) (increase(tocsin_team_limit_reached_total{job="tocsin"}[10m])) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.scope }} has reached its limit {{ $labels.limit }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinteamlimitreached'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinteamlimitreached'
 
       - alert: TocsinMemoryNearLimit
         expr: |
@@ -122,7 +122,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is near its memory limit for {{ $labels.use }}."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsinmemorynearlimit'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsinmemorynearlimit'
 
       - alert: TocsinDiskWritesFailing
         expr: |
@@ -132,7 +132,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot write to its data directory."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsindiskwritesfailing'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsindiskwritesfailing'
 
       - alert: TocsinEventLoopSaturated
         expr: rate(tocsin_loop_busy_seconds_total{job="tocsin"}[5m]) > 0.9
@@ -140,4 +140,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has a saturated {{ $labels.loop }} loop."
-          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/monitoring.md{{ end }}#tocsineventloopsaturated'
+          runbook: '{{ with query "tocsin_runbooks_served" }}{{ . | sortByLabel "url" | first | label "url" }}{{ else }}docs/guides/monitoring.md{{ end }}#tocsineventloopsaturated'

@@ -1,4 +1,4 @@
-# For a dead man's switch: fires as long as samples arrive and rules are evaluated. See docs/monitoring.md.
+# For a dead man's switch: fires as long as samples arrive and rules are evaluated. See docs/guides/monitoring.md.
 groups:
   - name: tocsin-heartbeat
     rules:

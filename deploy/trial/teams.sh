@@ -9,7 +9,7 @@ follow_tutorial() {
   awk -v to="$work/tutorial/" '
     /^```/ { language = substr($0, 4); file = language == "sh" ? "script" : language == "text" ? "expected" : ""; next }
     language == "yaml" && !file { file = $2 }
-    file { print > (to file) }' "$here/../../docs/kubernetes-teams.md"
+    file { print > (to file) }' "$here/../../docs/tutorials/kubernetes-teams.md"
   (cd "$work/tutorial" && CHART=$here/../helm/tocsin IMAGE=tocsin PATH=$here/../..:$PATH no_proxy='*' \
     inside timeout 600 bash -ec 'trap "kill \$(jobs -p)" EXIT; . ./script' >output 2>&1) || { cat "$work/tutorial/output"; return 1; }
   while read -r line; do

@@ -1,4 +1,4 @@
-# A Block Kit message with buttons, updated in place. See docs/slack.md.
+# A Block Kit message with buttons, updated in place. See docs/guides/slack.md.
 global:
   slack_app_token_file: /etc/tocsin/slack-token
   slack_signing_secret_file: /etc/tocsin/slack-signing-secret

@@ -1,4 +1,4 @@
-// Takes the manual's screenshots from `tocsin demo --cluster`, and writes them to docs/. Needs pngquant.
+// Takes the manual's screenshots from `tocsin demo --cluster`, and writes them to docs/images. Needs pngquant.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";

@@ -19,7 +19,7 @@ class RunbooksReferenceTest {
 
     @Test
     void theServedTextIsTheManuals() throws IOException {
-        String manual = Files.readString(ROOT.resolve("docs/monitoring.md"));
+        String manual = Files.readString(ROOT.resolve("docs/guides/monitoring.md"));
         String expected =
                 manual.split("\n## Runbooks\n\n", -1)[1]
                         .replace("### ", "## ")

@@ -24,7 +24,7 @@ final class AdditionalFunctionsTest {
 
     @Test
     void everyFunctionHasACorrectExampleInTheManual() throws Exception {
-        String manual = Files.readString(Path.of("../../docs/templates.md"));
+        String manual = Files.readString(Path.of("../../docs/guides/templates.md"));
         var rows =
                 Pattern.compile("(?m)^\\| `(.+?)` \\| `(.+?)` ").matcher(manual).results().toList();
         for (var row : rows) {

@@ -51,7 +51,7 @@ final class ExamplesTest {
         return Manual.examples()
                 .filter(each ->
                         each.language().equals("yaml")
-                                && !each.page().equals("docs/security.md")
+                                && !each.page().equals("docs/guides/security.md")
                                 && !each.text().startsWith("# values.yaml")
                                 && !each.text().startsWith("# manifests/")
                                 && !isIncluded(each));

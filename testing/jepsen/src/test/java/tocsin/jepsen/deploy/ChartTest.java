@@ -288,7 +288,7 @@ class ChartTest {
 
     @Test
     void theManualsValuesAreValid() throws IOException {
-        for (String name : List.of("deploy/README.md", "docs/kubernetes-objects.md")) {
+        for (String name : List.of("deploy/README.md", "docs/guides/kubernetes-objects.md")) {
             String page = Files.readString(DEPLOY.resolveSibling(name));
             int start = page.indexOf("# values.yaml");
             assertThat(sidecarArguments(render(page.substring(start, page.indexOf("```", start)))))

@@ -77,7 +77,7 @@ final class KubernetesTutorialIT {
     /// Returns the page's commands.
     private String saveFiles() throws IOException {
         String page =
-                Files.readString(ROOT.resolve("docs/kubernetes-teams.md"))
+                Files.readString(ROOT.resolve("docs/tutorials/kubernetes-teams.md"))
                         .replaceAll("(127.0.0.1|tocsin-0.tocsin.monitoring):9093", address);
         String launcher = Launcher.command().stream().collect(Collectors.joining("' '", "'", "'"));
         var script = new StringBuilder(STAND_INS.formatted(launcher));

@@ -45,7 +45,7 @@ class MonitoringIT {
     static void start(@TempDir Path folder) throws IOException {
         String address = "127.0.0.1:" + FreePort.find();
         url = "http://" + address;
-        manual = Files.readString(ROOT.resolve("docs/monitoring.md"));
+        manual = Files.readString(ROOT.resolve("docs/guides/monitoring.md"));
         String routing =
                 matches("# alertmanager.yml[^`]*", manual)
                         .getFirst()
