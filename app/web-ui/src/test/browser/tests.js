@@ -113,7 +113,7 @@ scenario("the menu has groups, which a phone opens all at once", async () => {
   assert.deepEqual(await page.locator(".bar nav :is(a, summary):visible").allInnerTexts(), ["Alerts", "Silences", "Investigate", "Configuration", "System"]);
   await page.click("summary >> text=System");
   await page.click("summary >> text=Configuration");
-  assert.deepEqual(await page.locator("#menu a:visible").allInnerTexts(), ["Rules", "Routes", "Receivers"]);
+  assert.deepEqual(await page.locator("#menu a:visible").allInnerTexts(), ["Rules", "Routes", "Receivers", "Teams"]);
   await keys("Escape");
   assert.equal(await page.locator("#menu a:visible").count(), 0);
 

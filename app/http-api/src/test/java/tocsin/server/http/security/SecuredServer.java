@@ -125,7 +125,7 @@ public final class SecuredServer implements AutoCloseable {
 
     /// The caller's name and role, or the text of the error.
     String whoAmI(String... headers) throws Exception {
-        return send("GET", "/whoami").body().strip();
+        return send("GET", "/whoami", headers).body().strip();
     }
 
     static String location(HttpResponse<String> response) {
