@@ -4,27 +4,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Applies the changes of teams on one thread, and a burst of them together.
 final class TeamUpdates implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TeamUpdates.class);
-    private static final Duration DELAY = Duration.ofMillis(250);
 
-    /// Each update visits all rules. During a long sync, the thread therefore rests for a multiple
-    /// of the time that the last one took, so that evaluations and the sync itself can proceed.
-    private static final int REST_FACTOR = 4;
+    /// Each update visits all rules on all members, so it waits for a pause of this length.
+    private static final Duration QUIET = Duration.ofMillis(250);
 
-    private static final Duration MAX_REST = Duration.ofSeconds(2);
+    /// A change waits for at most this many such periods while others keep arriving.
+    private static final int MAX_PERIODS = 12;
 
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("teams").factory());
-    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("teams").factory());
+
+    /// The changes since the last update began.
+    private final AtomicLong changes = new AtomicLong();
+
     private final Runnable apply;
 
     TeamUpdates(Runnable apply) {
@@ -32,9 +32,9 @@ final class TeamUpdates implements AutoCloseable {
     }
 
     void schedule() {
-        if (scheduled.compareAndSet(false, true)) {
+        if (changes.getAndIncrement() == 0) {
             try {
-                var _ = thread.schedule(this::run, DELAY.toMillis(), TimeUnit.MILLISECONDS);
+                thread.execute(this::run);
             } catch (RejectedExecutionException _) {
                 // The member is stopping, and reads its sources at the next start.
             }
@@ -42,15 +42,14 @@ final class TeamUpdates implements AutoCloseable {
     }
 
     private void run() {
-        scheduled.set(false);
         try {
-            long started = System.nanoTime();
+            long seen = 0;
+            for (int period = 0; period < MAX_PERIODS && seen != changes.get(); period++) {
+                seen = changes.get();
+                Thread.sleep(QUIET);
+            }
+            changes.set(0);
             apply.run();
-            Thread.sleep(
-                    Duration.ofNanos(
-                            Math.min(
-                                    REST_FACTOR * (System.nanoTime() - started),
-                                    MAX_REST.toNanos())));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {

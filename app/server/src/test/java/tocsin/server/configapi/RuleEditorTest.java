@@ -162,15 +162,17 @@ class RuleEditorTest {
 
         assertThat(expect(200, press(shop, "", page, edit)))
                 .contains(
-                        "first.\n"
-                                + "name: g\n"
-                                + "rules:\n"
-                                + "  - alert: Always\n"
-                                + "    expr: |-\n"
-                                + "      up{a=&#96;b: c&#96;}\n"
-                                + "      == 0\n"
-                                + "    for: 1m # not sooner\n"
-                                + "</textarea>");
+                        """
+                        first.
+                        name: g
+                        rules:
+                          - alert: Always
+                            expr: |-
+                              up{a=&#96;b: c&#96;}
+                              == 0
+                            for: 1m # not sooner
+                        </textarea>\
+                        """);
         edit[7] = "{name: g, rules: [{alert: Always, expr: up, for: 5m}]}";
         assertThat(expect(200, press(shop, "", page, edit)))
                 .contains("      == 0\n    for: 5m\n</textarea>");

@@ -16,6 +16,7 @@ import java.util.Optional;
 /// The names and amounts that the documents in force use, which decide whether another fits.
 final class Ledger {
     private static final String SERVER = "";
+    private static final List<Limit> COUNTED = List.of(Limit.RULES, Limit.CONFIG_BYTES);
 
     /// The id of the document that has each name.
     private final Map<String, String> names = new HashMap<>();
@@ -80,7 +81,7 @@ final class Ledger {
             return Optional.empty();
         }
         String team = owner.values().getFirst();
-        for (Limit limit : List.of(Limit.RULES, Limit.CONFIG_BYTES)) {
+        for (Limit limit : COUNTED) {
             long growth =
                     amounts(document).getOrDefault(limit, 0L)
                             - previous.map(old -> amounts(old).get(limit)).orElse(0L);
@@ -92,6 +93,16 @@ final class Ledger {
             }
         }
         return Optional.empty();
+    }
+
+    /// Whether the document's team has a limit that counts it.
+    static boolean isLimited(CompiledDocument document, Scopes scopes) {
+        return document.document()
+                .owner()
+                .flatMap(Scope::onlyValue)
+                .map(scopes::limitsOf)
+                .filter(limits -> COUNTED.stream().anyMatch(limit -> limits.of(limit) > 0))
+                .isPresent();
     }
 
     private static Map<Limit, Long> amounts(CompiledDocument document) {

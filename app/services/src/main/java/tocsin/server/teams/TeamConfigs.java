@@ -38,6 +38,9 @@ public final class TeamConfigs {
     /// The newest version of each document, valid or not.
     private final Map<String, CompiledDocument> newest = new HashMap<>();
 
+    /// The rules that have passed [#check] since the last update, which need not parse them again.
+    private final Map<String, CompiledDocument> checked = new HashMap<>();
+
     private final SortedMap<String, CompiledDocument> running = new TreeMap<>();
     private final SortedMap<String, Rejection> rejections = new TreeMap<>();
     private volatile Server server;
@@ -111,8 +114,17 @@ public final class TeamConfigs {
     public Optional<String> check(CompiledDocument document) {
         lock.lock();
         try (var _ = RequestMemory.uncharged()) {
-            update();
-            return objection(document, true);
+            // Reading all sources for each of many writes is slow, and a stored group's name is
+            // its own, so that is needed only to count.
+            if (document.document().kind() != TeamDocument.Kind.RULE_GROUP
+                    || Ledger.isLimited(document, server.scopes())) {
+                update();
+            }
+            Optional<String> objection = objection(document, true);
+            if (objection.isEmpty() && document.routing().isEmpty()) {
+                checked.put(document.document().id(), document);
+            }
+            return objection;
         } finally {
             lock.unlock();
         }
@@ -153,6 +165,7 @@ public final class TeamConfigs {
             // What is deleted or restored counts for the limits before anything new does.
             retain(present);
             changed.forEach(Runnable::run);
+            checked.clear();
             inForce = new InForce(List.copyOf(running.values()), List.copyOf(rejections.values()));
             return inForce;
         } finally {
@@ -187,7 +200,7 @@ public final class TeamConfigs {
     }
 
     private void offer(TeamSource source, TeamDocument document, Optional<LastValidFiles> files) {
-        CompiledDocument known = newest.get(document.id());
+        CompiledDocument known = checked.getOrDefault(document.id(), newest.get(document.id()));
         CompiledDocument compiled =
                 known != null && known.document().equals(document) ? known : compile(document);
         newest.put(document.id(), compiled);
