@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// All transitions of the delivery of one group to one integration. The normal path is Idle,
-/// WaitingForPeers, Queued, AcquiringLease, Sending, Recording, Idle; `docs/reference/delivery.md` has the
-/// table. [#step] has no side effects: an instance only collects the result of one step.
+/// WaitingForPeers, Queued, AcquiringLease, Sending, Recording, Idle; `docs/reference/delivery.md`
+/// has the table. [#step] has no side effects: an instance only collects the result of one step.
 public final class DeliveryMachine {
     private final DeliveryContext context;
     private final Instant now;

@@ -15,7 +15,9 @@ class SecurityManualTest {
     void everyExampleIsValidAndTurnsAuthenticationOn(@TempDir Path folder) throws Exception {
         String manual =
                 Files.readString(
-                        Path.of(System.getProperty("tocsin.root", ".."), "docs/guides/security.md"));
+                        Path.of(
+                                System.getProperty("tocsin.root", ".."),
+                                "docs/guides/security.md"));
         List<String> examples =
                 Pattern.compile("(?s)```yaml\n(.*?)```")
                         .matcher(manual)

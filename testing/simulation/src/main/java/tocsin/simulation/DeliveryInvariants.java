@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Checks the invariants of `docs/reference/delivery.md` from the receivers' side: safety at every request,
-/// and completeness at the end.
+/// Checks the invariants of `docs/reference/delivery.md` from the receivers' side: safety at every
+/// request, and completeness at the end.
 final class DeliveryInvariants {
     /// How long members may disagree after a cluster fault has ended.
     private static final Duration RECOVERY = Duration.ofSeconds(15);

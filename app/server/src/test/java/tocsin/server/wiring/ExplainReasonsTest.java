@@ -384,7 +384,8 @@ class ExplainReasonsTest {
     @Test
     void theManualListsEveryCode() throws IOException {
         String manual =
-                Files.readString(Path.of(System.getProperty("tocsin.root"), "docs/guides/explain.md"));
+                Files.readString(
+                        Path.of(System.getProperty("tocsin.root"), "docs/guides/explain.md"));
         assertThat(Reason.values())
                 .allSatisfy(reason -> assertThat(manual).contains("| `" + reason.code() + "` |"));
     }
