@@ -53,11 +53,12 @@ class TeamFilesTest {
 
     @Test
     void aTeamWithoutRoomForSeriesStillGetsItsPages() throws Throwable {
+        // Each rule reads the one before it, so it is always the third that finds no room.
         rules(
                 "shop",
                 "{record: a, expr: vector(1)}",
-                "{record: b, expr: vector(1)}",
-                "{record: c, expr: vector(1)}",
+                "{record: b, expr: a}",
+                "{record: c, expr: b}",
                 "{alert: Shop, expr: a > 0}");
         rules(
                 "bank",
