@@ -37,6 +37,7 @@ class EndpointRolesTest {
             GET /api/tocsin/v1/config/alertmanager/versions admin
             GET /api/tocsin/v1/template/data editor
             GET /mimir/api/v1/alerts admin
+            GET /uploaded-config admin
             POST /-/reload admin
             POST /actions/{action: acknowledge|silence} editor
             POST /alerts/{fingerprint}/acknowledgement editor
@@ -84,6 +85,7 @@ class EndpointRolesTest {
             POST /silences/{id}/edit editor
             POST /silences/{id}/expire editor
             POST /silences/{id}/extend editor
+            POST /uploaded-config admin
             POST /{page: graph|query} viewer
             PUT /api/v1/admin/tsdb/clean_tombstones admin
             PUT /api/v1/admin/tsdb/delete_series admin

@@ -134,6 +134,29 @@ paths:
         - {name: search, in: query, description: "A part of the namespace or name", schema: {type: string}}
         - {name: page, in: query, description: "The page number", schema: {type: string}}
       responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+  /uploaded-config:
+    get:
+      summary: Versions of the uploaded Alertmanager configuration
+      x-role: admin
+      parameters:
+        - {name: tenant, in: query, description: "The tenant", schema: {type: string}}
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: Roll back the uploaded Alertmanager configuration
+      x-role: admin
+      x-example-status: 404
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              required: [version, base]
+              properties:
+                tenant: {type: string}
+                version: {type: string, description: The version to restore}
+                base: {type: string, description: The version that must still be current}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
   /rule-groups/edit:
     get:
       summary: The rule editor

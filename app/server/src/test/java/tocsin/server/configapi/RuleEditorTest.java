@@ -93,6 +93,34 @@ class RuleEditorTest {
     }
 
     @Test
+    void anAdminComparesAndRestoresUploadedRoutes() throws Exception {
+        String upload =
+                "alertmanager_config: '{route: {receiver: %1$s}, receivers: [{name: %1$s}]}'";
+        Client form =
+                shop.with("Content-Type", "application/x-www-form-urlencoded")
+                        .with("Sec-Fetch-Site", "same-origin");
+        expect(201, shop.post("/mimir/api/v1/alerts", upload.formatted("first")));
+        expect(201, shop.post("/mimir/api/v1/alerts", upload.formatted("<second>")));
+        assertThat(expect(200, shop.get("/rule-groups"))).contains("uploaded-config?tenant");
+        String page = expect(200, shop.get("/uploaded-config"));
+        assertThat(page)
+                .contains("-{route: {receiver: first}", "+{route: {receiver: &lt;second&gt;}");
+        String rollback =
+                Pattern.compile("name=\"(base|version)\" value=\"(\\w+)\"")
+                        .matcher(page)
+                        .results()
+                        .map(field -> field.group(1) + "=" + field.group(2))
+                        .collect(Collectors.joining("&"));
+
+        expect(303, form.post("/uploaded-config", rollback));
+
+        assertThat(expect(200, shop.get("/mimir/api/v1/alerts"))).contains("first");
+        assertThat(expect(409, form.post("/uploaded-config", rollback)))
+                .contains("Nothing was restored");
+        expect(403, shop.get("/uploaded-config?tenant=bank"));
+    }
+
+    @Test
     void aConcurrentEditKeepsTheDraftAndShowsTheOtherChange() throws Exception {
         String page = create("conflict");
         assertThat(page).contains("# Ask &lt;ann&gt; first.").doesNotContain("<ann>");

@@ -10,14 +10,18 @@ import java.util.Optional;
 ///
 /// @param kind its style: `added`, `removed`, `position` or `same`
 record DiffLine(String kind, String text) {
-    /// The file names at the top say nothing on a page about one group.
+    /// The first file names say nothing on a page about one document, unless they are a template's.
     private static final int HEADER_LINES = 2;
 
     static List<DiffLine> between(Optional<Content> before, Optional<Content> after) {
-        return Differences.of("", before, after).stream()
-                .skip(HEADER_LINES)
-                .map(DiffLine::of)
-                .toList();
+        List<String> lines = Differences.of("", before, after);
+        boolean sameText =
+                Differences.of(
+                                "",
+                                before.map(Content::text).orElse(""),
+                                after.map(Content::text).orElse(""))
+                        .isEmpty();
+        return lines.stream().skip(sameText ? 0 : HEADER_LINES).map(DiffLine::of).toList();
     }
 
     private static DiffLine of(String line) {

@@ -7,6 +7,8 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
+import tocsin.config.web.Grant;
+import tocsin.config.web.Role;
 import tocsin.labels.Scope;
 import tocsin.server.configs.Change;
 import tocsin.server.configs.ConfigException;
@@ -14,6 +16,7 @@ import tocsin.server.configs.ConfigService;
 import tocsin.server.configs.DocumentKey;
 import tocsin.server.configs.History;
 import tocsin.server.configs.Tenant;
+import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
@@ -48,6 +51,7 @@ public final class GroupListPage {
     }
 
     /// @param create the link to a new group
+    /// @param routing the link to the versions of the routes; empty if the user may not read them
     record Model(
             String tenant,
             List<String> tenants,
@@ -56,7 +60,8 @@ public final class GroupListPage {
             List<Row> rows,
             Paging paging,
             String what,
-            String create) {}
+            String create,
+            String routing) {}
 
     /// @param overwrote whether its newest version was written without knowing the previous one
     record Row(
@@ -115,7 +120,13 @@ public final class GroupListPage {
                 page.items().stream().map(each -> row(each.getKey(), each.getValue())).toList(),
                 page.paging(),
                 "groups",
-                RuleEditor.link(tenant, "", ""));
+                RuleEditor.link(tenant, "", ""),
+                Caller.current()
+                        .grant(Role.ADMIN)
+                        .filter(held ->
+                                held.includes(new Grant(Role.ADMIN, tenant.scope(configs.label()))))
+                        .map(_ -> RoutingVersionsPage.link(tenant))
+                        .orElse(""));
     }
 
     private static boolean matches(DocumentKey key, String search) {

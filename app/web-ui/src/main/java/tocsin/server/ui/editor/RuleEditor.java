@@ -22,6 +22,7 @@ public record RuleEditor(ConfigService configs, Trials trials, Replays replays) 
     public List<Object> pages(Supplier<Instant> clock, Rendering render) {
         return List.of(
                 new GroupListPage(configs, clock, render),
+                new RoutingVersionsPage(configs, clock, render),
                 new GroupEditorPage(configs, new TrialResults(trials, replays), clock, render));
     }
 
@@ -40,6 +41,7 @@ public record RuleEditor(ConfigService configs, Trials trials, Replays replays) 
         // A 401 would make the console report an expired login.
         int status =
                 refusal.kind() == ConfigException.Kind.NO_TENANT ? 400 : refusal.kind().status();
-        return render.error(status, SECTION, "Cannot open the rule groups", refusal.reason(), uri);
+        return render.error(
+                status, SECTION, "Cannot open the stored configuration", refusal.reason(), uri);
     }
 }
