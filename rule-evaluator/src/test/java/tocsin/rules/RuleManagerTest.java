@@ -45,7 +45,6 @@ class RuleManagerTest {
         world.loop.advance(Duration.ofSeconds(seconds));
     }
 
-    /// Otherwise its alerts would expire and be notified as resolved.
     @Test
     void aReloadCompilesOnlyTheGroupsThatChanged() {
         String groups =
@@ -58,9 +57,10 @@ class RuleManagerTest {
         world.run(changed.toArray(RuleGroupSpec[]::new));
         assertThat(world.compiled).containsExactly("z");
         pass(120);
-        assertThat(world.evaluated).contains("x", "z");
+        assertThat(world.evaluated).contains("x 0", "z 0");
     }
 
+    /// Otherwise its alerts would expire and be notified as resolved.
     @Test
     void aFailingRuleKeepsResendingItsAlerts() {
         world.result("up == 0", NODE, 0);

@@ -165,10 +165,21 @@ class WebSecurityTest {
     @Test
     void aReloadThatDropsAUsersScopeIsRejected() throws Exception {
         start(users(HASH) + "roles: {alice: {role: viewer, scope: {team: shop}}}\n");
-        assertThat(plain(basic("alice", "wonder")).statusCode()).isEqualTo(403);
+        assertThat(statusOfMetrics(basic("alice", "wonder"))).isEqualTo(403);
 
         write(users(HASH) + "roles: {alice: {role: viewer}}\n");
-        assertThat(plain(basic("alice", "wonder")).statusCode()).isEqualTo(403);
+        assertThat(statusOfMetrics(basic("alice", "wonder"))).isEqualTo(403);
+    }
+
+    /// The metrics are refused to callers with a scope.
+    private int statusOfMetrics(String... headers) throws Exception {
+        int port = server.addresses().getFirst().getPort();
+        var request =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics"))
+                        .headers(headers);
+        try (var client = HttpClient.newHttpClient()) {
+            return client.send(request.build(), BodyHandlers.discarding()).statusCode();
+        }
     }
 
     @Test
