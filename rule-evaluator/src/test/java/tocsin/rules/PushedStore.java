@@ -10,9 +10,11 @@ import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.SampleSink.Sample;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /// A member's embedded store: it accepts samples in any order, overwrites them on request and
@@ -21,6 +23,11 @@ final class PushedStore implements SeriesSource {
     private final NavigableMap<Labels, Points> series = new TreeMap<>();
     private ArrivalListener listener = ArrivalListener.NONE;
     private long oldestUnwatched = Long.MAX_VALUE;
+
+    /// The timestamps of all writes in order, if revisions are on.
+    private final List<Long> changes = new ArrayList<>();
+
+    private boolean hasRevisions;
 
     private record Points(Labels labels, NavigableMap<Long, Double> values) implements Series {
         @Override
@@ -64,11 +71,37 @@ final class PushedStore implements SeriesSource {
     }
 
     void append(Sample sample) {
+        changed(sample);
         points(sample).putIfAbsent(sample.timestampMillis(), sample.value());
     }
 
     void replace(Sample sample) {
+        changed(sample);
         points(sample).put(sample.timestampMillis(), sample.value());
+    }
+
+    private void changed(Sample sample) {
+        if (hasRevisions) {
+            changes.add(sample.timestampMillis());
+        }
+    }
+
+    /// Reports changes from now on, so that rules keep condensed windows.
+    void keepRevisions() {
+        hasRevisions = true;
+    }
+
+    @Override
+    public OptionalLong revision() {
+        return hasRevisions ? OptionalLong.of(changes.size()) : OptionalLong.empty();
+    }
+
+    @Override
+    public long oldestChange(long revision, long fromExclusive) {
+        return changes.stream()
+                .skip(revision)
+                .filter(at -> at > fromExclusive)
+                .reduce(Long.MAX_VALUE, Math::min);
     }
 
     private NavigableMap<Long, Double> points(Sample sample) {

@@ -10,10 +10,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
+import tocsin.rules.SampleSink.Sample;
 import tocsin.yaml.Problems;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /// The groups of different teams, which use the same names, do not affect each other.
 class ScopedGroupsTest {
@@ -104,6 +107,92 @@ class ScopedGroupsTest {
                 .filteredOn(point -> point.getValue() > 0)
                 .extracting(point -> point.getLabels().get("rule_group"))
                 .containsExactly("bank/rules.yml;g");
+    }
+
+    /// The team `cart` has no sample, so its timer starts now.
+    @Test
+    void aTimerIsRestoredOnlyFromItsTeamsSamples() {
+        Instant start = cluster.loop.now();
+        pendingSince("", start.minusSeconds(3_000));
+        pendingSince("bank", start.minusSeconds(600));
+        pendingSince("shop", start.minusSeconds(1_800));
+        List<String> teams = List.of("bank", "cart", "shop");
+        teams.forEach(team -> cluster.scrape(load(team, "a"), _ -> 1, second -> second));
+        String rule = "{alert: High, expr: sum(load) == 1, for: 2h}";
+        load(teams.stream().map(team -> group(team, "g", rule)).toArray(RuleGroupSpec[]::new));
+        cluster.pass(120);
+
+        Map<Labels, AlertState> alerts = member.alerts();
+        Map.of("bank", 600, "cart", 0, "shop", 1_800)
+                .forEach((team, seconds) ->
+                        assertThat(alerts.get(Labels.of("alertname", "High", "team", team)))
+                                .as(team)
+                                .isInstanceOfSatisfying(
+                                        AlertState.Pending.class,
+                                        state ->
+                                                assertThat(state.activeAt())
+                                                        .isBetween(
+                                                                start.minusSeconds(seconds + 1),
+                                                                start.minusSeconds(seconds - 90))));
+    }
+
+    /// @param team empty for an alert of the server
+    private void pendingSince(String team, Instant since) {
+        Labels series = Labels.of("__name__", "ALERTS_FOR_STATE", "alertname", "High");
+        cluster.store("a")
+                .append(
+                        new Sample(
+                                team.isEmpty() ? series : series.with("team", team),
+                                cluster.loop.now().toEpochMilli(),
+                                (double) since.getEpochSecond()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sum_over_time(load[6h])", "sum(sum_over_time(load[6h]))"})
+    void aCondensedWindowTakesOnlyItsTeamsLateSamples(String expression) {
+        cluster.store("a").keepRevisions();
+        long start = cluster.loop.now().toEpochMilli();
+        for (int i = 0; i < 1_000; i++) {
+            push("shop", start - i * 15_000L, 1);
+            push("bank", start - i * 15_000L, 2);
+        }
+        String rule = "{record: total, expr: '%s'}".formatted(expression);
+        load(group("shop", "g", rule), group("bank", "g", rule));
+        cluster.pass(120);
+        assertThat(latestTotals()).isEqualTo(Map.of("shop", 1_000.0, "bank", 2_000.0));
+
+        // Only a rule that reads its whole window again would notice this.
+        long middle = start - 500 * 15_000L;
+        Map<Long, Double> stored = cluster.store("a").contents().get(load("shop", "a"));
+        stored.put(middle, 0.0);
+        cluster.pass(60);
+        assertThat(latestTotals()).as("the window is condensed").containsEntry("shop", 1_000.0);
+        stored.put(middle, 1.0);
+
+        push("bank", middle + 1, 50);
+        cluster.pass(60);
+        assertThat(latestTotals()).isEqualTo(Map.of("shop", 1_000.0, "bank", 2_050.0));
+
+        push("shop", middle + 1, 7);
+        cluster.pass(60);
+        assertThat(latestTotals()).isEqualTo(Map.of("shop", 1_007.0, "bank", 2_050.0));
+    }
+
+    private void push(String team, long at, double value) {
+        cluster.push(List.of(new Sample(load(team, "a"), at, value)));
+    }
+
+    /// The last result of each team since the previous call.
+    private Map<String, Double> latestTotals() {
+        Map<String, Double> totals =
+                member.written.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        each -> each.labels().get("team"),
+                                        Sample::value,
+                                        (_, later) -> later));
+        member.written.clear();
+        return totals;
     }
 
     @Test
