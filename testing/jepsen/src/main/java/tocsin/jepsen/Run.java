@@ -1,5 +1,6 @@
 package tocsin.jepsen;
 
+import tocsin.jepsen.check.ConfigChecker;
 import tocsin.jepsen.check.ConvergenceChecker;
 import tocsin.jepsen.check.DurabilityChecker;
 import tocsin.jepsen.check.MutingChecker;
@@ -24,6 +25,7 @@ import tocsin.jepsen.process.Waiting;
 import tocsin.jepsen.process.WebhookSink;
 import tocsin.jepsen.report.Report;
 import tocsin.jepsen.workload.AlertWorkload;
+import tocsin.jepsen.workload.ConfigWorkload;
 import tocsin.jepsen.workload.Convergence;
 import tocsin.jepsen.workload.Deliveries;
 import tocsin.jepsen.workload.PageWorkload;
@@ -134,6 +136,9 @@ final class Run {
             verdicts.add(DurabilityChecker.samples(history));
             verdicts.add(RuleChecker.check(history));
         }
+        if (!history.of(ConfigWorkload.NAME).isEmpty()) {
+            verdicts.add(ConfigChecker.check(history));
+        }
         return verdicts;
     }
 
@@ -142,6 +147,9 @@ final class Run {
                 settings.product()
                         .with(Setup.rules(folder, storage))
                         .with(List.of(Product.PEER_TIMEOUT));
+        if (product.storesConfiguration()) {
+            product = product.with(List.of(ConfigWorkload.FLAG));
+        }
         List<Fault> faults = settings.faults();
         boolean clocks = faults.stream().anyMatch(fault -> fault.need() == Fault.Need.CLOCK);
         return Cluster.of(
@@ -169,6 +177,9 @@ final class Run {
         if (!everywhere) {
             workloads.add(new AlertWorkload(cluster, new Random(seed + 5), history));
             workloads.add(new SampleWorkload(cluster, new Random(seed + 6), history));
+        }
+        if (settings.product().storesConfiguration()) {
+            workloads.add(new ConfigWorkload(cluster, new Random(seed + 7), history));
         }
         return workloads;
     }

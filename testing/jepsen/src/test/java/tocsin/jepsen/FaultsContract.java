@@ -53,6 +53,7 @@ public abstract class FaultsContract {
         var settings = new Run.Settings(product(), seed, LENGTH, faults, true);
         try (var place = place(3 + settings.spares())) {
             assertThat(new Run(settings, folder).on(place.site()).verdicts())
+                    .anyMatch(verdict -> verdict.checker().equals("configs"))
                     .allSatisfy(verdict ->
                             assertThat(verdict.result())
                                     .as("%s in %s", verdict, folder)

@@ -20,6 +20,11 @@ public sealed interface Product {
     /// Whether clients must send alerts to every member.
     boolean needsAlertsEverywhere();
 
+    /// Whether every member has the configuration API, which earlier releases lack.
+    default boolean storesConfiguration() {
+        return false;
+    }
+
     /// The command line of one member.
     List<String> command(Place self, List<Place> all, Path data, Path config);
 
@@ -63,6 +68,11 @@ public sealed interface Product {
         @Override
         public boolean needsAlertsEverywhere() {
             return false;
+        }
+
+        @Override
+        public boolean storesConfiguration() {
+            return true;
         }
 
         @Override
@@ -157,6 +167,11 @@ public sealed interface Product {
         @Override
         public boolean needsAlertsEverywhere() {
             return false;
+        }
+
+        @Override
+        public boolean storesConfiguration() {
+            return true;
         }
 
         @Override
