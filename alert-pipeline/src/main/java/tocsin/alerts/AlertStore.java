@@ -317,6 +317,7 @@ public final class AlertStore {
                 entry.alert().updatedAt().isAfter(fromWritten.updatedAt())
                         ? AlertMerge.of(List.of(fromWritten, entry.alert()), now)
                         : fromWritten);
+        deferredExpiry.persistedChanged(entry);
         // A version that has expired too says nothing about those that are still on their way.
         if (beforeHold != null && entry.alert().isExpired(now.plus(Replication.CLOCKS_APART))) {
             hold(key.alert(), heldUntil);

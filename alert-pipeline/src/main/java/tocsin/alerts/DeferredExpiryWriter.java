@@ -47,6 +47,15 @@ final class DeferredExpiryWriter {
                 .add(alert);
     }
 
+    /// Schedules an alert again if it still outlasts its persisted version. A peer may have ended
+    /// that version without knowing of the refresh, and then the write is due at once.
+    void persistedChanged(Tracked alert) {
+        if (alert.alert().endsAt().isAfter(alert.merged().endsAt())) {
+            alert.hasDeferredExpiry(false);
+            note(alert);
+        }
+    }
+
     private void check(long second) {
         List<Tracked> all = due.remove(second);
         var now = new ArrayList<Tracked>();
