@@ -13,7 +13,7 @@ info:
 tags:
   - {name: Alertmanager, description: Alertmanager's API v2.}
   - {name: Prometheus, description: Prometheus's API v1. Times are RFC 3339 or Unix seconds.}
-  - {name: Mimir, description: "Mimir's configuration API, with --web.enable-config-api. X-Scope-OrgID names the tenant. The Prometheus API is also served below /mimir/prometheus, Alertmanager's below /mimir/alertmanager, and remote write at /mimir/api/v1/push."}
+  - {name: Mimir, description: "Mimir's configuration API, with --web.enable-config-api. X-Scope-OrgID names the tenant. The Prometheus API is also served below /mimir/prometheus, Alertmanager's below /mimir/alertmanager, remote write at /mimir/api/v1/push, and readiness at /mimir/ready."}
   - {name: Tocsin, description: Tocsin's own API. Times are RFC 3339.}
   - {name: Management, description: "Health, metrics, reload and login."}
   - {name: Console, description: Pages and forms for browsers. Forms must come from the same origin. Programs should use the APIs.}

@@ -184,6 +184,34 @@ class MimirClientsTest {
                 .contains("group namespace does not exist");
     }
 
+    /// Pyrra has one namespace for each objective, and accepts only these exact statuses.
+    @Test
+    void pyrraChecksReadinessAndThenStoresAndDeletesAnObjective() throws Exception {
+        Client client = cluster.as("root").of("pyrra");
+        String objective =
+                """
+                name: checkout
+                interval: 30s
+                rules:
+                    - record: requests:increase4w
+                      expr: sum by (code) (increase(requests_total{job="checkout"}[4w]))
+                      labels:
+                        slo: checkout
+                    - alert: SLOMetricAbsent
+                      expr: absent(requests_total{job="checkout"}) == 1
+                      for: 2m
+                """;
+        expect(200, cluster.as("root").get("/mimir/ready"));
+        expect(200, cluster.as("shop").get("/mimir/ready"));
+
+        expect(
+                202,
+                client.with("Content-Type", "application/yaml").post(path("checkout"), objective));
+        assertThat(client.yaml(path("checkout", "checkout"))).isEqualTo(parse(objective));
+        expect(202, client.delete(path("checkout")));
+        assertThat(client.yaml(GROUPS)).isEmpty();
+    }
+
     @Test
     void grafanaDiscoversTheRulerAndSeesASavedRuleRun() throws Throwable {
         Client client = cluster.as("root").of("grafana");

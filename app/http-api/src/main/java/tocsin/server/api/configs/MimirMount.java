@@ -44,7 +44,8 @@ public final class MimirMount extends Handler.Wrapper {
                     new Alias(PROMETHEUS + "/alerts", PROMETHEUS + "/alerts"),
                     new Alias(PROMETHEUS, "/api/v1"),
                     new Alias(BASE + "/alertmanager/api/v2", "/api/v2"),
-                    new Alias(BASE + "/api/v1/push", "/api/v1/write"));
+                    new Alias(BASE + "/api/v1/push", "/api/v1/write"),
+                    new Alias(BASE + "/ready", "/-/ready"));
 
     private static final Pattern BARE_FILTER = Pattern.compile("(^|&)(file|rule_group|rule_name)=");
 
