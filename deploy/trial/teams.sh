@@ -46,7 +46,7 @@ route_file_systems() { stat -f -c %T $(routes_of_members) | sort -u; }
 files_with_secrets() { grep -rlF trial-secret "$data/data" "$data/log/pods" | xargs; }
 events_on() { inside kubectl -n "$1" get events --field-selector "involvedObject.name=$2,reason=InvalidConfiguration,type=Warning" -o 'jsonpath={range .items[*]}{.message}{"\n"}{end}'; }
 count_events() { events_on "$1" "$2" | grep -c "$3"; }
-rejected() { call "$(pod_address "$1")" /metrics | grep '^tocsin_team_documents_rejected' | xargs; }
+rejected() { call "$(pod_address "$1")" /metrics | grep '^tocsin_team_documents_rejected.* [1-9]' | xargs; }
 restarts() { inside kubectl -n monitoring get pods -o 'jsonpath={..restartCount}'; }
 tutorial_pages() { call "$(pod_address tocsin-0)" /api/tocsin/v1/inbox | grep -o '"groupKey"' | wc -l; }
 pages() { sort "$work/pages"; }

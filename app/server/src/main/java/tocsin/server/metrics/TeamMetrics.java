@@ -39,7 +39,8 @@ public record TeamMetrics(TeamStatus status) implements MultiCollector {
                         .help(
                                 "Series, alerts, silences and notifications that a limit refused or"
                                         + " delayed.");
-        for (TeamUsage team : usage()) {
+        List<TeamUsage> teams = usage();
+        for (TeamUsage team : teams) {
             for (TeamUsage.Amount amount : team.amounts()) {
                 Labels labels = Labels.of("scope", team.name(), "limit", amount.limit().key());
                 usage.dataPoint(gauge(labels, amount.used()));
@@ -54,11 +55,12 @@ public record TeamMetrics(TeamStatus status) implements MultiCollector {
                 }
             }
         }
-        return MetricSnapshots.of(usage.build(), limits.build(), reached.build(), rejected());
+        return MetricSnapshots.of(usage.build(), limits.build(), reached.build(), rejected(teams));
     }
 
-    private GaugeSnapshot rejected() {
+    private GaugeSnapshot rejected(List<TeamUsage> teams) {
         var counts = new TreeMap<String, Long>();
+        teams.forEach(team -> counts.put(team.name(), 0L));
         status.rejections(Optional.empty())
                 .forEach(each ->
                         counts.merge(

@@ -40,7 +40,7 @@ class MonitoringIT {
     private static String url;
     private static String manual;
 
-    /// Uses the manual's heartbeat route, and a default receiver that fails.
+    /// Uses the manual's heartbeat route, a default receiver that fails, and one team.
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         String address = "127.0.0.1:" + FreePort.find();
@@ -54,7 +54,12 @@ class MonitoringIT {
                         .replace(
                                 "name: default",
                                 "{name: default, webhook_configs: [{url: '" + url + "/missing'}]}");
-        String settings = "{self_scrape: {interval: 1s}, evaluation: {interval: 1s}}";
+        String settings =
+                """
+                self_scrape: {interval: 1s}
+                evaluation: {interval: 1s}
+                scopes: {label: namespace, teams: {shop: {limits: {max_alerts: 10}}}}
+                """;
         String rules =
                 """
                 groups:
