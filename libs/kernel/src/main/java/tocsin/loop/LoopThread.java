@@ -19,11 +19,18 @@ import java.util.function.Supplier;
 /// An event loop on a platform thread, with a bounded queue. Timers are kept in a tree, because
 /// most are cancelled. A task that throws is logged and counted, and the loop continues.
 ///
+/// Due timers run before queued tasks. While both keep waiting, they get the loop in alternating
+/// time slices, so that neither starves the other.
+///
 /// A platform thread that calls `ask` on an idle loop runs the task itself, which saves two context
 /// switches. A virtual thread does not: if it blocked, it could wait long for a carrier and stall
 /// the loop.
 public final class LoopThread implements EventLoop, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LoopThread.class);
+
+    /// A longer slice delays requests beside busy timers. A shorter one interrupts ordinary bursts
+    /// of timers.
+    private static final long SLICE_NANOS = Duration.ofMillis(20).toNanos();
 
     /// Held while a task runs. Always acquired before `lock`.
     private final ReentrantLock turns = new ReentrantLock();
@@ -44,6 +51,15 @@ public final class LoopThread implements EventLoop, AutoCloseable {
     private Instant turn = Instant.now();
     private long failures;
     private long busy;
+    private Slice slice = Slice.NONE;
+    private long sliceStartNanos;
+
+    /// What runs while both timers and tasks wait.
+    private enum Slice {
+        NONE,
+        TIMERS,
+        TASKS
+    }
 
     /// Queue and task statistics, for metrics.
     public record Load(
@@ -212,18 +228,30 @@ public final class LoopThread implements EventLoop, AutoCloseable {
         }
     }
 
-    /// Due timers come first. Null if the awaited timer was cancelled.
+    /// Null if the awaited timer was cancelled.
     private @Nullable Runnable next() {
         lock.lock();
         try {
             Due first = timers.isEmpty() ? null : timers.first();
-            if (first != null && first.dueNanos - System.nanoTime() <= 0) {
+            long now = System.nanoTime();
+            boolean isDue = first != null && first.dueNanos - now <= 0;
+            updateSlice(isDue && !tasks.isEmpty(), now);
+            if (first != null && isDue && slice != Slice.TASKS) {
                 timers.remove(first);
                 return first.task;
             }
             return tasks.poll();
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void updateSlice(boolean bothWait, long now) {
+        if (!bothWait) {
+            slice = Slice.NONE;
+        } else if (slice == Slice.NONE || now - sliceStartNanos >= SLICE_NANOS) {
+            slice = slice == Slice.TIMERS ? Slice.TASKS : Slice.TIMERS;
+            sliceStartNanos = now;
         }
     }
 

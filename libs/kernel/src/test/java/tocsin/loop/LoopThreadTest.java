@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 class LoopThreadTest {
@@ -61,6 +62,43 @@ class LoopThreadTest {
             loop.after(Duration.ZERO, () -> seen.add("early"));
             assertThat(last.join()).containsExactly("early", "late");
         }
+    }
+
+    @Test
+    void aDueTimerRunsBeforeQueuedTasks() {
+        var seen = new ArrayList<String>();
+        var last = new CompletableFuture<List<String>>();
+        try (var loop = new LoopThread("test", 10)) {
+            loop.execute(() -> {
+                loop.execute(() -> seen.add("task"));
+                loop.execute(() -> last.complete(List.copyOf(seen)));
+                loop.after(Duration.ZERO, () -> seen.add("timer"));
+            });
+            assertThat(last.join()).containsExactly("timer", "task");
+        }
+    }
+
+    @Test
+    void timersThatAreAlwaysDueAndTasksThatNeverEndBothMakeProgress() {
+        var timers = new CountDownLatch(100);
+        var tasks = new CountDownLatch(100);
+        try (var loop = new LoopThread("test", 10)) {
+            loop.execute(() -> {
+                repeat(loop, tasks);
+                repeat(task -> loop.after(Duration.ZERO, task), timers);
+            });
+            assertThat(
+                            CompletableFuture.runAsync(() -> {
+                                await(timers);
+                                await(tasks);
+                            }))
+                    .succeedsWithin(Duration.ofSeconds(30));
+        }
+    }
+
+    private static void repeat(Executor next, CountDownLatch runs) {
+        runs.countDown();
+        next.execute(() -> repeat(next, runs));
     }
 
     @Test
