@@ -1,10 +1,12 @@
 package tocsin.rules;
 
 import tocsin.memory.MemoryBudget;
+import tocsin.quota.Quotas;
 import tocsin.replica.MapSchema;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -36,6 +38,10 @@ public interface RuleEngine {
         void inherit(List<InheritedTimer> timers);
 
         void routingLoaded(long hash);
+
+        void limit(Quotas quotas);
+
+        CompletableFuture<Map<String, Long>> runningByTeam();
 
         CompletableFuture<List<RuleMemberView>> members();
 

@@ -2,9 +2,11 @@ package tocsin.rules;
 
 import tocsin.loop.EventLoop;
 import tocsin.memory.MemoryBudget;
+import tocsin.quota.Quotas;
 import tocsin.replica.Replication;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -59,6 +61,16 @@ public final class RuleManager {
     /// Sets the hash of the routing configuration, which members compare with each other.
     public void routingLoaded(long hash) {
         engine.routingLoaded(hash);
+    }
+
+    /// Limits the rules of each team from now on.
+    public void limit(Quotas quotas) {
+        engine.limit(quotas);
+    }
+
+    /// The number of rules whose queries are running on this member, for each team that has any.
+    public CompletableFuture<Map<String, Long>> runningByTeam() {
+        return engine.runningByTeam();
     }
 
     /// The live members that advertise their configuration, by name.

@@ -14,6 +14,8 @@ public enum Limit {
     SILENCES,
     /// Alerting and recording rules.
     RULES,
+    /// Rules whose queries run on one member at the same time.
+    CONCURRENT_RULES,
     /// The text of all rules, routes and templates.
     CONFIG_BYTES,
     /// Notifications about the team's alerts.

@@ -167,7 +167,7 @@ public final class Assembly {
                         replays,
                         console,
                         memory,
-                        TeamsPart.open(config, store.store(), pipeline, registry),
+                        TeamsPart.open(config, store.store(), pipeline, rules, registry),
                         stored,
                         settings);
         var readiness = new HealthCheckRegistry();

@@ -10,6 +10,7 @@ import tocsin.cluster.RendezvousHash;
 import tocsin.config.TocsinFile;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
+import tocsin.quota.Quotas;
 import tocsin.rules.AlertSink;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.InheritedTimer;
@@ -26,6 +27,7 @@ import tocsin.server.storages.RoutedStorages;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -166,6 +168,14 @@ public final class RulesPart {
     /// The configuration and sample coverage of each live member.
     public List<RuleMemberView> members() {
         return rules.members().join();
+    }
+
+    void limit(Quotas quotas) {
+        rules.limit(quotas);
+    }
+
+    Map<String, Long> runningByTeam() throws InterruptedException {
+        return await(rules.runningByTeam());
     }
 
     /// The current state of all groups.

@@ -23,8 +23,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Gives the limits of teams to the store and the pipeline, and collects their usage.
-record TeamsPart(ConfigPart config, LocalStore store, PipelinePart pipeline, TeamQuotas quotas)
+/// Gives the limits of teams to the store, the pipeline and the rules, and collects their usage.
+record TeamsPart(
+        ConfigPart config,
+        LocalStore store,
+        PipelinePart pipeline,
+        RulesPart rules,
+        TeamQuotas quotas)
         implements TeamStatus {
     /// Any label value is a team. Listed teams and those with configuration are always shown.
     private static final int MAX_SHOWN = 1_000;
@@ -33,11 +38,13 @@ record TeamsPart(ConfigPart config, LocalStore store, PipelinePart pipeline, Tea
             ConfigPart config,
             LocalStore store,
             PipelinePart pipeline,
+            RulesPart rules,
             PrometheusRegistry registry) {
         var quotas = new TeamQuotas(config::scopes, InstantSource.system());
         store.limit(quotas);
         pipeline.loop().surely(() -> pipeline.pipeline().limit(quotas));
-        var part = new TeamsPart(config, store, pipeline, quotas);
+        rules.limit(quotas);
+        var part = new TeamsPart(config, store, pipeline, rules, quotas);
         registry.register(new TeamMetrics(part));
         return part;
     }
@@ -51,6 +58,7 @@ record TeamsPart(ConfigPart config, LocalStore store, PipelinePart pipeline, Tea
         }
         var used = new EnumMap<Limit, Map<String, Long>>(Limit.class);
         used.putAll(PipelineAlerting.answer(pipeline.loop().ask(pipeline.pipeline()::usageByTeam)));
+        used.put(Limit.CONCURRENT_RULES, rules.runningByTeam());
         for (CompiledDocument each : config.teams().inForce().documents()) {
             each.document()
                     .owner()

@@ -49,6 +49,7 @@ public record RuleContext(
         StoredAlerts stored,
         GroupProgress progress,
         Permits permits,
+        TeamQueries teamQueries,
         RuleMemory memory,
         EvaluationMetrics metrics) {
     /// Opens the replicated maps of alerts and progress. Call it on the rules loop.
@@ -81,6 +82,7 @@ public record RuleContext(
                         replication.open(new GroupCheckpointSchema(), loop),
                         replication.open(new RulesVersionSchema(), loop)),
                 new Permits(config),
+                new TeamQueries(loop, RuleTiming.DEFAULT.reportedWait()),
                 memory,
                 new EvaluationMetrics(around.metrics().registry()));
     }

@@ -84,11 +84,19 @@ final class RuleRun {
         if (rule.hasUnknownSeries() && rule.isAlerting() && permitted.getAsBoolean()) {
             rule.inherit(context.stored().series(group, rule, tick));
         }
+        context.teamQueries().submit(group.spec(), this::query);
+    }
+
+    private void query(Runnable finished) {
         var query = new RuleQuery(group, rule, tick, context, late, memory);
         context.io()
                 .execute(() -> {
                     RuleQuery.Outcome outcome = run(query);
-                    context.loop().execute(() -> apply(outcome));
+                    context.loop()
+                            .surely(() -> {
+                                finished.run();
+                                apply(outcome);
+                            });
                 });
     }
 

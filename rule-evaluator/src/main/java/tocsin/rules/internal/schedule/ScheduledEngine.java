@@ -5,6 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
+import tocsin.quota.Quotas;
 import tocsin.replica.Replication;
 import tocsin.rules.InheritedTimer;
 import tocsin.rules.RuleEngine;
@@ -159,6 +160,16 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
     @Override
     public void routingLoaded(long hash) {
         context.loop().surely(() -> members.routingLoaded(hash));
+    }
+
+    @Override
+    public void limit(Quotas quotas) {
+        context.loop().surely(() -> context.teamQueries().limit(quotas));
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Long>> runningByTeam() {
+        return context.loop().ask(context.teamQueries()::running);
     }
 
     @Override

@@ -14,12 +14,15 @@ import java.time.Duration;
 ///   the alerts of one that was deleted
 /// @param isolationHold how long a member without peers and senders holds its alerts. Raising it
 ///   delays resolutions after a real outage; lowering it resolves incidents that go on
+/// @param reportedWait how long a rule waits for its team's other rules before the team's limit
+///   counts as reached. Lowering it raises an alert about rules that merely coincide
 public record RuleTiming(
         Duration pollInterval,
         Duration driftLogDelay,
         Duration catchUpBudget,
         Duration renameGap,
         Duration isolationHold,
+        Duration reportedWait,
         Ownership ownership,
         Settling settling,
         Rewinding rewinding) {
@@ -30,6 +33,7 @@ public record RuleTiming(
                     /* catchUpBudget= */ Duration.ofMinutes(1),
                     /* renameGap= */ Duration.ofHours(1),
                     /* isolationHold= */ Duration.ofHours(1),
+                    /* reportedWait= */ Duration.ofSeconds(5),
                     new Ownership(
                             /* syncTimeout= */ Duration.ofSeconds(3),
                             /* firstSyncTimeout= */ Duration.ofSeconds(15),

@@ -123,6 +123,7 @@ public final class TeamsPage {
             case ALERTS -> "Alerts";
             case SILENCES -> "Silences";
             case RULES -> "Rules";
+            case CONCURRENT_RULES -> "Rules running now";
             case CONFIG_BYTES -> "Configuration bytes";
             case NOTIFICATIONS_PER_MINUTE -> "Notifications a minute";
         };
