@@ -96,13 +96,15 @@ class RuleEditorTest {
     void anAdminComparesAndRestoresUploadedRoutes() throws Exception {
         String upload =
                 "alertmanager_config: '{route: {receiver: %1$s}, receivers: [{name: %1$s}]}'";
+        // The bank's routes, because the shop's decide what the other tests' replays notify.
+        Client bank = cluster.as("bank");
         Client form =
-                shop.with("Content-Type", "application/x-www-form-urlencoded")
+                bank.with("Content-Type", "application/x-www-form-urlencoded")
                         .with("Sec-Fetch-Site", "same-origin");
-        expect(201, shop.post("/mimir/api/v1/alerts", upload.formatted("first")));
-        expect(201, shop.post("/mimir/api/v1/alerts", upload.formatted("<second>")));
-        assertThat(expect(200, shop.get("/rule-groups"))).contains("uploaded-config?tenant");
-        String page = expect(200, shop.get("/uploaded-config"));
+        expect(201, bank.post("/mimir/api/v1/alerts", upload.formatted("first")));
+        expect(201, bank.post("/mimir/api/v1/alerts", upload.formatted("<second>")));
+        assertThat(expect(200, bank.get("/rule-groups"))).contains("uploaded-config?tenant");
+        String page = expect(200, bank.get("/uploaded-config"));
         assertThat(page)
                 .contains("-{route: {receiver: first}", "+{route: {receiver: &lt;second&gt;}");
         String rollback =
@@ -114,10 +116,10 @@ class RuleEditorTest {
 
         expect(303, form.post("/uploaded-config", rollback));
 
-        assertThat(expect(200, shop.get("/mimir/api/v1/alerts"))).contains("first");
+        assertThat(expect(200, bank.get("/mimir/api/v1/alerts"))).contains("first");
         assertThat(expect(409, form.post("/uploaded-config", rollback)))
                 .contains("Nothing was restored");
-        expect(403, shop.get("/uploaded-config?tenant=bank"));
+        expect(403, bank.get("/uploaded-config?tenant=shop"));
     }
 
     @Test
