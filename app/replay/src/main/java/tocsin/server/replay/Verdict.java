@@ -1,8 +1,10 @@
 package tocsin.server.replay;
 
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.server.replay.ReplayReport.Episode;
 import tocsin.server.replay.ReplayReport.Run;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The summary of a replay.
@@ -143,11 +146,33 @@ public record Verdict(
             return "Different receivers, same total: " + total;
         }
         Run old = report.before().get();
-        if (!old.fired().equals(report.after().fired())) {
+        Run changed = report.after();
+        if (!old.fired().equals(changed.fired()) || differ(old, changed, Episode::labels)) {
             return "Different alerts, same total: " + total;
         }
-        boolean same = Set.copyOf(old.notices()).equals(Set.copyOf(report.after().notices()));
+        boolean same =
+                Set.copyOf(old.notices()).equals(Set.copyOf(changed.notices()))
+                        && !differ(old, changed, episode -> since(report.from(), episode));
         return (same ? "No change: " : "Different timing or contents, same total: ") + total;
+    }
+
+    /// Compares all periods of firing, because an alert that fires throughout the range never
+    /// starts in it. Lists that were cut short are compared only by their full length.
+    private static boolean differ(Run before, Run after, Function<Episode, ?> aspect) {
+        if (before.moreEpisodes() > 0 || after.moreEpisodes() > 0) {
+            return before.episodes().size() + before.moreEpisodes()
+                    != after.episodes().size() + after.moreEpisodes();
+        }
+        return !before.episodes().stream()
+                .map(aspect)
+                .collect(Collectors.toSet())
+                .equals(after.episodes().stream().map(aspect).collect(Collectors.toSet()));
+    }
+
+    private static Episode since(Instant from, Episode episode) {
+        return episode.start().isBefore(from)
+                ? new Episode(episode.name(), episode.labels(), from, episode.end())
+                : episode;
     }
 
     static String count(int count, String noun) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.config.AlertmanagerFile;
 import tocsin.history.EventStore;
@@ -183,6 +185,33 @@ class ReplayRunTest {
                 .contains("class=\"lane before\"")
                 .contains("<tr class=changed><td>HighLoad<td>2026-01-05<td class=n>1<td class=n>–")
                 .doesNotContain("<script");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    expr: load > 100 | expr: load > 0                  | Different alerts
+                    expr: load > 0   | expr: load > 100                | Different alerts
+                    expr: load > 5   | expr: load > 5, labels: {a: b}  | Different alerts
+                    expr: load > 5   | expr: load > 5, for: 10m        | Different timing
+                    expr: load > 5   | expr: load > 5, keep_firing_for: 10m | Different timing
+                    expr: load > 0   | expr: load > 0, for: 10m        | No change
+                    expr: load > 5   | expr: load > 6                  | No change
+                    """)
+    void aChangeThatNotifiesNobodyIsStillAChange(String before, String after, String verdict)
+            throws Exception {
+        String rule = "groups: [{name: g, rules: [{alert: A, %s}]}]";
+        var report =
+                new ReplayReport(
+                        DAY.plusSeconds(3_600),
+                        DAY.plusSeconds(5 * 3_600),
+                        NIGHT,
+                        alone(rule.formatted(after)),
+                        Optional.of(alone(rule.formatted(before))));
+
+        assertThat(Verdict.of(report).sentence()).startsWith(verdict);
     }
 
     @Test

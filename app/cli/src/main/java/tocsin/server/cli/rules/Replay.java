@@ -165,13 +165,7 @@ public final class Replay implements Callable<Integer> {
             throws InterruptedException {
         boolean compares = !beforeRules.isEmpty() || beforeConfig.isPresent();
         Change changed = change(rules, config, own);
-        Change original =
-                compares
-                        ? change(
-                                beforeRules.isEmpty() ? rules : beforeRules,
-                                beforeConfig.or(() -> config),
-                                own)
-                        : changed;
+        Change original = compares ? original(changed, own) : changed;
         ReplayRun.Input input = input(start, end, original, changed, own, network);
         Optional<Run> before =
                 compares ? Optional.of(run(input, original, "before")) : Optional.empty();
@@ -193,6 +187,18 @@ public final class Replay implements Callable<Integer> {
             return INCOMPLETE;
         }
         return 0;
+    }
+
+    private Change original(Change changed, TocsinFile.Read own) {
+        Change read =
+                change(
+                        beforeRules.isEmpty() ? rules : beforeRules,
+                        beforeConfig.or(() -> config),
+                        own);
+        return new Change(
+                MovedGroups.aligned(read.groups(), changed.groups(), storages(own)),
+                read.settings(),
+                read.routing());
     }
 
     private Instant time(String flag, String text, Instant end) {
