@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import jakarta.ws.rs.core.StreamingOutput;
 
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -77,12 +76,6 @@ final class FastPathRouter extends Handler.Wrapper {
                             ? ErrorShape.plain(503, deadlines.message(), List.of())
                             : Errors.toResponse(e, failed);
             response.reset();
-            if (request.getConnectionMetaData().getHttpVersion() != HttpVersion.HTTP_2
-                    && !request.consumeAvailable()) {
-                // The rest of the body will not be read, so the client must not reuse the
-                // connection.
-                response.getHeaders().put(HttpHeader.CONNECTION, "close");
-            }
             send(handler, error, request, response);
         }
         callback.succeeded();

@@ -102,7 +102,7 @@ final class JettyFactory extends AbstractServerFactory {
         var paths = new PathNormalizer(settings.prefix(), router);
         var guarded = new CrossSiteFilter(settings.prefix(), security, security.guard(paths));
         var clients = new SlowClientLimiter(maxSlowClients(), registry, guarded);
-        server.setHandler(addGracefulHandler(clients));
+        server.setHandler(addGracefulHandler(new UnreadBodies(clients)));
         return server;
     }
 

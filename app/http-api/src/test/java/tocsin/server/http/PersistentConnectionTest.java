@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -91,15 +92,19 @@ class PersistentConnectionTest {
         socket.getOutputStream().write(text.getBytes(UTF_8));
     }
 
-    /// Reads one response and returns its status line and body.
-    private String readResponse() throws IOException {
+    private String readHead() throws IOException {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
             int next = socket.getInputStream().read();
             assertThat(next).as("the connection ended after: %s", head).isNotNegative();
             head.append((char) next);
         }
-        String fields = head.toString();
+        return head.toString();
+    }
+
+    /// Reads one response and returns its status line and body.
+    private String readResponse() throws IOException {
+        String fields = readHead();
         assertThat(fields).contains("\r\nDate: ");
         int length = Integer.parseInt(fields.replaceAll("(?s).*Content-Length: (\\d+).*", "$1"));
         String status = fields.substring(0, fields.indexOf("\r\n"));
@@ -169,6 +174,31 @@ class PersistentConnectionTest {
     void extraHeadersDoNotChangeTheResponse(String field) throws IOException {
         send(post("yes", field) + post("yes"));
         assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
+        assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
+    }
+
+    /// Otherwise a proxy sends its next request, which may be anyone's, into a closed connection.
+    @ParameterizedTest
+    @CsvSource({
+        "POST /x/post, Sec-Fetch-Site: cross-site, 403",
+        "POST /outside, Accept: */*, 404",
+        "POST /x/missing, Accept: */*, 404",
+        "POST /x//post, Accept: */*, 301",
+        "PUT /x/post, Accept: */*, 405",
+        "GET /x/-/healthy, Accept: */*, 200"
+    })
+    void aResponseBeforeTheBodyAnnouncesThatTheConnectionWillClose(
+            String request, String field, int status) throws IOException {
+        send(request + " HTTP/1.1\r\nHost: here\r\n" + field + "\r\nContent-Length: 3\r\n\r\n");
+
+        assertThat(readHead()).startsWith("HTTP/1.1 " + status).contains("Connection: close");
+    }
+
+    @Test
+    void aRefusedRequestThatArrivedWholeKeepsTheConnection() throws IOException {
+        send(post("no", "Sec-Fetch-Site: cross-site\r\n") + post("yes"));
+
+        assertThat(readResponse()).startsWith("HTTP/1.1 403");
         assertThat(readResponse()).isEqualTo("HTTP/1.1 200 OK|");
     }
 
