@@ -6,9 +6,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,6 +19,8 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+
+import javax.net.ssl.SSLHandshakeException;
 
 /// One end of a connection. It passes messages on only after a greeting with the same cluster
 /// label, and reads at most a few kilobytes before that.
@@ -156,10 +161,10 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
             reader.incompatible(mismatch.version(), context.channel());
         } else if (cause instanceof TooLongFrameException) {
             reader.refused("size");
-        } else if (cause instanceof DecoderException
-                || cause instanceof javax.net.ssl.SSLException) {
+        } else if (isTlsMismatch(cause)) {
             reader.mismatched("tls", context.channel());
-        } else if (cause instanceof IllegalArgumentException) {
+        } else if (cause instanceof IllegalArgumentException
+                || cause instanceof CorruptedFrameException) {
             reader.refused("frame");
         }
         LOG.atDebug()
@@ -168,5 +173,14 @@ final class Stream extends SimpleChannelInboundHandler<ByteBuf> {
                 .log("A connection between members ended");
         ready.completeExceptionally(cause);
         var _ = context.close();
+    }
+
+    /// Other TLS errors also occur between members whose settings match, when one of them is too
+    /// busy to finish a handshake or closes the connection.
+    private static boolean isTlsMismatch(Throwable failure) {
+        Throwable cause = failure instanceof DecoderException ? failure.getCause() : failure;
+        return cause instanceof NotSslRecordException
+                || (cause instanceof SSLHandshakeException
+                        && !(cause instanceof SslHandshakeTimeoutException));
     }
 }

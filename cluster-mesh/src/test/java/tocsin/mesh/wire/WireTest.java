@@ -3,6 +3,9 @@ package tocsin.mesh.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.ClientAuth;
@@ -43,6 +46,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+
+import javax.net.ssl.SSLEngine;
 
 final class WireTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -122,6 +127,58 @@ final class WireTest {
         assertThat(failure(wire("d", "x", Trust.CLEAR_TEXT), b, "echo")).isNotNull();
         assertThatThrownBy(() -> new SharedSecret("short"))
                 .hasMessageContaining("at least 16 characters");
+    }
+
+    @Test
+    void anotherSecretAndClearTextAreReportedAsMismatches() throws Exception {
+        var trust = new SharedSecret("correct horse battery staple");
+        Trust other = new SharedSecret("incorrect horse battery staple");
+        assertThat(failure(wire("a", "x", other), member("b", "x", trust), "echo")).isNotNull();
+        for (String side : List.of("client", "server")) {
+            assertThat(refusals.poll(10, TimeUnit.SECONDS)).as(side).isEqualTo("tls");
+        }
+
+        String c = member("c", "x", trust);
+        hungUpAfter(Integer.parseInt(c.substring(c.indexOf(':') + 1)), new byte[16]);
+        assertThat(refusals.poll(10, TimeUnit.SECONDS)).isEqualTo("tls");
+    }
+
+    /// A busy member gives up on handshakes and closes connections, with the right secret.
+    @Test
+    void aPeerThatGivesUpIsNotReportedAsAMismatch() throws Exception {
+        var trust = new SharedSecret("correct horse battery staple");
+        String b = member("b", "x", trust);
+        int port = Integer.parseInt(b.substring(b.indexOf(':') + 1));
+        for (int replies = 0; replies < 3; replies++) {
+            var client = new EmbeddedChannel();
+            SSLEngine engine = trust.client(client, "localhost", port).orElseThrow().engine();
+            client.pipeline().addLast(new SslHandler(engine));
+            try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                socket.setSoTimeout(10_000);
+                for (int i = 0; i < replies; i++) {
+                    forward(client, socket);
+                    var reply = new byte[1 << 16];
+                    int length = socket.getInputStream().read(reply);
+                    if (i < replies - 1) {
+                        client.writeInbound(Unpooled.wrappedBuffer(reply, 0, length));
+                    }
+                }
+                var _ = client.close();
+                forward(client, socket);
+                socket.shutdownOutput();
+                socket.getInputStream().readAllBytes();
+            }
+        }
+
+        assertThat(ask(wire("a", "x", trust), b, "echo", "1")).isEqualTo("b heard 1");
+        assertThat(refusals).isEmpty();
+    }
+
+    private static void forward(EmbeddedChannel from, Socket to) throws IOException {
+        ByteBuf records = Unpooled.wrappedBuffer(from.outboundMessages().toArray(ByteBuf[]::new));
+        from.outboundMessages().clear();
+        to.getOutputStream().write(ByteBufUtil.getBytes(records));
+        records.release();
     }
 
     @Test
