@@ -67,6 +67,11 @@ public record Scope(String label, List<String> values) {
         return values.size() == 1 ? Optional.of(values.getFirst()) : Optional.empty();
     }
 
+    /// The team, if there is just one and `teamLabel` is the label that names it.
+    public Optional<String> team(String teamLabel) {
+        return label.equals(teamLabel) ? onlyValue() : Optional.empty();
+    }
+
     /// Matches exactly what is in this scope, in Alertmanager and in PromQL.
     public Matcher matcher() {
         return values.size() == 1

@@ -38,6 +38,13 @@ class ScopeTest {
     }
 
     @Test
+    void onlyOneValueOfTheTeamLabelNamesATeam() {
+        assertThat(Scope.of("team", "a").team("team")).contains("a");
+        assertThat(Scope.of("region", "a").team("team")).isEmpty();
+        assertThat(new Scope("team", List.of("a", "b")).team("team")).isEmpty();
+    }
+
+    @Test
     void aMissingLabelIsSetOnlyIfTheTeamIsClear() {
         assertThat(Scope.of("team", "a").admit(Labels.of("x", "y")))
                 .isEqualTo(Labels.of("team", "a", "x", "y"));

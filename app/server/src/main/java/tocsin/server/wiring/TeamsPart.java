@@ -62,8 +62,7 @@ record TeamsPart(
         for (CompiledDocument each : config.teams().inForce().documents()) {
             each.document()
                     .owner()
-                    .filter(owner -> owner.label().equals(scopes.label()))
-                    .flatMap(Scope::onlyValue)
+                    .flatMap(owner -> owner.team(scopes.label()))
                     .ifPresent(team -> {
                         used.computeIfAbsent(Limit.RULES, _ -> new HashMap<>())
                                 .merge(team, each.rules(), Long::sum);

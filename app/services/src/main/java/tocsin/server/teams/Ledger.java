@@ -72,15 +72,11 @@ final class Ledger {
     /// team that is above a limit can still make changes that use no more.
     Optional<String> excess(
             CompiledDocument document, Optional<CompiledDocument> previous, Scopes scopes) {
-        Scope owner =
-                document.document()
-                        .owner()
-                        .filter(scope -> scope.label().equals(scopes.label()))
-                        .orElse(null);
-        if (owner == null) {
+        String team = team(document, scopes).orElse(null);
+        if (team == null) {
             return Optional.empty();
         }
-        String team = owner.values().getFirst();
+        Scope owner = scopes.of(team);
         for (Limit limit : COUNTED) {
             long growth =
                     amounts(document).getOrDefault(limit, 0L)
@@ -97,12 +93,14 @@ final class Ledger {
 
     /// Whether the document's team has a limit that counts it.
     static boolean isLimited(CompiledDocument document, Scopes scopes) {
-        return document.document()
-                .owner()
-                .flatMap(Scope::onlyValue)
+        return team(document, scopes)
                 .map(scopes::limitsOf)
                 .filter(limits -> COUNTED.stream().anyMatch(limit -> limits.of(limit) > 0))
                 .isPresent();
+    }
+
+    private static Optional<String> team(CompiledDocument document, Scopes scopes) {
+        return document.document().owner().flatMap(owner -> owner.team(scopes.label()));
     }
 
     private static Map<Limit, Long> amounts(CompiledDocument document) {

@@ -1,6 +1,5 @@
 package tocsin.rules.internal.evaluation;
 
-import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
@@ -50,10 +49,7 @@ public final class TeamQueries {
     }
 
     void submit(RuleGroupSpec group, Query query) {
-        Optional<String> name =
-                group.scope()
-                        .filter(scope -> scope.label().equals(quotas.label()))
-                        .flatMap(Scope::onlyValue);
+        Optional<String> name = group.scope().flatMap(scope -> scope.team(quotas.label()));
         if (name.isEmpty()) {
             query.start(() -> {});
         } else {
