@@ -15,13 +15,12 @@ record DiffLine(String kind, String text) {
 
     static List<DiffLine> between(Optional<Content> before, Optional<Content> after) {
         List<String> lines = Differences.of("", before, after);
-        boolean sameText =
-                Differences.of(
-                                "",
-                                before.map(Content::text).orElse(""),
-                                after.map(Content::text).orElse(""))
-                        .isEmpty();
+        boolean sameText = textLines(before).equals(textLines(after));
         return lines.stream().skip(sameText ? 0 : HEADER_LINES).map(DiffLine::of).toList();
+    }
+
+    private static List<String> textLines(Optional<Content> content) {
+        return content.map(Content::text).orElse("").lines().toList();
     }
 
     private static DiffLine of(String line) {
