@@ -97,8 +97,9 @@ public final class ConfigDrift {
                         .addKeyValue("config", config)
                         .addKeyValue("peers", peers)
                         .log(
-                                "Configuration differs between members; deploy the same files to"
-                                        + " all members and reload");
+                                "Configuration differs between members; unless a change is still"
+                                        + " being applied, deploy the same files to all members and"
+                                        + " reload");
             }
         }
     }
