@@ -294,10 +294,7 @@ public final class GroupEditorPage {
                                         history.content(), Optional.of(Content.of(draft.text()))),
                         history.content().flatMap(_ -> configs.rejection(draft.key())),
                         draft.text().length() > Content.MAX_BYTES ? List.of() : choices(draft),
-                        history.versions().stream()
-                                .map(each ->
-                                        VersionView.of(history, each, history.before(each), now))
-                                .toList(),
+                        VersionView.all(history, now),
                         Link.to("rule-groups")
                                 .with("tenant", draft.tenant().toString())
                                 .toString());

@@ -102,11 +102,7 @@ public final class RoutingVersionsPage {
 
     private Page page(DocumentKey key, String problem) {
         History history = configs.history(key);
-        Instant now = clock.get();
-        List<VersionView> versions =
-                history.versions().stream()
-                        .map(each -> VersionView.of(history, each, history.before(each), now))
-                        .toList();
+        List<VersionView> versions = VersionView.all(history, clock.get());
         return Page.still(
                 "uploaded-config",
                 TITLE,

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// A version of a group, as the editor shows it.
+/// A version of a document, as the editor shows it.
 ///
 /// @param overwrote whether it was written without knowing the previous version
 /// @param lines its difference from another version
@@ -20,6 +20,13 @@ record VersionView(
         boolean current,
         boolean overwrote,
         List<DiffLine> lines) {
+    /// All versions, each with its difference from the previous one.
+    static List<VersionView> all(History history, Instant now) {
+        return history.versions().stream()
+                .map(each -> of(history, each, history.before(each), now))
+                .toList();
+    }
+
     static VersionView of(
             History history, Change version, Optional<Change> comparedWith, Instant now) {
         return new VersionView(
