@@ -40,6 +40,11 @@ public record RuleGroupSpec(
         this(file, name, interval, queryOffset, limit, rules, Optional.empty());
     }
 
+    /// This group in another file, which also changes its key and its evaluation times.
+    public RuleGroupSpec inFile(String other) {
+        return new RuleGroupSpec(other, name, interval, queryOffset, limit, rules, scope);
+    }
+
     /// This group as a team's: its rules read only the team's series, and label their results.
     ///
     /// @throws IllegalArgumentException if the scope has several values

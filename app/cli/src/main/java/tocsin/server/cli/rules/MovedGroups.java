@@ -34,7 +34,7 @@ final class MovedGroups {
         for (RuleGroupSpec group : before) {
             Queue<String> free = files.get(Identity.of(group, storages));
             String file = free == null || newKeys.contains(group.key()) ? null : free.poll();
-            aligned.add(file == null ? group : inFile(file, group));
+            aligned.add(file == null ? group : group.inFile(file));
         }
         return aligned;
     }
@@ -47,16 +47,5 @@ final class MovedGroups {
 
     private static Set<String> keys(List<RuleGroupSpec> groups) {
         return groups.stream().map(RuleGroupSpec::key).collect(Collectors.toSet());
-    }
-
-    private static RuleGroupSpec inFile(String file, RuleGroupSpec group) {
-        return new RuleGroupSpec(
-                file,
-                group.name(),
-                group.interval(),
-                group.queryOffset(),
-                group.limit(),
-                group.rules(),
-                group.scope());
     }
 }

@@ -8,7 +8,6 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.labels.Matcher;
-import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.server.api.prometheus.RuleViews;
 import tocsin.server.api.prometheus.RulesResource;
@@ -68,16 +67,8 @@ public final class TenantRulesResource {
     }
 
     private static RuleGroupView inFile(RuleGroupView group, String file) {
-        RuleGroupSpec spec = group.spec();
         return new RuleGroupView(
-                new RuleGroupSpec(
-                        file,
-                        spec.name(),
-                        spec.interval(),
-                        spec.queryOffset(),
-                        spec.limit(),
-                        spec.rules(),
-                        spec.scope()),
+                group.spec().inFile(file),
                 group.interval(),
                 group.rules(),
                 group.lastEvaluation(),
