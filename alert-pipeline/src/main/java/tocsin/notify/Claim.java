@@ -8,7 +8,7 @@ import java.util.Set;
 /// A send lease. It stops binding peers when it expires or its holder leaves.
 ///
 /// @param version the group's flush count, and at least that of the previous lease
-/// @param epoch incremented when the holder changes
+/// @param epoch raised when the holder changes, and when it sends without all replies
 /// @param inDoubt alerts in doubt: this or an earlier holder may have sent them as firing, and the
 ///   notification log lacks them
 public record Claim(
@@ -16,6 +16,13 @@ public record Claim(
     /// Copies the set.
     public Claim {
         inDoubt = Set.copyOf(inDoubt);
+    }
+
+    /// A copy that wins against concurrent requests for the same flush. Their epoch is one higher
+    /// if this holder also had the previous lease. The lease of a later flush still wins, because
+    /// it has the newer alerts in doubt.
+    Claim inUse() {
+        return new Claim(version, epoch + 2, holder, until, inDoubt);
     }
 
     /// A copy that expires at `at`, with other alerts in doubt.

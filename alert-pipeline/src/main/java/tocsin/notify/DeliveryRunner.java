@@ -247,6 +247,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             post(event(Sender.internalError(key.receiver(), e)));
             return;
         }
+        store.leases().beginSend(key);
         if (!leased.containsAll(send.selection().unsent())) {
             lease(send.selection().unsent());
         }

@@ -14,6 +14,7 @@ import tocsin.replica.Versioned;
 import tocsin.replica.WriteResult;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -150,6 +151,20 @@ final class SendLeases {
                             : new LeaseResult.Unconfirmed(reason);
             case WriteResult.Failed(var error) -> new LeaseResult.DiskError(error);
         };
+    }
+
+    /// Called when a send begins. If the request timed out, a peer may be making its own without
+    /// knowing of it. The lease in use must win against that one, so that the reply stops the peer.
+    void beginSend(LogKey key) {
+        map.get(key)
+                .filter(this::isOwn)
+                .filter(this::hasTimedOut)
+                .ifPresent(lease -> map.put(key, lease.inUse()));
+    }
+
+    private boolean hasTimedOut(Claim lease) {
+        Instant requested = lease.until().minus(timing.leaseDuration());
+        return !loop.now().isBefore(requested.plus(timing.ackTimeout()));
     }
 
     /// Ends this member's lease early. After a success the lease is left to expire instead, which

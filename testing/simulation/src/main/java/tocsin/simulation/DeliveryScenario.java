@@ -1,6 +1,7 @@
 package tocsin.simulation;
 
 import tocsin.alert.Alert;
+import tocsin.cluster.ClusterTiming;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
@@ -87,7 +88,8 @@ final class DeliveryScenario {
                         random.nextLong(),
                         pick(List.of(1, 1, 2, 2, 3, 3, 3, 4)),
                         (member, _) -> config(member),
-                        legacy);
+                        legacy,
+                        ClusterTiming.DEFAULT.peerTimeout());
         if (enabled.contains(Fault.SLOW_NETWORK)) {
             cluster.network.slowest(Duration.ofMillis(200));
         }

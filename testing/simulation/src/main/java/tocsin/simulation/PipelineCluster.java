@@ -1,5 +1,6 @@
 package tocsin.simulation;
 
+import tocsin.cluster.ClusterTiming;
 import tocsin.notify.Integration;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
@@ -37,9 +38,14 @@ final class PipelineCluster {
 
     private final BiFunction<String, SimReceiver, PipelineConfig> config;
     private final Set<String> legacy;
+    private final Duration peerTimeout;
 
     PipelineCluster(long seed, int members) {
-        this(seed, members, PipelineCluster::config, Set.of());
+        this(seed, members, ClusterTiming.DEFAULT.peerTimeout());
+    }
+
+    PipelineCluster(long seed, int members, Duration peerTimeout) {
+        this(seed, members, PipelineCluster::config, Set.of(), peerTimeout);
     }
 
     /// @param config gives the configuration of a member that starts
@@ -48,7 +54,9 @@ final class PipelineCluster {
             long seed,
             int members,
             BiFunction<String, SimReceiver, PipelineConfig> config,
-            Set<String> legacy) {
+            Set<String> legacy,
+            Duration peerTimeout) {
+        this.peerTimeout = peerTimeout;
         this.config = config;
         this.legacy = legacy;
         this.random = new SplittableRandom(seed);
@@ -82,7 +90,8 @@ final class PipelineCluster {
                                     random.split(),
                                     config,
                                     names.size(),
-                                    legacy);
+                                    legacy,
+                                    peerTimeout);
                     return new PipelineMember(name, environment, disk(name), Duration.ZERO);
                 });
     }

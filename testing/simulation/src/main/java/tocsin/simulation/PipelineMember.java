@@ -63,7 +63,8 @@ final class PipelineMember {
             RandomGenerator random,
             BiFunction<String, SimReceiver, PipelineConfig> config,
             int members,
-            Set<String> legacy) {}
+            Set<String> legacy,
+            Duration peerTimeout) {}
 
     PipelineMember(String name, Environment environment, SimDisk disk, Duration skew) {
         this.name = name;
@@ -88,10 +89,23 @@ final class PipelineMember {
                                 history,
                                 () -> name + environment.random().nextLong(),
                                 environment.random()),
-                        PipelineSettings.defaults(),
+                        settings(environment.peerTimeout()),
                         environment.config().apply(name, environment.receiver()),
                         registry);
         loop.after(POLL_INTERVAL, this::settle);
+    }
+
+    private static PipelineSettings settings(Duration peerTimeout) {
+        var defaults = PipelineSettings.defaults();
+        return new PipelineSettings(
+                defaults.retention(),
+                defaults.keepResolved(),
+                defaults.startDelay(),
+                peerTimeout,
+                defaults.alerts(),
+                defaults.maxGroups(),
+                defaults.maxSilences(),
+                defaults.maxSilenceBytes());
     }
 
     private void settle() {

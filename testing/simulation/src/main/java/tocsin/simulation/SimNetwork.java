@@ -5,6 +5,7 @@ import tocsin.mesh.Links;
 import tocsin.testkit.SimLoop;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ final class SimNetwork {
     private final RandomGenerator random;
     private final Map<String, Port> ports = new TreeMap<>();
     private final Set<String> cuts = new HashSet<>();
+    private final Map<Set<String>, Instant> stalls = new HashMap<>();
     private boolean noticing;
     private boolean uneven;
     private long bytes;
@@ -55,6 +57,18 @@ final class SimNetwork {
     void cut(String from, String to) {
         cuts.add(from + ">" + to);
         noticeLater();
+    }
+
+    /// Holds back the messages between two members, who still see each other as live.
+    void stall(String one, String other, Duration span) {
+        stalls.put(Set.of(one, other), loop.now().plus(span));
+    }
+
+    private Duration stalledFor(String from, String to) {
+        Instant until = stalls.isEmpty() ? null : stalls.get(Set.of(from, to));
+        return until == null || until.isBefore(loop.now())
+                ? Duration.ZERO
+                : Duration.between(loop.now(), until);
     }
 
     void healAll() {
@@ -162,7 +176,9 @@ final class SimNetwork {
             for (int i = 0; i < copies && !dead; i++) {
                 if (random.nextDouble() >= loss) {
                     long nanos = 1 + random.nextLong(slowest.toNanos());
-                    loop.after(Duration.ofNanos(nanos), () -> deliver(to, frame.clone()));
+                    loop.after(
+                            stalledFor(name, to).plusNanos(nanos),
+                            () -> deliver(to, frame.clone()));
                 }
             }
         }
