@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import tocsin.jepsen.check.Verdict;
 import tocsin.jepsen.fault.Fault;
@@ -18,7 +18,8 @@ import java.util.List;
 
 /// The guarantees of three members under a short, fixed fault schedule. A failed test keeps its
 /// history.
-@ResourceLock("test hosts")
+@Isolated(
+        "Members that other tests starve of CPU behave as if paused, and no checker knows of that")
 public abstract class FaultsContract {
     private static final Duration LENGTH = Duration.ofSeconds(45);
 

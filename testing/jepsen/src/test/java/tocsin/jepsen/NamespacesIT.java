@@ -2,7 +2,6 @@ package tocsin.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 
 import tocsin.jepsen.process.Namespaces;
@@ -13,7 +12,6 @@ import java.util.List;
 
 /// Plain processes in network namespaces.
 @Tag("namespaces")
-@Order(1)
 final class NamespacesIT extends FaultsContract {
     @Override
     protected Place place(int hosts) {

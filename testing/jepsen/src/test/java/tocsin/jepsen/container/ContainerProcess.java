@@ -9,6 +9,10 @@ import org.testcontainers.containers.GenericContainer;
 import tocsin.jepsen.process.Running;
 import tocsin.jepsen.process.Waiting;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /// A member in its own container. Signals are sent directly to its process, so that fault injection
@@ -17,12 +21,14 @@ final class ContainerProcess implements Running {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(15);
 
     private final String name;
+    private final Path log;
     private final GenericContainer<?> container;
     private final DockerClient docker = DockerClientFactory.instance().client();
     private boolean created;
 
-    ContainerProcess(String name, GenericContainer<?> container) {
+    ContainerProcess(String name, Path log, GenericContainer<?> container) {
         this.name = name;
+        this.log = log;
         this.container = container;
     }
 
@@ -78,7 +84,12 @@ final class ContainerProcess implements Running {
     public void close() {
         if (created) {
             Running.super.close();
-            container.stop();
+            try (container) {
+                // The engine removes the output with the container.
+                Files.writeString(log, output());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 }

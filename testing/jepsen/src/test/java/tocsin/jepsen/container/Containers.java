@@ -116,7 +116,7 @@ final class Containers implements FaultsContract.Place {
                                 confine(
                                         command.getHostConfig(),
                                         Bind.parse(folder + ":" + folder)));
-        return new ContainerProcess(place.name(), container);
+        return new ContainerProcess(place.name(), log, container);
     }
 
     /// Applies the chart's restrictions: a read-only root, no capabilities and a memory limit.

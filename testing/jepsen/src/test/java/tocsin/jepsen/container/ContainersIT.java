@@ -1,6 +1,5 @@
 package tocsin.jepsen.container;
 
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 
 import tocsin.jepsen.FaultsContract;
@@ -10,7 +9,6 @@ import java.util.List;
 
 /// Runs the fault tests against the container image.
 @Tag("containers")
-@Order(Integer.MAX_VALUE)
 final class ContainersIT extends FaultsContract {
     @Override
     protected Place place(int hosts) {

@@ -2,7 +2,6 @@ package tocsin.jepsen.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -18,7 +17,6 @@ import java.util.List;
 
 @Tag("peers")
 @Tag("namespaces")
-@Order(2)
 @Isolated("The oracle must get each sample in time, and pages have deadlines")
 final class OracleIT {
     @Test
